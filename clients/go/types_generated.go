@@ -1929,7 +1929,7 @@ type SessionPullRequest struct {
 	Checks []PullRequestCheck `json:"checks" zero:"[]"`
 	// Explanation for people, if the gateway cannot read the checks, so that `checks` may be incomplete or outdated. Absent otherwise.
 	ChecksProblem *string `json:"checksProblem,omitzero"`
-	// True if it is merged, and the server still has the session's branch `head`. Absent otherwise.
+	// True if it is merged, and the server still has the session's branch `head` at `commit`. Absent otherwise.
 	CanDeleteBranch *bool `json:"canDeleteBranch,omitzero"`
 	// Absent until it has had a comment or a failed check.
 	Feedback *FeedbackSummary `json:"feedback,omitzero"`
@@ -6128,9 +6128,9 @@ type PullRequestThread struct {
 	// ID of a thread or failed check of a pull request. It changes with the content, for example with a reply.
 	ID string `json:"id"`
 	//   - `new`: it waits to be sent to the agent.
-	//   - `sent`: the agent has received it.
+	//   - `sent`: the agent has received it, except for later answers of the pull request's author or through the gateway.
 	//   - `resolved`: somebody has resolved it, or dismissed the review.
-	//   - `note`: an approval, or a general comment of a bot. It is sent only on request.
+	//   - `note`: it is sent only on request. That applies to an approval, a general comment of a bot, an answer of the pull request's author or through the gateway, and comments before an approval, unless their writer still requests changes.
 	Status string `json:"status"`
 	// Result of the review whose text this is. Absent for other threads. Values: `approved`, `changesRequested`.
 	Review *string `json:"review,omitzero"`
@@ -6174,7 +6174,8 @@ type FailedCheck struct {
 	Status string `json:"status"`
 	// Page with the details.
 	URL *string `json:"url,omitzero"`
-	// End of its log, or else its description, without colours and recognizable secrets. Absent if the gateway cannot read either.
+	// Its annotations, followed by the lines of its log around the failure or else by its description. Colours and recognizable secrets are
+	// removed. Absent if the gateway can read none of these.
 	Log *string `json:"log,omitzero"`
 }
 
@@ -6190,7 +6191,10 @@ type PullRequestMerge struct {
 	Commit string `json:"commit"`
 	// One of `merge.methods` of the pull request; by default the first.
 	Method *MergeMethod `json:"method,omitzero"`
-	// If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`. Default: `false`.
+	// If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`. The next push of
+	// the session to the branch turns it off.
+	//
+	// Default: `false`.
 	Auto *bool `json:"auto,omitzero"`
 }
 

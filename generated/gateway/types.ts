@@ -3591,7 +3591,10 @@ export interface FailedCheck {
   status: "new" | "sent";
   /** Page with the details. */
   url?: string;
-  /** End of its log, or else its description, without colours and recognizable secrets. Absent if the gateway cannot read either. */
+  /**
+   * Its annotations, followed by the lines of its log around the failure or else by its description. Colours and recognizable secrets are
+   * removed. Absent if the gateway can read none of these.
+   */
   log?: string;
 }
 
@@ -5608,6 +5611,55 @@ export interface JournalData {
     method: MergeMethod;
     /** Whether the server merges it later. */
     isQueued: boolean;
+  };
+  /** A member has turned on the automatic merge of the session's pull request. */
+  "pull_request.auto_merge_enabled": {
+    /** Number of the pull request within its repository. */
+    number: number;
+    commit: GitObjectId;
+    /** Branch that the changes are for. */
+    base: GitReference;
+    method: MergeMethod;
+  };
+  /** A member has turned off the automatic merge, or the gateway has done so for a push. */
+  "pull_request.auto_merge_cancelled": {
+    /** Number of the pull request within its repository. */
+    number: number;
+  };
+  /** A member has replied to a thread of the session's pull request. */
+  "pull_request.replied": {
+    /** Number of the pull request within its repository. */
+    number: number;
+    threadId: FeedbackId;
+  };
+  /** A member has resolved a thread of the session's pull request. */
+  "pull_request.thread_resolved": {
+    /** Number of the pull request within its repository. */
+    number: number;
+    threadId: FeedbackId;
+  };
+  /** A member has requested a review of the session's pull request. */
+  "pull_request.review_requested": {
+    /** Number of the pull request within its repository. */
+    number: number;
+    /** People and teams that were asked. */
+    reviewers: ReviewerName[];
+  };
+  /** A member has run checks of the session's pull request again. */
+  "pull_request.checks_restarted": {
+    /** Number of the pull request within its repository. */
+    number: number;
+    commit: GitObjectId;
+    /** Names of the checks. */
+    names: string[];
+  };
+  /** A member has deleted the branch of the session's merged pull request. */
+  "pull_request.branch_deleted": {
+    /** Number of the pull request within its repository. */
+    number: number;
+    commit: GitObjectId;
+    /** The deleted branch. */
+    head: GitReference;
   };
   /** A member has renamed the session's branch. */
   "branch.renamed": {
@@ -7771,7 +7823,10 @@ export interface PullRequestMerge {
   commit: GitObjectId;
   /** One of `merge.methods` of the pull request; by default the first. */
   method?: MergeMethod;
-  /** If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`. */
+  /**
+   * If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`. The next push of
+   * the session to the branch turns it off.
+   */
   auto?: boolean;
 }
 
@@ -7805,9 +7860,10 @@ export interface PullRequestThread {
   id: FeedbackId;
   /**
    * - `new`: it waits to be sent to the agent.
-   * - `sent`: the agent has received it.
+   * - `sent`: the agent has received it, except for later answers of the pull request's author or through the gateway.
    * - `resolved`: somebody has resolved it, or dismissed the review.
-   * - `note`: an approval, or a general comment of a bot. It is sent only on request.
+   * - `note`: it is sent only on request. That applies to an approval, a general comment of a bot, an answer of the pull request's author
+   * or through the gateway, and comments before an approval, unless their writer still requests changes.
    */
   status: "new" | "sent" | "resolved" | "note";
   /** Result of the review whose text this is. Absent for other threads. */
@@ -9627,7 +9683,7 @@ export interface SessionPullRequest {
   checks: PullRequestCheck[];
   /** Explanation for people, if the gateway cannot read the checks, so that `checks` may be incomplete or outdated. Absent otherwise. */
   checksProblem?: string;
-  /** True if it is merged, and the server still has the session's branch `head`. Absent otherwise. */
+  /** True if it is merged, and the server still has the session's branch `head` at `commit`. Absent otherwise. */
   canDeleteBranch?: boolean;
   /** Absent until it has had a comment or a failed check. */
   feedback?: FeedbackSummary;

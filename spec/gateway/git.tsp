@@ -265,7 +265,7 @@ model SessionPullRequest {
   /** Explanation for people, if the gateway cannot read the checks, so that `checks` may be incomplete or outdated. Absent otherwise. */
   checksProblem?: string;
 
-  /** True if it is merged, and the server still has the session's branch `head`. Absent otherwise. */
+  /** True if it is merged, and the server still has the session's branch `head` at `commit`. Absent otherwise. */
   canDeleteBranch?: boolean;
 
   /** Absent until it has had a comment or a failed check. */

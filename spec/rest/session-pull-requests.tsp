@@ -65,9 +65,10 @@ model PullRequestThread {
 
   /**
    * - `new`: it waits to be sent to the agent.
-   * - `sent`: the agent has received it.
+   * - `sent`: the agent has received it, except for later answers of the pull request's author or through the gateway.
    * - `resolved`: somebody has resolved it, or dismissed the review.
-   * - `note`: an approval, or a general comment of a bot. It is sent only on request.
+   * - `note`: it is sent only on request. That applies to an approval, a general comment of a bot, an answer of the pull request's author
+   *   or through the gateway, and comments before an approval, unless their writer still requests changes.
    */
   status: "new" | "sent" | "resolved" | "note";
 
@@ -117,7 +118,10 @@ model FailedCheck {
   /** Page with the details. */
   url?: string;
 
-  /** End of its log, or else its description, without colours and recognizable secrets. Absent if the gateway cannot read either. */
+  /**
+   * Its annotations, followed by the lines of its log around the failure or else by its description. Colours and recognizable secrets are
+   * removed. Absent if the gateway can read none of these.
+   */
   log?: string;
 }
 
@@ -146,7 +150,10 @@ model PullRequestMerge {
   /** One of `merge.methods` of the pull request; by default the first. */
   method?: MergeMethod;
 
-  /** If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`. */
+  /**
+   * If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`. The next push of
+   * the session to the branch turns it off.
+   */
   auto?: boolean = false;
 }
 
@@ -191,7 +198,8 @@ interface SessionPullRequests {
    * `NOT_FOUND` if the commit is not one of the session, and with `INVALID_STATE` if the push fails. A detail then has the path
    * `/body/connection` if the server cannot be reached, `/body/login` if it denies access, or `/body/serverRules` if it rejects the push.
    *
-   * Commits that `commit` has rebased onto a newer base are replaced without confirmation, except with `pushBack`.
+   * Commits that `commit` has rebased onto a newer base are replaced without confirmation, except with `pushBack`. If the branch has
+   * a pull request whose automatic merge is on, the gateway first turns that off.
    *
    * For a folder whose user signs commits, the session's unsigned commits are first replaced by signed copies. Then the hook `pre-push` runs
    * in the session's sandbox. If either fails, so does the request, with `INVALID_STATE`.
@@ -279,6 +287,9 @@ interface SessionPullRequests {
    *
    * Fails with `CONFLICT` and a detail for `/body/commit` if the pull request has another commit, and with `INVALID_STATE` if it is closed or
    * the server does not allow the merge; `merge.blocker` of the session's pull request then has the reason, if the server's API shows it.
+   *
+   * The gateway reads the result back. If the server does not show it within about 15 seconds, the request fails with `INVALID_STATE`. The
+   * server may still merge, which `pull_request.updated` then reports.
    */
   @summary("Merges the pull request")
   @post
@@ -312,7 +323,8 @@ interface SessionPullRequests {
 
   /**
    * Replies to a thread of the session's pull request, resolves it, or does both. At the server, the author is the account of the token.
-   * Fails with `CONFLICT` if the thread has changed: read the feedback again. Fails with `INVALID_STATE` if it cannot be resolved.
+   * Fails with `CONFLICT` if the thread has changed: read the feedback again. Fails with `INVALID_STATE` if it cannot be resolved, or if
+   * the server does not show the result. The thread is resolved first, so the same request can be repeated if the reply fails.
    */
   @summary("Replies to a thread, or resolves it")
   @post
@@ -348,7 +360,7 @@ interface SessionPullRequests {
 
   /**
    * Runs failed or cancelled checks of the session's pull request again. Fails with `INVALID_STATE` if a named check lacks `canRerun`,
-   * or if no check has it.
+   * if no check has it, if the pull request is not open, or if the server does not show the new run.
    */
   @summary("Runs checks again")
   @post
@@ -366,7 +378,8 @@ interface SessionPullRequests {
 
   /**
    * Deletes the branch of the session's merged pull request at its server. Succeeds without a change if it is deleted already. Fails with
-   * `INVALID_STATE` if the pull request is not merged or the branch is not the session's, and with `CONFLICT` if the branch has newer commits.
+   * `INVALID_STATE` if the pull request is not merged or the branch is not the session's, and with `CONFLICT` if the branch has newer commits
+   * or another open pull request.
    */
   @summary("Deletes the merged branch")
   @delete
@@ -381,14 +394,18 @@ interface SessionPullRequests {
   deleteBranch(@path sessionId: SessionId): SessionPullRequest | Problem;
 }
 
+alias OfPullRequest = {
+  /** Number of the pull request within its repository. */
+  @minValue(1)
+  number: safeint;
+};
+
 /** Data of the journal's entries about the pull requests of sessions. Their subject is `sessions/{sessionId}`. */
 @journalEntries
 model PullRequestEntries {
   /** A commit was proposed in the session's pull request. */
   `pull_request.proposed`: {
-    /** Number of the pull request within its repository. */
-    @minValue(1)
-    number: safeint;
+    ...OfPullRequest;
 
     commit: GitObjectId;
 
@@ -404,9 +421,7 @@ model PullRequestEntries {
 
   /** A member has merged the session's pull request, or added it to a merge queue. */
   `pull_request.merged`: {
-    /** Number of the pull request within its repository. */
-    @minValue(1)
-    number: safeint;
+    ...OfPullRequest;
 
     commit: GitObjectId;
 
@@ -417,6 +432,65 @@ model PullRequestEntries {
 
     /** Whether the server merges it later. */
     isQueued: boolean;
+  };
+
+  /** A member has turned on the automatic merge of the session's pull request. */
+  `pull_request.auto_merge_enabled`: {
+    ...OfPullRequest;
+
+    commit: GitObjectId;
+
+    /** Branch that the changes are for. */
+    base: GitReference;
+
+    method: MergeMethod;
+  };
+
+  /** A member has turned off the automatic merge, or the gateway has done so for a push. */
+  `pull_request.auto_merge_cancelled`: {
+    ...OfPullRequest;
+  };
+
+  /** A member has replied to a thread of the session's pull request. */
+  `pull_request.replied`: {
+    ...OfPullRequest;
+
+    threadId: FeedbackId;
+  };
+
+  /** A member has resolved a thread of the session's pull request. */
+  `pull_request.thread_resolved`: {
+    ...OfPullRequest;
+
+    threadId: FeedbackId;
+  };
+
+  /** A member has requested a review of the session's pull request. */
+  `pull_request.review_requested`: {
+    ...OfPullRequest;
+
+    /** People and teams that were asked. */
+    reviewers: ReviewerName[];
+  };
+
+  /** A member has run checks of the session's pull request again. */
+  `pull_request.checks_restarted`: {
+    ...OfPullRequest;
+
+    commit: GitObjectId;
+
+    /** Names of the checks. */
+    names: string[];
+  };
+
+  /** A member has deleted the branch of the session's merged pull request. */
+  `pull_request.branch_deleted`: {
+    ...OfPullRequest;
+
+    commit: GitObjectId;
+
+    /** The deleted branch. */
+    head: GitReference;
   };
 }
 
@@ -432,4 +506,14 @@ enum PullRequestRules {
 enum PullRequestFeedbackRules {
   /** For a session without a pull request, reading its feedback, sending it and merging fail with `NOT_FOUND`. */
   `REST-PULL-2`,
+}
+
+/** Rules for changes to pull requests at their servers. */
+@requirements("rest-v4")
+enum PullRequestChangeRules {
+  /**
+   * For a session without a pull request, replying to a thread, requesting a review, running checks again, turning off the automatic merge
+   * and deleting the branch fail with `NOT_FOUND`.
+   */
+  `REST-PULL-3`,
 }

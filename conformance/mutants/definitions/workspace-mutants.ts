@@ -61,6 +61,12 @@ export const CHANGE_MUTANTS: readonly Mutant[] = [
         ? { status: 200, headers: JSON_TYPE, body: { threads: [], checks: [] } }
         : answer,
   })),
+  onHttp({ name: "rerun-of-nothing", rule: "REST-PULL-3", about: "Reports a missing pull request as a missing session." }, () => ({
+    answer: ({ path }, answer) =>
+      path.endsWith("/pull-request/reruns") && answer.status === 404
+        ? { ...answer, body: { ...Object(answer.body), code: "SESSION_NOT_FOUND" } }
+        : answer,
+  })),
   onHttp({ name: "preparation-unchecked", rule: "REST-PREPARE-1", about: "Prepares a session with an unknown agent." }, () => ({
     answer: ({ path }, answer) => (path.endsWith("/prepared-session") ? { status: 204, headers: {}, body: null } : answer),
   })),

@@ -38,7 +38,8 @@ const CREDENTIAL = /(?=[\w.~+/-])(?<=\b(bearer|basic)[ \t]+)[\w.~+/-]+=*/gi;
 const LOOSE_USER_INFO = /(?<=:\/\/)[^\s:/@"'`<>[\]]{0,200}:(?!\d+[/?#])[^\s"'`<>]{1,200}@/g;
 const USER_INFO = /(?<=:\/\/)[^\s/?#"'`<>[\]]+@/g;
 
-const PRIVATE_KEY = /-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----[\s\S]*?(?:-----END [A-Z ]{0,40}-----|$)/g;
+/** The only secret that spans lines. */
+export const PRIVATE_KEY = /-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----[\s\S]*?(?:-----END [A-Z ]{0,40}-----|$)/g;
 
 /** Matches every text that one of the expressions above matches, even if the text is escaped as JSON. */
 const HINT = new RegExp(`://|${NAME}|authorization|cookie|bearer|basic|PRIVATE KEY|${TOKENS.join("|")}`, "i");

@@ -31,6 +31,7 @@ import { Pusher } from "./pull-requests/push/pusher.ts";
 import type { ProposalParts } from "./pull-requests/unattended-proposals.ts";
 import { Registration, type RepositoryRegistry } from "./registration.ts";
 import type { GitAccessOptions } from "./remotes/git-access.ts";
+import { BRANCHES } from "./remotes/proxy/ref-updates.ts";
 import type { Searched } from "./remotes/pull-request-search.ts";
 import { createRemoteParts } from "./remotes/remote-parts.ts";
 import { RepositoriesOperations } from "./repositories-operations.ts";
@@ -51,8 +52,12 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
   const { storage, config } = context;
   const { devMode, integrationNetworks: networks } = config;
   const [{ github }, credentials] = [integrations, needs.credentials.store];
-  const pushes: Pick<GitAccessOptions, "push" | "onMoved"> = {
+  const pushes: Pick<GitAccessOptions, "push" | "onPush" | "onMoved"> = {
     push: async (request) => pullRequests.pushForProgram(await directory.find(request.remote.tenantId, request.sessionId), request),
+    async onPush(tenantId, sessionId, updates) {
+      const session = await directory.find(tenantId, sessionId);
+      for (const { ref } of updates) await pullRequests.stopAutoMerge(tenantId, session, ref.slice(BRANCHES.length));
+    },
     onMoved: async (tenantId, sessionId, move) => pullRequests.followPush(tenantId, await directory.find(tenantId, sessionId), move),
   };
   const remoteParts = createRemoteParts(context, parts, integrations, credentials, pushes);

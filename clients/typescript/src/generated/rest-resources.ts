@@ -4159,7 +4159,8 @@ export class SessionPullRequestsRest {
    * `NOT_FOUND` if the commit is not one of the session, and with `INVALID_STATE` if the push fails. A detail then has the path
    * `/body/connection` if the server cannot be reached, `/body/login` if it denies access, or `/body/serverRules` if it rejects the push.
    *
-   * Commits that `commit` has rebased onto a newer base are replaced without confirmation, except with `pushBack`.
+   * Commits that `commit` has rebased onto a newer base are replaced without confirmation, except with `pushBack`. If the branch has
+   * a pull request whose automatic merge is on, the gateway first turns that off.
    *
    * For a folder whose user signs commits, the session's unsigned commits are first replaced by signed copies. Then the hook `pre-push` runs
    * in the session's sandbox. If either fails, so does the request, with `INVALID_STATE`.
@@ -4218,6 +4219,9 @@ export class SessionPullRequestsRest {
    * Fails with `CONFLICT` and a detail for `/body/commit` if the pull request has another commit, and with `INVALID_STATE` if it is closed or
    * the server does not allow the merge; `merge.blocker` of the session's pull request then has the reason, if the server's API shows it.
    *
+   * The gateway reads the result back. If the server does not show it within about 15 seconds, the request fails with `INVALID_STATE`. The
+   * server may still merge, which `pull_request.updated` then reports.
+   *
    * Requires `session:write` and `credential:manage`. `POST /api/v1/sessions/{sessionId}/pull-request/merge`.
    */
   merge(input: SessionPullRequestsMergeParams, options?: RequestOptions): Promise<Answer<SessionPullRequest>> {
@@ -4236,7 +4240,8 @@ export class SessionPullRequestsRest {
 
   /**
    * Replies to a thread of the session's pull request, resolves it, or does both. At the server, the author is the account of the token.
-   * Fails with `CONFLICT` if the thread has changed: read the feedback again. Fails with `INVALID_STATE` if it cannot be resolved.
+   * Fails with `CONFLICT` if the thread has changed: read the feedback again. Fails with `INVALID_STATE` if it cannot be resolved, or if
+   * the server does not show the result. The thread is resolved first, so the same request can be repeated if the reply fails.
    *
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/pull-request/replies`.
    */
@@ -4256,7 +4261,7 @@ export class SessionPullRequestsRest {
 
   /**
    * Runs failed or cancelled checks of the session's pull request again. Fails with `INVALID_STATE` if a named check lacks `canRerun`,
-   * or if no check has it.
+   * if no check has it, if the pull request is not open, or if the server does not show the new run.
    *
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/pull-request/reruns`.
    */
@@ -4266,7 +4271,8 @@ export class SessionPullRequestsRest {
 
   /**
    * Deletes the branch of the session's merged pull request at its server. Succeeds without a change if it is deleted already. Fails with
-   * `INVALID_STATE` if the pull request is not merged or the branch is not the session's, and with `CONFLICT` if the branch has newer commits.
+   * `INVALID_STATE` if the pull request is not merged or the branch is not the session's, and with `CONFLICT` if the branch has newer commits
+   * or another open pull request.
    *
    * Requires `session:write`. `DELETE /api/v1/sessions/{sessionId}/pull-request/branch`.
    */

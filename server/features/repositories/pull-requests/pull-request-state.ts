@@ -1,10 +1,10 @@
-import type { MergeMethod, MergeStatus, SessionPullRequest } from "../../../../generated/gateway/types.ts";
+import type { MergeMethod, MergeStatus, PullRequestCheck, SessionPullRequest } from "../../../../generated/gateway/types.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
 import { OBJECT_ID } from "../../../sessions/git/checkpoint.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { orElse } from "../failures.ts";
-import { summarize, type Thread, visibleThreads } from "./feedback/feedback.ts";
+import { summarize, supersededFailures, type Thread, visibleThreads } from "./feedback/feedback.ts";
 import { blockedBy, type CodeHost, type HostedCheck, type HostedPullRequest } from "./hosts/code-host.ts";
 
 /** The parts of a pull request that take further requests. Each is undefined if it cannot be read. */
@@ -13,21 +13,25 @@ export interface Details {
   readonly merge: MergeStatus | undefined;
 }
 
-/**
- * Returns a pull request with the checks of a commit, in a stable order. If they cannot be read, the known ones stay: a token need not
- * have access to checks.
- */
+/** Returns a pull request with the checks of a commit. If they cannot be read, the known ones stay, and it has the reason. */
 export async function withChecks(
   host: CodeHost,
   { number, url, title, state, draft, head, base }: HostedPullRequest,
   commit: string,
   known: SessionPullRequest | null,
 ): Promise<SessionPullRequest> {
-  const hosted = await host.checks({ number, commit }).catch(orElse<HostedCheck[]>(known?.commit === commit ? known.checks : []));
-  const checks = hosted.map(({ readLog: _readLog, description: _description, ...check }) => check);
-  const keyOf = (check: (typeof checks)[number]) => `${check.name}\0${check.url ?? ""}`;
-  const fields = { number, url, title, state, draft, head, base, commit };
-  return { ...fields, ...keptFor(fields, known), checks: checks.toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1)) };
+  const { checks, problem } = await host.checks({ number, commit }).catch((error: unknown) => {
+    if (!(error instanceof GatewayError)) throw error;
+    return { checks: known?.commit === commit ? known.checks : [], problem: `The checks cannot be read. ${error.message}` };
+  });
+  const keyOf = (check: PullRequestCheck) => `${check.name}\0${check.url ?? ""}`;
+  const sorted = checks.map(toCheckView).sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
+  const fields = { number, url, title, state, draft, head, base, commit, checks: sorted };
+  return { ...fields, ...keptFor(fields, known), ...omitUndefined({ checksProblem: problem }) };
+}
+
+function toCheckView({ name, state, url, optional, cancelled, canRerun, rerunKey }: HostedCheck): PullRequestCheck {
+  return { name, state, ...omitUndefined({ url, optional, cancelled, canRerun: rerunKey !== undefined || canRerun }) };
 }
 
 /**
@@ -40,13 +44,14 @@ export async function readCurrentState(
   host: CodeHost,
   known: SessionPullRequest,
   outdated?: string,
-): Promise<SessionPullRequest & Pick<HostedPullRequest, "revision">> {
+): Promise<SessionPullRequest & Pick<HostedPullRequest, "revision" | "author">> {
   const found = await host.read(known.number);
   if (found.url !== known.url && found.head !== known.head) {
     throw new GatewayError("NOT_FOUND", "The pull request is at a former location of the repository. Open a new one.");
   }
   const isCurrent = found.commit !== null && OBJECT_ID.test(found.commit) && (found.commit !== outdated || found.state !== "open");
-  return { ...(await withChecks(host, found, isCurrent ? found.commit : known.commit, known)), revision: found.revision };
+  const { revision, author } = found;
+  return { ...(await withChecks(host, found, isCurrent ? found.commit : known.commit, known)), revision, author };
 }
 
 /** Returns the open pull request of a session's branch, or else a merged one that it has missed. Earlier work may have had the same name. */
@@ -61,9 +66,13 @@ export async function newOfBranch(
 }
 
 /** Reads the details of an open pull request. */
-export async function readDetails(host: CodeHost, pullRequest: SessionPullRequest): Promise<Details> {
-  const threads = await host.threads(pullRequest).catch(orElse([], "INTEGRATION_REFUSED")).then(visibleThreads, orElse(undefined));
-  return { threads, merge: await host.mergeStatus(pullRequest).catch(orElse(undefined)) };
+export async function readDetails(host: CodeHost, pullRequest: SessionPullRequest, author: string): Promise<Details> {
+  const threads = await host.threads(pullRequest).catch(orElse([], "INTEGRATION_REFUSED")).catch(orElse(undefined));
+  const merge = await host.mergeStatus(pullRequest).catch(orElse(undefined));
+  // It also leaves the queue by being merged, which may have happened since it was read.
+  const hasLeftQueue = pullRequest.merge?.blocker === "queued" && merge?.blocker !== "queued";
+  const isOutdated = hasLeftQueue && (await host.read(pullRequest.number)).state !== "open";
+  return { threads: threads && visibleThreads(threads, author), merge: isOutdated ? undefined : merge };
 }
 
 /** Adds details to a pull request. It keeps the known ones that could not be read. Pure. */
@@ -73,7 +82,14 @@ export function withDetails(
   sent = pullRequest.feedback?.sent ?? [],
 ): SessionPullRequest {
   const { feedback: known, ...fields } = pullRequest;
-  return { ...fields, ...omitUndefined({ merge, feedback: threads === undefined ? known : summarize(pullRequest, threads, sent) }) };
+  const feedback = threads === undefined ? known : summarize(pullRequest, threads, sent);
+  return { ...fields, ...omitUndefined({ merge: merge && withQueueRemoval(merge, pullRequest.merge), feedback }) };
+}
+
+/** Reports that a commit has left the merge queue, until it is queued again. A reason from the host takes precedence. */
+function withQueueRemoval(merge: MergeStatus, known: MergeStatus | undefined): MergeStatus {
+  const removedFromQueue = known?.blocker === "queued" ? "It was removed from the merge queue." : known?.removedFromQueue;
+  return merge.blocker === "queued" ? merge : { ...omitUndefined({ removedFromQueue }), ...merge };
 }
 
 /** Holds the merge back while checks with these names are missing. A host allows it as long as it knows of none. Pure. */
@@ -86,13 +102,18 @@ export function awaitingChecks(pullRequest: SessionPullRequest, names: readonly 
 
 /** Returns what stays true of a known pull request for a commit. Pure. */
 export function keptFor(
-  { number, commit, state, draft, base }: Omit<SessionPullRequest, "checks">,
+  { number, commit, state, draft, base, checks }: SessionPullRequest,
   known: SessionPullRequest | null,
-): Pick<SessionPullRequest, "feedback" | "merge"> {
+): Pick<SessionPullRequest, "feedback" | "merge" | "canDeleteBranch"> {
   if (known?.number !== number) return {};
-  const { feedback, merge } = known;
+  const { feedback, merge, canDeleteBranch } = known;
   if (known.commit !== commit) return feedback === undefined ? {} : { feedback: { ...feedback, checks: 0, version: commit } };
-  return omitUndefined({ feedback, merge: state === "open" && draft === known.draft && base === known.base ? merge : undefined });
+  const superseded = supersededFailures(known, { commit, checks });
+  return omitUndefined({
+    canDeleteBranch,
+    feedback: feedback && { ...feedback, sent: feedback.sent.filter((id) => !superseded.includes(id)) },
+    merge: state === "open" && draft === known.draft && base === known.base ? merge : undefined,
+  });
 }
 
 /** Returns the method for a merge that the host allows. Pure. @throws GatewayError INVALID_STATE, INVALID_MESSAGE */

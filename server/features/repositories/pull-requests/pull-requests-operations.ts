@@ -2,6 +2,7 @@ import type * as rest from "../../../../generated/gateway/operations.ts";
 import { eventEntry } from "../../../core/storage/journal-entry.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
+import { cancelAutoMerge, deleteBranch, merge, reply, requestReview, rerunChecks } from "./pull-request-actions.ts";
 import type { Proposed, PullRequests } from "./pull-requests.ts";
 
 /** REST operations that push the work of a session, propose it, and merge it. */
@@ -36,8 +37,28 @@ export class PullRequestsOperations implements rest.SessionPullRequestsOperation
     return { status: 200, body: await this.#pullRequests.sendFeedback(body.ids, call) } as const;
   }
 
-  async merge({ body: { commit, method } }: rest.SessionPullRequestsMergeInput, call: SessionCall) {
-    return { status: 200, body: await this.#pullRequests.merge(commit, method, call) } as const;
+  async merge({ body }: rest.SessionPullRequestsMergeInput, call: SessionCall) {
+    return { status: 200, body: await this.#pullRequests.change(call, (change) => merge(change, body)) } as const;
+  }
+
+  async cancelAutoMerge(_input: rest.SessionPullRequestsCancelAutoMergeInput, call: SessionCall) {
+    return { status: 200, body: await this.#pullRequests.change(call, cancelAutoMerge) } as const;
+  }
+
+  async reply({ body }: rest.SessionPullRequestsReplyInput, call: SessionCall) {
+    return { status: 200, body: await this.#pullRequests.change(call, (change) => reply(change, body)) } as const;
+  }
+
+  async requestReview({ body }: rest.SessionPullRequestsRequestReviewInput, call: SessionCall) {
+    return { status: 200, body: await this.#pullRequests.change(call, (change) => requestReview(change, body.reviewers)) } as const;
+  }
+
+  async rerunChecks({ body }: rest.SessionPullRequestsRerunChecksInput, call: SessionCall) {
+    return { status: 200, body: await this.#pullRequests.change(call, (change) => rerunChecks(change, body.names)) } as const;
+  }
+
+  async deleteBranch(_input: rest.SessionPullRequestsDeleteBranchInput, call: SessionCall) {
+    return { status: 200, body: await this.#pullRequests.change(call, deleteBranch, { allowArchived: true }) } as const;
   }
 }
 

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type {
-  MergeMethod,
+  JournalData,
   NewPush,
   PullRequestFeedback,
   PullRequestProposal,
@@ -11,7 +11,7 @@ import type {
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { reportStep } from "../../../core/request/progress.ts";
-import { eventEntry } from "../../../core/storage/journal-entry.ts";
+import { type Actor, BY_GATEWAY, type DraftOf, eventEntry } from "../../../core/storage/journal-entry.ts";
 import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
@@ -33,18 +33,19 @@ import { searchPullRequest } from "../remotes/pull-request-search.ts";
 import type { Remote } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 import { ownBranchOf, type SessionBranches } from "../remotes/session-branches.ts";
-import { digest, selected } from "./feedback/feedback.ts";
+import { digest, selected, supersededFailures } from "./feedback/feedback.ts";
 import { feedbackPrompt } from "./feedback/feedback-prompt.ts";
 import type { FeedbackReader } from "./feedback/feedback-reader.ts";
-import { blockedBy, type CodeHost, type HostedPullRequest, type PullRequestFields } from "./hosts/code-host.ts";
+import type { CodeHost, HostedPullRequest, PullRequestFields } from "./hosts/code-host.ts";
 import type { CodeHosts } from "./hosts/code-hosts.ts";
 import { agreementNeeded, webAddress } from "./hosts/own-login.ts";
+import { cancelAutoMerge } from "./pull-request-actions.ts";
+import type { Change } from "./pull-request-change.ts";
 import {
   awaitingChecks,
   type Details,
   keptFor,
   newOfBranch,
-  permittedMethod,
   readCurrentState,
   readDetails,
   withChecks,
@@ -126,6 +127,8 @@ export class PullRequests {
     const { id, pullRequest: known } = session.record;
     if (known?.state !== "open" || known.head !== branch || previous === commit) return;
     if (previous !== undefined) this.#replaced.set(id, { commit: previous, until: this.#options.now() + LAG_MS });
+    // Somebody may have turned on the automatic merge while a program was pushing.
+    if (known.merge?.autoMerge === "enabled") await this.stopAutoMerge(tenantId, session, branch).catch(orElse(null));
     const { merge: _outdated, ...pushed } = { ...known, commit, checks: [] };
     await this.#store(tenantId, session, { ...pushed, ...keptFor(pushed, known) });
     await this.#watch(tenantId, session.record, true);
@@ -193,9 +196,7 @@ export class PullRequests {
       const found = isSearched
         ? await this.find(tenantId, record, branch ?? (await this.#searchedBranch(tenantId, session))).catch(orElse(null))
         : null;
-      this.#details.delete(record.id);
-      const current = await this.read(tenantId, record, found ?? knownOf(record));
-      await this.#store(tenantId, session, current);
+      const current = await this.#reread(tenantId, session, found ?? knownOf(record));
       // The watch may have ended, after a long rest or while the pull request was closed.
       await this.#watch(tenantId, record, false);
       return current;
@@ -206,12 +207,15 @@ export class PullRequests {
 
   /** Reads a pull request from its host, on any gateway. Its details are read again only after a change, or after a while. */
   async read(tenantId: string, record: SessionRecord, known: SessionPullRequest): Promise<SessionPullRequest> {
-    const { host, current, revision } = await this.#current(tenantId, record, known);
+    const { host, current, revision, author } = await this.#current(tenantId, record, known);
     if (current.state !== "open") return current;
-    const [key, now] = [digest(revision, current.number, current.commit, current.checks), this.#options.now()];
+    const [key, now] = [
+      digest(revision, current.number, current.commit, current.checks, current.merge?.blocker === "queued"),
+      this.#options.now(),
+    ];
     let cached = this.#details.use(record.id);
     if (cached?.key !== key || cached.until <= now || cached.merge?.blocker === "checking") {
-      cached = { ...(await readDetails(host, current)), key, until: now + DETAILS_MS };
+      cached = { ...(await readDetails(host, current, author)), key, until: now + DETAILS_MS };
       this.#details.set(record.id, cached);
     }
     return awaitingChecks(withDetails(current, cached), this.#expectedChecks(record, current));
@@ -224,7 +228,7 @@ export class PullRequests {
    * @param branch that the session has pushed
    */
   async find(tenantId: string, record: SessionRecord, branch: string | undefined): Promise<SessionPullRequest | null> {
-    const { host } = await this.#hostOf(await this.#remoteOf(tenantId, record), record);
+    const host = await this.#hostFor(tenantId, record);
     const began = record.pullRequest === null ? record.source?.pullRequest : undefined;
     const ofBranch = branch === undefined ? undefined : await newOfBranch(host, record, branch);
     const found = ofBranch ?? (began === undefined ? undefined : await host.read(began));
@@ -235,8 +239,8 @@ export class PullRequests {
 
   /** Reads the comments and failed checks of the session's pull request. */
   async feedback(tenantId: string, { record }: SessionRuntime): Promise<PullRequestFeedback> {
-    const { host, current } = await this.#current(tenantId, record, knownOf(record));
-    return (await this.#options.reader.read(tenantId, record, host, current)).feedback;
+    const { host, current, author } = await this.#current(tenantId, record, knownOf(record));
+    return (await this.#options.reader.read(tenantId, record, host, current, author)).feedback;
   }
 
   /** Runs a turn with feedback, and records that the agent has it. @param ids by default all that is new */
@@ -247,8 +251,8 @@ export class PullRequests {
     await session.scope.admit(call);
     reportStep("Reading the feedback");
     return this.#alone(session, async () => {
-      const { host, current } = await this.#current(tenantId, record, knownOf(record));
-      const { feedback, threads } = await this.#options.reader.read(tenantId, record, host, current);
+      const { host, current, author } = await this.#current(tenantId, record, knownOf(record));
+      const { feedback, threads } = await this.#options.reader.read(tenantId, record, host, current, author);
       const store = (sent?: string[]) => this.#store(tenantId, session, withDetails(current, { threads, merge: undefined }, sent));
       this.#details.delete(record.id);
       await store();
@@ -256,63 +260,87 @@ export class PullRequests {
       const message = { type: "run_turn", sessionId: record.id, text: prompt.text, writtenBy: "gateway", whenBusy: "queue" } as const;
       const { turnId, queued, position, begin } = await session.accept(message, userId, null, {});
       begin();
-      const existing = [...feedback.threads, ...feedback.checks].map(({ id }) => id);
-      await store(existing.filter((id) => prompt.ids.includes(id) || current.feedback?.sent.includes(id)));
+      const earlier = [...feedback.threads, ...feedback.checks].filter(
+        ({ id, status }) => status === "sent" || current.feedback?.sent.includes(id),
+      );
+      await store([...new Set([...earlier.map(({ id }) => id), ...prompt.ids])]);
       return { turnId, ...omitUndefined({ queued, position }) };
     });
   }
 
-  /** Merges the session's pull request if its host allows that now, and records who has asked. At the host, that is the token's account. */
-  merge(commit: string, wanted: MergeMethod | undefined, call: SessionCall): Promise<SessionPullRequest> {
-    const { session, membership } = call;
-    const [{ record }, { tenantId }] = [session, membership];
+  /** Changes the session's pull request at its host, and returns its new state. */
+  change(call: SessionCall, work: (change: Change) => Promise<void>, { allowArchived = false } = {}): Promise<SessionPullRequest> {
+    const { session, membership, actor } = call;
     return this.#alone(session, async () => {
-      if (record.archived) throw sessionArchived();
-      const { host, current } = await this.#current(tenantId, record, knownOf(record));
-      const { number, base } = current;
-      const before = current.state === "open" ? { ...current, merge: await host.mergeStatus(current) } : current;
-      this.#details.delete(record.id);
-      await this.#store(tenantId, session, before);
-      if (before.commit !== commit) throw otherCommit(before.commit);
-      if (before.state === "merged" || before.merge?.blocker === "queued") return before;
-      if (before.merge === undefined) throw new GatewayError("INVALID_STATE", "The pull request is closed. Open a new one.");
-      const [method, isQueued] = [permittedMethod(before.merge, wanted), before.merge.usesQueue === true];
-      const reread = () => this.read(tenantId, record, before).catch(orElse(null));
-      reportStep("Merging the pull request");
-      await host.merge({ number, commit, method, usesQueue: isQueued }).catch(async (error: unknown) => {
-        if (!(error instanceof GatewayError)) throw error;
-        // The merge may have outlasted the request.
-        const after = await reread();
-        if (after?.state === "merged" && error.code === "INTEGRATION_UNAVAILABLE") return;
-        await this.#store(tenantId, session, after ?? before);
-        if (after !== null && after.commit !== commit) throw otherCommit(after.commit);
-        throw error.code === "INVALID_MESSAGE" ? new GatewayError("INVALID_STATE", error.message) : error;
-      });
-      const data = { number, commit, base, method, isQueued };
-      const entry = eventEntry(call.actor, {
-        type: "pull_request.merged",
-        subject: `sessions/${record.id}`,
-        data,
-        before: null,
-        after: { ...data },
-      });
-      await this.#options.storage.transact({ kind: "registry", tenantId }, [entry]);
-      const { merge, ...fields } = before;
-      const after: SessionPullRequest = isQueued
-        ? { ...fields, merge: { ...merge, ...blockedBy("queued") } }
-        : { ...fields, state: "merged" };
-      await this.#store(tenantId, session, after);
-      await this.#watch(tenantId, record, true);
-      return after;
+      if (session.record.archived && !allowArchived) throw sessionArchived();
+      await this.#change(membership.tenantId, session, actor, work);
+      return knownOf(session.record);
     }).finally(() => session.log.whenPersisted());
   }
 
+  /**
+   * Turns off the automatic merge before a branch gets another commit. The host would merge that too, although neither the agent nor every
+   * member may merge.
+   *
+   * @throws GatewayError if it stays on
+   */
+  async stopAutoMerge(tenantId: string, session: SessionRuntime, branch: string): Promise<void> {
+    const known = session.record.pullRequest;
+    if (known?.state !== "open" || known.head !== branch) return;
+    // A push needs no access to the host's API.
+    const status = await this.#hostFor(tenantId, session.record)
+      .then((host) => host.mergeStatus(known))
+      .catch(orElse(known.merge));
+    if (status?.autoMerge !== "enabled") return;
+    await this.#change(tenantId, session, BY_GATEWAY, async (change) => {
+      if (change.current.state === "open") await cancelAutoMerge(change);
+    });
+  }
+
+  async #change(tenantId: string, session: SessionRuntime, actor: Actor, work: (change: Change) => Promise<void>): Promise<void> {
+    const { record } = session;
+    const { host, current } = await this.#current(tenantId, record, knownOf(record));
+    try {
+      await work({
+        host,
+        current,
+        expectedChecks: this.#expectedChecks(record, current),
+        ownsBranch: () => this.#ownsBranch(tenantId, session, current),
+        store: (pullRequest) => this.#store(tenantId, session, pullRequest),
+        reread: () => this.#reread(tenantId, session, knownOf(record)),
+        audit: async (type, data) => {
+          const draft = { type, subject: `sessions/${record.id}`, data, before: null, after: { ...data } } as DraftOf<JournalData>;
+          await this.#options.storage.transact({ kind: "registry", tenantId }, [eventEntry(actor, draft)]);
+        },
+      });
+    } finally {
+      // The host may still complete a change that it has not confirmed.
+      this.#details.delete(record.id);
+      await this.#watch(tenantId, record, true);
+    }
+  }
+
+  /** Reads a pull request without cached details, and stores it. */
+  async #reread(tenantId: string, session: SessionRuntime, known: SessionPullRequest): Promise<SessionPullRequest> {
+    this.#details.delete(session.record.id);
+    const { canDeleteBranch: _outdated, ...read } = await this.read(tenantId, session.record, known);
+    const readTip = async () => (await this.#hostFor(tenantId, session.record)).branchCommit(read.head);
+    const tip = read.state === "merged" && (await this.#ownsBranch(tenantId, session, read)) ? await readTip().catch(orElse(null)) : null;
+    const current = { ...read, ...(tip === read.commit && { canDeleteBranch: true }) };
+    await this.#store(tenantId, session, current);
+    return current;
+  }
+
+  async #hostFor(tenantId: string, record: SessionRecord): Promise<CodeHost> {
+    return (await this.#hostOf(await this.#remoteOf(tenantId, record), record)).host;
+  }
+
   async #current(tenantId: string, record: SessionRecord, known: SessionPullRequest) {
-    const { host } = await this.#hostOf(await this.#remoteOf(tenantId, record), record);
+    const host = await this.#hostFor(tenantId, record);
     const replaced = this.#replaced.use(record.id);
     const outdated = replaced !== undefined && replaced.until > this.#options.now() ? replaced.commit : undefined;
-    const { revision, ...current } = await readCurrentState(host, known, outdated);
-    return { host, current, revision };
+    const { revision, author, ...current } = await readCurrentState(host, known, outdated);
+    return { host, current, revision, author };
   }
 
   #alone<Result>({ record: { id } }: SessionRuntime, work: () => Promise<Result>): Promise<Result> {
@@ -338,6 +366,7 @@ export class PullRequests {
       remote,
       signal,
       isUnattended: call.isAutomatic,
+      beforeUpdate: (name) => this.stopAutoMerge(remote.tenantId, session, name),
     });
     if (session.deletion !== null) throw sessionNotFound(session.record.id);
     const isProposal = target.base !== undefined;
@@ -350,15 +379,24 @@ export class PullRequests {
   }
 
   /** Returns the session's branch, unless an open pull request of a branch with its name may be somebody else's. */
-  async #searchedBranch(tenantId: string, { record, workspace: { lacksFolder } }: SessionRuntime): Promise<string | undefined> {
+  async #searchedBranch(tenantId: string, session: SessionRuntime): Promise<string | undefined> {
+    const { record } = session;
     const name = ownBranchOf(record);
     if (record.source === null || isReservedFor(record.id, name)) return name;
     if (name === record.pullRequest?.head) return undefined;
+    return (await this.#hasCreated(tenantId, session, name)) ? name : undefined;
+  }
+
+  async #ownsBranch(tenantId: string, session: SessionRuntime, { number, head }: SessionPullRequest): Promise<boolean> {
+    const { source, repository } = session.record;
+    return number !== source?.pullRequest && head !== (source ?? repository)?.ref && this.#hasCreated(tenantId, session, head);
+  }
+
+  #hasCreated(tenantId: string, { record, workspace: { lacksFolder } }: SessionRuntime, name: string): Promise<boolean> {
     const { branches, storage } = this.#options;
-    const isOwn = await (lacksFolder
+    return lacksFolder
       ? storage.files.sessions.read(tenantId, record.id, (layout) => branches.hasCreated(record.id, name, layout), ["branches"])
-      : branches.hasCreated(record.id, name));
-    return isOwn ? name : undefined;
+      : branches.hasCreated(record.id, name);
   }
 
   /** Returns the branch that a session would rather push to than its own. */
@@ -383,6 +421,7 @@ export class PullRequests {
       const names = this.#expectedChecks(session.record, pullRequest);
       this.#expected.set(session.record.id, { names, until: this.#options.now() + CHECKS_MS });
     }
+    this.#options.reader.forgetLogs(session.record.id, supersededFailures(session.record.pullRequest, pullRequest));
     session.append([{ type: "pull_request.updated", pullRequest }]);
     await this.#options.git.setFields(tenantId, session.record.id, { pullRequest });
   }
@@ -459,11 +498,6 @@ function isOfSource(url: string, source: SessionRecord["source"]): boolean {
 function knownOf({ pullRequest }: SessionRecord): SessionPullRequest {
   if (pullRequest === null) throw new GatewayError("NOT_FOUND", "The session has no pull request.");
   return pullRequest;
-}
-
-function otherCommit(commit: string): GatewayError {
-  const details = [{ path: "/commit", message: `must be ${commit}` }];
-  return new GatewayError("CONFLICT", `The newest commit of the pull request is ${commit}. Review it, and merge that one.`, { details });
 }
 
 /** Returns the branch of a folder's remote that a session began from. @throws GatewayError INVALID_MESSAGE if there is none */

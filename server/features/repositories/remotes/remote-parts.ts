@@ -20,7 +20,7 @@ export function createRemoteParts(
   { directory, git }: SessionParts,
   { github }: Integrations,
   credentials: RemotesOptions["credentials"],
-  pushes: Pick<GitAccessOptions, "push" | "onMoved">,
+  pushes: Pick<GitAccessOptions, "push" | "onPush" | "onMoved">,
 ) {
   const { layout } = storage;
   const { devMode, repositoryRoots, dataDir } = config;
@@ -44,7 +44,10 @@ export function createRemoteParts(
     fetch: (remote, refs) => mirrors.fetch(remote, refs),
     ...pushes,
     owns: (tenantId, sessionId) => !gateways.isCluster || directory.loaded(tenantId, sessionId) !== undefined,
-    onPush: (tenantId, sessionId, updates) => storage.transact({ kind: "registry", tenantId }, recordPush(sessionId, updates, now())),
+    async onPush(tenantId, sessionId, updates) {
+      await pushes.onPush(tenantId, sessionId, updates);
+      await storage.transact({ kind: "registry", tenantId }, recordPush(sessionId, updates, now()));
+    },
   });
   const files = storage.files.mirrors;
   const queue = layout.hasFileCopies ? new SerialQueue() : gateways.queue("mirrors");

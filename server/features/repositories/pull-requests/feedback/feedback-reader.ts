@@ -6,11 +6,12 @@ import type { Checkpoints } from "../../../../sessions/git/checkpoints.ts";
 import type { SessionRecord } from "../../../../sessions/session-record.ts";
 import { nullIfUnusable, orElse } from "../../failures.ts";
 import type { CodeHost, HostedCheck } from "../hosts/code-host.ts";
-import { readableEnd } from "../hosts/job-log.ts";
+import { failureLines } from "./failure-lines.ts";
 import { checkId, relocate, type Thread, toThreadView, visibleThreads } from "./feedback.ts";
 
 /** Number of failed checks whose logs are read. In a matrix of jobs, the others mostly repeat them. */
 const MAX_LOGS = 10;
+const MAX_ANNOTATIONS = 10;
 const MAX_CACHED_LOGS = 500;
 /** Number of versions of files that are read to locate the threads of a pull request. */
 const MAX_FILES = 50;
@@ -31,11 +32,17 @@ export class FeedbackReader {
   }
 
   /** Throws like a `CodeHost`. */
-  async read(tenantId: string, record: SessionRecord, host: CodeHost, pullRequest: SessionPullRequest): Promise<ReadFeedback> {
+  async read(
+    tenantId: string,
+    record: SessionRecord,
+    host: CodeHost,
+    pullRequest: SessionPullRequest,
+    author: string,
+  ): Promise<ReadFeedback> {
     const sent = pullRequest.feedback?.sent ?? [];
-    const threads = visibleThreads(await host.threads(pullRequest).catch(orElse([], "INTEGRATION_REFUSED")));
+    const threads = visibleThreads(await host.threads(pullRequest).catch(orElse([], "INTEGRATION_REFUSED")), author);
     const failed = pullRequest.checks.filter(({ state }) => state === "failed");
-    const hosted = failed.length === 0 ? [] : await host.checks(pullRequest);
+    const hosted = failed.length === 0 ? [] : (await host.checks(pullRequest)).checks;
     const checks = failed.map(async (check, index): Promise<FailedCheck> => {
       const id = checkId(pullRequest, check);
       const source = index < MAX_LOGS ? hosted.find((each) => checkId(pullRequest, each) === id) : undefined;
@@ -46,13 +53,20 @@ export class FeedbackReader {
     return { threads, feedback: { threads: located.map((thread) => toThreadView(thread, sent)), checks: withLogs } };
   }
 
-  async #log(key: string, { readLog, description }: HostedCheck): Promise<string | undefined> {
+  /** Removes the logs of checks from the cache. */
+  forgetLogs(sessionId: string, ids: readonly string[]): void {
+    for (const id of ids) this.#logs.delete(`${sessionId} ${id}`);
+  }
+
+  async #log(key: string, { readLog, readAnnotations, description }: HostedCheck): Promise<string | undefined> {
     const known = this.#logs.use(key);
     if (known !== undefined) return known;
     // Logs expire, and a token need not have access to them.
-    const log = readableEnd((await readLog?.().catch(orElse(null))) ?? "");
-    if (log !== "") this.#logs.set(key, log);
-    return log || readableEnd(description ?? "") || undefined;
+    const [log, annotations] = await Promise.all([readLog?.().catch(orElse(null)), readAnnotations?.().catch(orElse(null))]);
+    const parts = [...[...new Set(annotations)].slice(0, MAX_ANNOTATIONS), log?.trim() || description || ""];
+    const text = parts.map(failureLines).join("\n").trim();
+    if (log?.trim() && annotations !== null) this.#logs.set(key, text);
+    return text || undefined;
   }
 
   /** Moves threads to the lines that they have in a commit. They stay as they are if the session lacks the commit or the file. */

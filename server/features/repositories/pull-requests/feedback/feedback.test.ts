@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { PullRequestThread } from "../../../../../generated/gateway/types.ts";
 import { toThreads } from "../hosts/github-threads.ts";
-import { readableEnd } from "../hosts/job-log.ts";
+import { failureLines } from "./failure-lines.ts";
 import { relocate, toThreadView, visibleThreads } from "./feedback.ts";
 import { feedbackPrompt } from "./feedback-prompt.ts";
 
@@ -78,6 +78,6 @@ test("a log ends with its error, without colours, times, overwritten text and se
     "Cleaning up",
   ];
   const log = "noise\n".repeat(50_000) + lines.map((line) => `2026-03-12T09:20:00.1234567Z ${line}`).join("\n");
-  const end = readableEnd(log).split("\n");
+  const end = failureLines(log).split("\n");
   expect([end.length, ...end.slice(-5)]).toEqual([80, "noise", "failed", "100%", "TOKEN=[redacted]", "##[error]Exit 1"]);
 });

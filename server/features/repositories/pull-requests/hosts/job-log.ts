@@ -1,6 +1,4 @@
-import { stripVTControlCharacters } from "node:util";
 import { headersOf, sendRequest } from "../../../../../packages/network/fetch.ts";
-import { MAX_SCANNED_UNITS, redactSecrets } from "../../../../core/security/redact-secrets.ts";
 import { restrictedRequest } from "../../../../core/security/restricted-fetch.ts";
 
 /** Size of the end of a log that is kept while it is read, in bytes. The steps that clean up after a failure can be long. */
@@ -8,13 +6,6 @@ const KEPT_BYTES = 512 * 1024;
 /** Time for a download with its redirects, in ms. */
 const DOWNLOAD_MS = 20_000;
 const MAX_REDIRECTS = 3;
-/** Limits of the end that people and agents get, in lines and UTF-16 units. */
-const MAX_LINES = 80;
-const MAX_LENGTH = 6000;
-
-/** Times of GitHub and Gitea, and those of GitLab with their stream. */
-const TIMESTAMP = /^\ufeff?\d{4}-\d\d-\d\dT[\d:.]+Z (?:[\da-f]{2}[OE][ +])?/;
-const SECTION = /^(?:section_(?:start|end):\d+:\S*|##\[endgroup\]|::endgroup::)$/;
 
 /**
  * Downloads a log of any size, and returns a response with only its end. Logs are often in an object store, so it follows redirects.
@@ -43,17 +34,4 @@ export async function downloadEnd(networks: readonly string[], url: string, auth
     }
     return new Response(size === 0 ? null : Buffer.concat(chunks), { status, headers: headersOf(message) });
   }
-}
-
-/** Returns the last lines of a log up to its last error, as a terminal would show them, without times and recognizable secrets. Pure. */
-export function readableEnd(log: string): string {
-  const lines = log
-    .split("\n")
-    .map((line) => stripVTControlCharacters(line.slice(-MAX_SCANNED_UNITS)).replace(TIMESTAMP, "").trimEnd())
-    .map((line) => line.slice(line.lastIndexOf("\r") + 1))
-    .filter((line) => line !== "" && !SECTION.test(line));
-  const error = lines.findLastIndex((line) => line.startsWith("##[error]"));
-  // Cut after redacting, because the end of a secret is not recognized without its start.
-  const end = redactSecrets((error < 0 ? lines : lines.slice(0, error + 1)).join("\n").slice(-MAX_SCANNED_UNITS));
-  return end.split("\n").slice(-MAX_LINES).join("\n").slice(-MAX_LENGTH).toWellFormed();
 }

@@ -53,6 +53,8 @@ export interface PushRequest extends Omit<NewPush, "pushBack"> {
   readonly base?: string;
   /** For a folder: the URL of the remote that has `base`, if the push goes to a fork of that. */
   readonly baseUrl?: string | undefined;
+  /** Called before an existing branch gets another commit. A rejection prevents the push. */
+  readonly beforeUpdate?: (branch: string) => Promise<void>;
   readonly signal: AbortSignal;
 }
 
@@ -195,6 +197,7 @@ export class Pusher {
     const previous = attempt.branches.get(branch);
     if (previous === commit) return { branch, previous };
     await this.#prepare(attempt, branch);
+    await attempt.beforeUpdate?.(branch);
     const mayReplace = previous !== undefined && (replaces === previous || (isOwn && (await isRebasedIn(attempt.store, previous, commit))));
     const lease = mayReplace ? { lease: previous } : {};
     if (await pushBranch(access, { commit, branch, ...lease }, signal)) return { branch, previous };

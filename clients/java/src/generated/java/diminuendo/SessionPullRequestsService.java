@@ -15,7 +15,8 @@ public final class SessionPullRequestsService {
    * contain. The detail for {@code replaces} then names the commit by which the caller can confirm that they are replaced. Fails with
    * {@code NOT_FOUND} if the commit is not one of the session, and with {@code INVALID_STATE} if the push fails. A detail then has the path
    * {@code /body/connection} if the server cannot be reached, {@code /body/login} if it denies access, or {@code /body/serverRules} if it rejects the push.
-   * <p>Commits that {@code commit} has rebased onto a newer base are replaced without confirmation, except with {@code pushBack}.
+   * <p>Commits that {@code commit} has rebased onto a newer base are replaced without confirmation, except with {@code pushBack}. If the branch has
+   * a pull request whose automatic merge is on, the gateway first turns that off.
    * <p>For a folder whose user signs commits, the session's unsigned commits are first replaced by signed copies. Then the hook {@code pre-push} runs
    * in the session's sandbox. If either fails, so does the request, with {@code INVALID_STATE}.
    * <p><code>POST /api/v1/sessions/{sessionId}/push</code>. Requires {@code session:write}.
@@ -66,6 +67,8 @@ public final class SessionPullRequestsService {
    * writes to a branch that sessions cannot push to. Succeeds without a change if the commit is merged or queued already.
    * <p>Fails with {@code CONFLICT} and a detail for {@code /body/commit} if the pull request has another commit, and with {@code INVALID_STATE} if it is closed or
    * the server does not allow the merge; {@code merge.blocker} of the session's pull request then has the reason, if the server's API shows it.
+   * <p>The gateway reads the result back. If the server does not show it within about 15 seconds, the request fails with {@code INVALID_STATE}. The
+   * server may still merge, which {@code pull_request.updated} then reports.
    * <p><code>POST /api/v1/sessions/{sessionId}/pull-request/merge</code>. Requires {@code session:write} and {@code credential:manage}.
    */
   public SessionPullRequest merge(String sessionId, PullRequestMerge body, CallOption... options) {
@@ -83,7 +86,8 @@ public final class SessionPullRequestsService {
 
   /**
    * Replies to a thread of the session's pull request, resolves it, or does both. At the server, the author is the account of the token.
-   * Fails with {@code CONFLICT} if the thread has changed: read the feedback again. Fails with {@code INVALID_STATE} if it cannot be resolved.
+   * Fails with {@code CONFLICT} if the thread has changed: read the feedback again. Fails with {@code INVALID_STATE} if it cannot be resolved, or if
+   * the server does not show the result. The thread is resolved first, so the same request can be repeated if the reply fails.
    * <p><code>POST /api/v1/sessions/{sessionId}/pull-request/replies</code>. Requires {@code session:write}.
    */
   public SessionPullRequest reply(String sessionId, ThreadReply body, CallOption... options) {
@@ -101,7 +105,7 @@ public final class SessionPullRequestsService {
 
   /**
    * Runs failed or cancelled checks of the session's pull request again. Fails with {@code INVALID_STATE} if a named check lacks {@code canRerun},
-   * or if no check has it.
+   * if no check has it, if the pull request is not open, or if the server does not show the new run.
    * <p><code>POST /api/v1/sessions/{sessionId}/pull-request/reruns</code>. Requires {@code session:write}.
    */
   public SessionPullRequest rerunChecks(String sessionId, CheckSelection body, CallOption... options) {
@@ -110,7 +114,8 @@ public final class SessionPullRequestsService {
 
   /**
    * Deletes the branch of the session's merged pull request at its server. Succeeds without a change if it is deleted already. Fails with
-   * {@code INVALID_STATE} if the pull request is not merged or the branch is not the session's, and with {@code CONFLICT} if the branch has newer commits.
+   * {@code INVALID_STATE} if the pull request is not merged or the branch is not the session's, and with {@code CONFLICT} if the branch has newer commits
+   * or another open pull request.
    * <p><code>DELETE /api/v1/sessions/{sessionId}/pull-request/branch</code>. Requires {@code session:write}.
    */
   public SessionPullRequest deleteBranch(String sessionId, CallOption... options) {

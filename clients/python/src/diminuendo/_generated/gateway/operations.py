@@ -4503,7 +4503,8 @@ class SessionPullRequestsOperations:
         `NOT_FOUND` if the commit is not one of the session, and with `INVALID_STATE` if the push fails. A detail then has the path
         `/body/connection` if the server cannot be reached, `/body/login` if it denies access, or `/body/serverRules` if it rejects the push.
 
-        Commits that `commit` has rebased onto a newer base are replaced without confirmation, except with `pushBack`.
+        Commits that `commit` has rebased onto a newer base are replaced without confirmation, except with `pushBack`. If the branch has
+        a pull request whose automatic merge is on, the gateway first turns that off.
 
         For a folder whose user signs commits, the session's unsigned commits are first replaced by signed copies. Then the hook `pre-push` runs
         in the session's sandbox. If either fails, so does the request, with `INVALID_STATE`.
@@ -4718,6 +4719,9 @@ class SessionPullRequestsOperations:
         Fails with `CONFLICT` and a detail for `/body/commit` if the pull request has another commit, and with `INVALID_STATE` if it is closed or
         the server does not allow the merge; `merge.blocker` of the session's pull request then has the reason, if the server's API shows it.
 
+        The gateway reads the result back. If the server does not show it within about 15 seconds, the request fails with `INVALID_STATE`. The
+        server may still merge, which `pull_request.updated` then reports.
+
         `POST /api/v1/sessions/{sessionId}/pull-request/merge`. Requires `session:write` and `credential:manage`.
 
         Arguments:
@@ -4727,7 +4731,8 @@ class SessionPullRequestsOperations:
           different request, or if the first request is still being processed.
         - commit: The commit that the caller has reviewed, which must be the newest of the pull request.
         - method: One of `merge.methods` of the pull request; by default the first.
-        - auto: If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`.
+        - auto: If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`. The next push of
+          the session to the branch turns it off.
         """
         request = Request(
             "POST",
@@ -4788,7 +4793,8 @@ class SessionPullRequestsOperations:
         resolve: Optional[bool] = None,
     ) -> SessionPullRequest:
         """Replies to a thread of the session's pull request, resolves it, or does both. At the server, the author is the account of the token.
-        Fails with `CONFLICT` if the thread has changed: read the feedback again. Fails with `INVALID_STATE` if it cannot be resolved.
+        Fails with `CONFLICT` if the thread has changed: read the feedback again. Fails with `INVALID_STATE` if it cannot be resolved, or if
+        the server does not show the result. The thread is resolved first, so the same request can be repeated if the reply fails.
 
         `POST /api/v1/sessions/{sessionId}/pull-request/replies`. Requires `session:write`.
 
@@ -4877,7 +4883,7 @@ class SessionPullRequestsOperations:
         names: Optional[Sequence[str]] = None,
     ) -> SessionPullRequest:
         """Runs failed or cancelled checks of the session's pull request again. Fails with `INVALID_STATE` if a named check lacks `canRerun`,
-        or if no check has it.
+        if no check has it, if the pull request is not open, or if the server does not show the new run.
 
         `POST /api/v1/sessions/{sessionId}/pull-request/reruns`. Requires `session:write`.
 
@@ -4919,7 +4925,8 @@ class SessionPullRequestsOperations:
         session_id: SessionId,
     ) -> SessionPullRequest:
         """Deletes the branch of the session's merged pull request at its server. Succeeds without a change if it is deleted already. Fails with
-        `INVALID_STATE` if the pull request is not merged or the branch is not the session's, and with `CONFLICT` if the branch has newer commits.
+        `INVALID_STATE` if the pull request is not merged or the branch is not the session's, and with `CONFLICT` if the branch has newer commits
+        or another open pull request.
 
         `DELETE /api/v1/sessions/{sessionId}/pull-request/branch`. Requires `session:write`.
         """

@@ -557,7 +557,7 @@ class SessionPullRequest(TypedDict):
     checksProblem: NotRequired[str]
     """Explanation for people, if the gateway cannot read the checks, so that `checks` may be incomplete or outdated. Absent otherwise."""
     canDeleteBranch: NotRequired[bool]
-    """True if it is merged, and the server still has the session's branch `head`. Absent otherwise."""
+    """True if it is merged, and the server still has the session's branch `head` at `commit`. Absent otherwise."""
     feedback: NotRequired[FeedbackSummary]
     """Absent until it has had a comment or a failed check."""
     merge: NotRequired[MergeStatus]
@@ -5645,7 +5645,9 @@ class FailedCheck(TypedDict):
     url: NotRequired[str]
     """Page with the details."""
     log: NotRequired[str]
-    """End of its log, or else its description, without colours and recognizable secrets. Absent if the gateway cannot read either."""
+    """Its annotations, followed by the lines of its log around the failure or else by its description. Colours and recognizable secrets are
+    removed. Absent if the gateway can read none of these.
+    """
 
 
 class FeedbackSelection(TypedDict):
@@ -8559,9 +8561,10 @@ class PullRequestThread(TypedDict):
     id: FeedbackId
     status: Literal["new", "sent", "resolved", "note"]
     """- `new`: it waits to be sent to the agent.
-    - `sent`: the agent has received it.
+    - `sent`: the agent has received it, except for later answers of the pull request's author or through the gateway.
     - `resolved`: somebody has resolved it, or dismissed the review.
-    - `note`: an approval, or a general comment of a bot. It is sent only on request.
+    - `note`: it is sent only on request. That applies to an approval, a general comment of a bot, an answer of the pull request's author
+    or through the gateway, and comments before an approval, unless their writer still requests changes.
     """
     review: NotRequired[Literal["approved", "changesRequested"]]
     """Result of the review whose text this is. Absent for other threads."""
@@ -8602,7 +8605,9 @@ class PullRequestMerge(TypedDict):
     method: NotRequired[MergeMethod]
     """One of `merge.methods` of the pull request; by default the first."""
     auto: NotRequired[bool]
-    """If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`."""
+    """If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`. The next push of
+    the session to the branch turns it off.
+    """
 
 
 class PullRequestProposal(TypedDict):

@@ -8,7 +8,8 @@ package diminuendo.model;
  * @param name Name of the check.
  * @param status Whether the agent has received it. Values: {@code new}, {@code sent}.
  * @param url Page with the details. Optional.
- * @param log End of its log, or else its description, without colours and recognizable secrets. Absent if the gateway cannot read either. Optional.
+ * @param log Its annotations, followed by the lines of its log around the failure or else by its description. Colours and recognizable secrets are
+ * removed. Absent if the gateway can read none of these. Optional.
  */
 public record FailedCheck(
     String id,

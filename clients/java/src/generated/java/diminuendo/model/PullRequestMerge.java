@@ -8,7 +8,9 @@ import java.util.Objects;
  * Request body for merging the pull request of a session.
  * @param commit The commit that the caller has reviewed, which must be the newest of the pull request.
  * @param method One of {@code merge.methods} of the pull request; by default the first. See {@link MergeMethod}. Optional.
- * @param auto If true and the server does not allow the merge yet, turns on its automatic merge. That requires {@code merge.autoMerge}. Default: {@code false}. Optional.
+ * @param auto If true and the server does not allow the merge yet, turns on its automatic merge. That requires {@code merge.autoMerge}. The next push of
+ * the session to the branch turns it off.
+ * <p>Default: {@code false}. Optional.
  */
 public record PullRequestMerge(
     String commit,
@@ -27,7 +29,11 @@ public record PullRequestMerge(
     public Builder commit(String value) { this.commit = value; return this; }
     /** One of {@code merge.methods} of the pull request; by default the first. See {@link MergeMethod}. Optional. */
     public Builder method(String value) { this.method = value; return this; }
-    /** If true and the server does not allow the merge yet, turns on its automatic merge. That requires {@code merge.autoMerge}. Default: {@code false}. Optional. */
+    /**
+     * If true and the server does not allow the merge yet, turns on its automatic merge. That requires {@code merge.autoMerge}. The next push of
+     * the session to the branch turns it off.
+     * <p>Default: {@code false}. Optional.
+     */
     public Builder auto(boolean value) { this.auto = value; return this; }
 
     public PullRequestMerge build() { return new PullRequestMerge(Objects.requireNonNull(commit, "commit is required"), method, auto); }

@@ -9,9 +9,9 @@ import java.util.List;
  * @param id ID of a thread or failed check of a pull request. It changes with the content, for example with a reply.
  * @param status <ul>
  * <li>{@code new}: it waits to be sent to the agent.
- * <li>{@code sent}: the agent has received it.
+ * <li>{@code sent}: the agent has received it, except for later answers of the pull request's author or through the gateway.
  * <li>{@code resolved}: somebody has resolved it, or dismissed the review.
- * <li>{@code note}: an approval, or a general comment of a bot. It is sent only on request.
+ * <li>{@code note}: it is sent only on request. That applies to an approval, a general comment of a bot, an answer of the pull request's author or through the gateway, and comments before an approval, unless their writer still requests changes.
  * </ul>
  * @param review Result of the review whose text this is. Absent for other threads. Values: {@code approved}, {@code changesRequested}. Optional.
  * @param path File that it is about. Absent if it is about the whole pull request. Optional.

@@ -16,7 +16,7 @@ import java.util.List;
  * @param commit Newest commit of {@code head}.
  * @param checks Checks of that commit.
  * @param checksProblem Explanation for people, if the gateway cannot read the checks, so that {@code checks} may be incomplete or outdated. Absent otherwise. Optional.
- * @param canDeleteBranch True if it is merged, and the server still has the session's branch {@code head}. Absent otherwise. Optional.
+ * @param canDeleteBranch True if it is merged, and the server still has the session's branch {@code head} at {@code commit}. Absent otherwise. Optional.
  * @param feedback Absent until it has had a comment or a failed check. Optional.
  * @param merge Absent unless it is open, and the gateway has read the conditions for {@code commit}. Optional.
  */
