@@ -7,7 +7,7 @@ import type { Member } from "../../../core/request/membership.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
 import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
-import type { GithubRequest } from "../../integrations/github/github-client.ts";
+import { type AskGithub, unconfirmed } from "../../integrations/github/github-client.ts";
 import type { GithubIntegration } from "../../integrations/github/github-integration.ts";
 import type { UnattendedProposals } from "../../repositories/pull-requests/unattended-proposals.ts";
 import type { StoredAutomation, StoredRun } from "../automation.ts";
@@ -143,7 +143,7 @@ function isRefusal(error: unknown): boolean {
 
 /** An issue or pull request at GitHub. Its methods throw like `GithubIntegration.ask`. */
 class GithubThread {
-  readonly #ask: <Answer>(request: GithubRequest<Answer>) => Promise<Answer>;
+  readonly #ask: AskGithub;
   readonly #place: { readonly owner: string; readonly repo: string; readonly request: { readonly signal: AbortSignal } };
   readonly #number: number;
 
@@ -193,7 +193,8 @@ class GithubThread {
   /** Adds labels, and keeps those that it has. */
   async label(labels: readonly string[]): Promise<void> {
     const added = { ...this.#place, issue_number: this.#number, labels: [...labels] };
-    await this.#ask((octokit) => octokit.request("POST /repos/{owner}/{repo}/issues/{issue_number}/labels", added));
+    const all = await this.#ask((octokit) => octokit.request("POST /repos/{owner}/{repo}/issues/{issue_number}/labels", added));
+    if (!labels.every((label) => all.some(({ name }) => name.toLowerCase() === label.toLowerCase()))) throw unconfirmed(200);
   }
 
   async url(): Promise<string> {

@@ -2,7 +2,7 @@ import { ERROR_CODES } from "../../../../generated/gateway/error-codes.ts";
 import type { JobDefinition } from "../../../core/jobs/job.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import type { GithubRequest } from "../../integrations/github/github-client.ts";
+import type { AskGithub } from "../../integrations/github/github-client.ts";
 import type { GithubIntegration } from "../../integrations/github/github-integration.ts";
 import type { StoredAutomation } from "../automation.ts";
 import type { AutomationStore } from "../automation-store.ts";
@@ -14,7 +14,6 @@ export interface RedeliverJobOptions extends Pick<ModuleContext, "storage" | "no
   readonly github: Pick<GithubIntegration, "askQuietly">;
 }
 
-type Ask = <Answer>(request: GithubRequest<Answer>) => Promise<Answer>;
 type Hook = { readonly owner: string; readonly repo: string; readonly hook_id: number; readonly request: { signal: AbortSignal } };
 
 /** Time for which GitHub can repeat a delivery, in ms. */
@@ -65,7 +64,7 @@ async function redeliver(
   const [owner = "", repo = ""] = repository.split("/");
   const place = { owner, repo, request: { signal } };
   // Tokens need not have access to webhooks.
-  const ask: Ask = (request) => github.askQuietly(tenantId, { owner, name: repo }, request);
+  const ask: AskGithub = (request) => github.askQuietly(tenantId, { owner, name: repo }, request);
   const hooks = await ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/hooks", { ...place, per_page: 100 }));
   const own = hooks.filter(({ config }) => config.url?.includes(`/hooks/${automation.id}/`));
   for (const { id } of own) {
@@ -79,7 +78,7 @@ async function redeliver(
   return own.length > 0;
 }
 
-async function attemptsSince(ask: Ask, hook: Hook, since: number): Promise<DeliveryAttempt[]> {
+async function attemptsSince(ask: AskGithub, hook: Hook, since: number): Promise<DeliveryAttempt[]> {
   const attempts: DeliveryAttempt[] = [];
   let cursor: string | undefined;
   for (let page = 0; page < MAX_PAGES; page++) {

@@ -1,8 +1,10 @@
 import { randomUUID } from "node:crypto";
 import type { Octokit } from "@octokit/core";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
-import { safeMessage } from "../../../core/security/error-message.ts";
+import { safeMessage, truncate } from "../../../core/security/error-message.ts";
 import { HostNotPermittedError, restrictedFetch } from "../../../core/security/restricted-fetch.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import { conditionalFetch } from "./conditional-fetch.ts";
 
 /** Address of GitHub's API, unless a tenant has its own installation. */
@@ -13,6 +15,11 @@ const BOUNDS = { timeoutMs: 15_000, maxBytes: 8 * 1024 * 1024 };
 const MAX_WAIT_S = 5;
 /** GitHub asks for a second between writes. The plugin would wait three between comments. */
 const LIKE_OTHER_WRITES = { triggersNotification: () => false };
+/** Routes that respond with what they have created, and routes that may respond without a body. */
+const CREATES = /^POST .*\/(issues|pulls|comments|replies|reviews)$/;
+const HAS_NO_RESULT = /^DELETE |^POST .*\/(attempts|rerun|rerun-failed-jobs)$/;
+/** Link in the header `X-GitHub-SSO`. Its form is checked instead of redacting it, which could break it. */
+const SSO_LINK = /(?<=\burl=)https?:\/\/[\w.:-]+\/(?:orgs|enterprises)\/[\w-]+\/sso(?:\?authorization_request=[\w%=-]+)?/;
 
 /** Token of a tenant, and the address of the API that it is for. */
 export interface GithubAccess {
@@ -23,6 +30,15 @@ export interface GithubAccess {
 
 /** A request to GitHub. */
 export type GithubRequest<Answer> = (octokit: Octokit) => Promise<{ readonly data: Answer }>;
+
+/** Sends a request with a token. */
+export type AskGithub = <Answer>(request: GithubRequest<Answer>) => Promise<Answer>;
+
+/** Parameters that name a repository in a request. */
+export interface RepositoryPath {
+  readonly owner: string;
+  readonly repo: string;
+}
 
 /** GitHub has answered with 401, 403 or 404, so the request has changed nothing. */
 export class GithubRejection extends GatewayError {
@@ -36,12 +52,16 @@ export class GithubRejection extends GatewayError {
 
   constructor(status: 401 | 403 | 404, text: string, headers: Readonly<Record<string, string | undefined>>) {
     const reason = safeMessage(text);
+    const link = SSO_LINK.exec(headers["x-github-sso"] ?? "")?.[0];
+    const needed = /not accessible by/i.test(reason) ? permissionNames(headers["x-accepted-github-permissions"]) : "";
     const messages = {
-      401: "GitHub rejects the token. Connect GitHub again with a valid one.",
-      403: `GitHub does not permit this: ${reason}`,
+      401: `GitHub rejects the token. Connect GitHub again with a valid one. GitHub reports: ${reason}`,
+      403: `GitHub does not permit this${needed && ` without the permission ${needed}`}: ${reason}`,
       404: "GitHub has no such resource, or its token has no access to it.",
     };
-    super(status === 404 ? "NOT_FOUND" : "INTEGRATION_REFUSED", messages[status]);
+    const message =
+      link === undefined ? messages[status] : `Open ${link} to authorize the token for single sign-on. GitHub reports: ${reason}`;
+    super(status === 404 ? "NOT_FOUND" : "INTEGRATION_REFUSED", truncate(message, LIMITS.errorMessageLength));
     this.status = status;
     this.reason = reason;
     this.time = Date.parse(headers["date"] ?? "");
@@ -88,7 +108,7 @@ export class GithubClient {
     const silent = () => undefined;
     const { token, apiUrl } = this.#access;
     const send = conditionalFetch(restrictedFetch(this.#networks, undefined, BOUNDS));
-    return new Throttled({
+    const octokit = new Throttled({
       ...(typeof token === "string" && { auth: token }),
       baseUrl: apiUrl,
       userAgent: "diminuendo",
@@ -97,14 +117,20 @@ export class GithubClient {
       throttle: { id: randomUUID(), onRateLimit: mayWait, onSecondaryRateLimit: mayWait, ...LIKE_OTHER_WRITES },
       log: { debug: silent, info: silent, warn: silent, error: silent },
     });
+    // Octokit takes every status below 400 for a success, with any body.
+    octokit.hook.after("request", ({ status, data }, { method, url }) => {
+      if (!isExpected(`${method} ${url}`, status, data)) throw unconfirmed(status);
+    });
+    return octokit;
   }
 
   /** Converts a failure of a request. The texts of GitHub are made safe, because they may quote the request. */
   #reported(error: unknown): unknown {
-    if (!(error instanceof Error) || !("status" in error)) return error;
-    const { status, message } = error as Error & { readonly status: number };
-    const headers = (error as { response?: { headers: Record<string, string | undefined> } }).response?.headers;
-    if (headers === undefined) return new GatewayError("INTEGRATION_UNAVAILABLE", unreachable(error));
+    if (error instanceof GatewayError || !(error instanceof Error) || !("status" in error)) return error;
+    const { response } = error as { response?: { status: number; headers: Record<string, string | undefined>; data: unknown } };
+    if (response === undefined) return new GatewayError("INTEGRATION_UNAVAILABLE", unreachable(error));
+    const { status, headers } = response;
+    const message = reasonOf(response.data) || error.message;
     const wait = secondsToWait(status, message, headers);
     if (wait !== null) {
       this.#blockedUntil = Date.now() + wait * 1000;
@@ -113,9 +139,48 @@ export class GithubClient {
     if (status === 401 || status === 403 || status === 404) return new GithubRejection(status, message, headers);
     if (status === 410) return new GatewayError("NOT_FOUND", `GitHub no longer has this resource: ${safeMessage(message)}`);
     if (status >= 500) return new GatewayError("INTEGRATION_UNAVAILABLE", `GitHub failed with the status ${status}. Retry later.`);
-    if (status >= 400) return invalidField("", safeMessage(message), `GitHub rejects the request: ${safeMessage(message)}`);
-    return new GatewayError("INTEGRATION_UNAVAILABLE", `GitHub gave an unusable answer with the status ${status}.`);
+    return status >= 400 ? invalidRequest(message) : unconfirmed(status);
   }
+}
+
+/** Whether a response shows that GitHub has carried out a request. A proxy or a page for signing in can respond in its place. */
+function isExpected(route: string, status: number, data: unknown): boolean {
+  if (route.endsWith("/logs")) return status === 200 || status === 302;
+  if (HAS_NO_RESULT.test(route)) return [201, 202, 204].includes(status);
+  if (status > (route.endsWith("/merge-async") ? 202 : 201)) return false;
+  if (CREATES.test(route)) return isRecord(data) && typeof data["html_url"] === "string";
+  return typeof data === "object" && data !== null && !(data instanceof ArrayBuffer);
+}
+
+/** Returns the texts and the link in the body of an error. */
+function reasonOf(body: unknown): string {
+  if (Array.isArray(body)) return body.map(reasonOf).join("; ");
+  if (!isRecord(body)) return typeof body === "string" ? body : "";
+  const { message, field, code, errors, details, documentation_url: link } = body;
+  return [message ?? (field && `${field} is ${code}`), errors, details, link].map(reasonOf).filter(Boolean).join(" - ");
+}
+
+/** Names permissions for people. @param accepted as in `X-Accepted-GitHub-Permissions`: `issues=write; pull_requests=write,contents=read` */
+export function permissionNames(accepted = ""): string {
+  const choices = accepted
+    .split(";")
+    .map((all) =>
+      [...all.matchAll(/([a-z_]{1,40})=(read|write|admin)/g)]
+        .map(([, permission = "", level]) => `“${permission.replaceAll("_", " ")}: ${level}”`)
+        .join(" and "),
+    );
+  return choices.filter((choice) => choice !== "").join(" or ");
+}
+
+/** Returns the error for a request that GitHub rejects for its content. @param field that the rejection is about */
+export function invalidRequest(reason: string, field = ""): GatewayError {
+  return invalidField(field, safeMessage(reason), safeMessage(`GitHub rejects the request: ${reason}`));
+}
+
+/** Returns the error for a response that is neither a success nor a rejection. The request may have had its effect. */
+export function unconfirmed(status: number): GatewayError {
+  const advice = status >= 300 ? "If the repository has moved to another server, register its new URL." : "Check the result at GitHub.";
+  return new GatewayError("INTEGRATION_UNAVAILABLE", `GitHub gave an unusable answer with the status ${status}. ${advice}`);
 }
 
 function withBearer(send: typeof fetch, token: () => Promise<string>): typeof fetch {

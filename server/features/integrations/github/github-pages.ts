@@ -4,7 +4,7 @@ import { decodeCursor, type PageRequest } from "../../../core/request/paging.ts"
 import type { ReadPage } from "./github-login.ts";
 
 /** Number of items that GitHub is asked for at once. */
-const PER_PAGE = 100;
+export const PER_PAGE = 100;
 /** Pages of GitHub that one request reads at most, in each direction. */
 const MAX_PAGES = 5;
 
@@ -57,4 +57,13 @@ export async function pageOfGithub<Found, Item extends { readonly url?: string; 
     if (all.length < PER_PAGE) return respond(null);
   }
   return respond([first + MAX_PAGES, 0]);
+}
+
+/** Reads a whole list, up to a number of pages. */
+export async function allPages<Item>(maxPages: number, read: ReadPage<Item>): Promise<Item[]> {
+  const items: Item[] = [];
+  for (let page = 1; page <= maxPages && items.length === (page - 1) * PER_PAGE; page++) {
+    items.push(...(await read({ page, per_page: PER_PAGE })));
+  }
+  return items;
 }

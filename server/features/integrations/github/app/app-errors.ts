@@ -1,5 +1,5 @@
 import { GatewayError } from "../../../../core/request/gateway-error.ts";
-import type { GithubRejection } from "../github-client.ts";
+import { type GithubRejection, permissionNames } from "../github-client.ts";
 import type { Repository } from "../github-login.ts";
 
 /** The App has no installation with a repository. GitHub does not say whether the repository exists. */
@@ -49,20 +49,9 @@ export function notInstalledAnywhere(): GatewayError {
   return new GatewayError("INTEGRATION_REFUSED", "The GitHub App is not installed yet. Choose “Install App” in its settings at GitHub.");
 }
 
-/**
- * Names the permissions that an installation lacks. Pure.
- *
- * @param accepted as in the header `X-Accepted-GitHub-Permissions`: `issues=write; pull_requests=write,contents=read`
- */
+/** Names the permissions that an installation lacks. Pure. @param accepted see `permissionNames` */
 export function missingPermission({ owner, name }: Repository, accepted: string | undefined): GatewayError {
-  const choices = (accepted ?? "")
-    .split(";")
-    .map((all) =>
-      [...all.matchAll(/([a-z_]{1,40})=(read|write|admin)/g)]
-        .map(([, permission = "", level]) => `“${permission.replaceAll("_", " ")}: ${level}”`)
-        .join(" and "),
-    );
-  const named = choices.filter((choice) => choice !== "").join(" or ");
+  const named = permissionNames(accepted);
   const lack = `The GitHub App lacks ${named === "" ? "a permission" : `the permission ${named}`} for ${owner}/${name}.`;
   return new GatewayError("INTEGRATION_REFUSED", `${lack} Add it in the settings of the App, and accept it in those of ${owner}.`);
 }

@@ -2,10 +2,11 @@ import { GatewayError, invalidField } from "../../../../core/request/gateway-err
 import { BoundedMap } from "../../../../core/util/bounded-map.ts";
 import { GithubRejection, type GithubRequest } from "../github-client.ts";
 import type { GithubLogin, ReadPage, RejectedGitRequest, Repository } from "../github-login.ts";
+import { allPages, PER_PAGE } from "../github-pages.ts";
 import type { FoundRepository } from "../github-views.ts";
 import { AppClient, type AppOptions } from "./app-client.ts";
 import { AppRejectedError, missingPermission, NotInstalledError } from "./app-errors.ts";
-import { type FoundInstallation, Installation, installedRepositories, PER_PAGE } from "./installation.ts";
+import { type FoundInstallation, Installation, installedRepositories } from "./installation.ts";
 
 /** Number of repositories whose installation is remembered, and of installations. */
 const MAX_REMEMBERED = 1000;
@@ -117,10 +118,7 @@ export class AppLogin implements GithubLogin {
   }
 
   async #installations(): Promise<Installation[]> {
-    const found: FoundInstallation[] = [];
-    for (let page = 1; found.length === (page - 1) * PER_PAGE; page++) {
-      found.push(...(await this.#app.ask((octokit) => octokit.request("GET /app/installations", { page, per_page: PER_PAGE }))));
-    }
+    const found = await allPages(Infinity, (paging) => this.#app.ask((octokit) => octokit.request("GET /app/installations", paging)));
     return found.map((each) => this.#remembered(each));
   }
 

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { GatewayError } from "../../../../core/request/gateway-error.ts";
 import { GithubClient, GithubRejection, type GithubRequest } from "../github-client.ts";
 import type { RejectedRequest } from "../github-login.ts";
+import { PER_PAGE } from "../github-pages.ts";
 import type { FoundRepository } from "../github-views.ts";
 import type { AppClient, AppOptions } from "./app-client.ts";
 import { notInstalledAnywhere, suspended } from "./app-errors.ts";
@@ -11,8 +12,6 @@ const RENEWAL_MS = 10 * 60_000;
 /** Waits before the retries after the first one, in ms. A new token can take seconds to reach all servers of GitHub. */
 const WAITS_MS = [1000, 3000];
 
-/** Number of items that GitHub is asked for at once. */
-export const PER_PAGE = 100;
 /** Number of installations that are read at the same time. */
 const CONCURRENT_INSTALLATIONS = 8;
 

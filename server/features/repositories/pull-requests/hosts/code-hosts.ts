@@ -3,14 +3,14 @@ import { GatewayError } from "../../../../core/request/gateway-error.ts";
 import { safeMessage } from "../../../../core/security/error-message.ts";
 import { restrictedFetch } from "../../../../core/security/restricted-fetch.ts";
 import { BoundedMap } from "../../../../core/util/bounded-map.ts";
-import { GithubClient } from "../../../integrations/github/github-client.ts";
+import { type AskGithub, GithubClient } from "../../../integrations/github/github-client.ts";
 import type { GithubIntegration } from "../../../integrations/github/github-integration.ts";
 import { orElse } from "../../failures.ts";
 import type { Folder } from "../../folders/consent.ts";
 import { gitHostOf, repositoryAt } from "../../remotes/git-address.ts";
 import type { Remote } from "../../remotes/remote.ts";
 import type { CodeHost } from "./code-host.ts";
-import { type AskGithub, GithubHost } from "./github-host.ts";
+import { GithubHost } from "./github-host.ts";
 import { HostApi } from "./host-api.ts";
 import { readToken, type TokenSource } from "./own-login.ts";
 

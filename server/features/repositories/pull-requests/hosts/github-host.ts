@@ -1,75 +1,52 @@
-import type {
-  MergeBlocker,
-  MergeMethod,
-  MergeStatus,
-  PullRequestCheck,
-  SessionPullRequest,
-} from "../../../../../generated/gateway/types.ts";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { MergeStatus, SessionPullRequest } from "../../../../../generated/gateway/types.ts";
 import { GatewayError, invalidField } from "../../../../core/request/gateway-error.ts";
-import { safeMessage } from "../../../../core/security/error-message.ts";
-import { type GithubRequest, limited } from "../../../integrations/github/github-client.ts";
+import {
+  type AskGithub,
+  type GithubRequest,
+  invalidRequest,
+  type RepositoryPath,
+  unconfirmed,
+} from "../../../integrations/github/github-client.ts";
+import { allPages, PER_PAGE } from "../../../integrations/github/github-pages.ts";
 import { toPullRequest } from "../../../integrations/github/github-views.ts";
 import { orElse } from "../../failures.ts";
 import {
-  blockedBy,
   type CodeHost,
-  type HostedCheck,
+  type HostedChecks,
   type HostedPullRequest,
   type HostedThread,
   MAX_PAGES,
   type MergeRequest,
   type PullRequestFields,
-  toCheck,
 } from "./code-host.ts";
-import { toThreads } from "./github-threads.ts";
-import { downloadEnd } from "./job-log.ts";
+import { GithubChecks } from "./github-checks.ts";
+import { mutate, queryPullRequest } from "./github-graphql.ts";
+import { MERGE_FIELDS, type MergeFields, toMergeStatus } from "./github-merge-status.ts";
+import { firstLineComment, type ThreadState, toThreads } from "./github-threads.ts";
 
-/** Sends a request with a token. */
-export type AskGithub = <Answer>(request: GithubRequest<Answer>) => Promise<Answer>;
-
-const PER_PAGE = 100;
-/** By the conclusion of a check run. All others count as failures. */
-const CONCLUSIONS: Readonly<Record<string, PullRequestCheck["state"]>> = { success: "passed", neutral: "skipped", skipped: "skipped" };
-/** By the state of a commit status. */
-const STATES: Readonly<Record<string, PullRequestCheck["state"]>> = { success: "passed", pending: "pending" };
-/** By `mergeable_state`. With `unstable`, only checks that are not required have not passed. */
-const BLOCKERS: Readonly<Record<string, MergeBlocker>> = { draft: "draft", dirty: "conflict", behind: "behind", unknown: "checking" };
-
-const RESOLVED_THREADS = `reviewThreads(first: ${PER_PAGE}, after: $after) {
-  pageInfo { hasNextPage endCursor } nodes { isResolved comments(first: 1) { nodes { id } } } }`;
-const MERGE_FIELDS = "isMergeQueueEnabled isInMergeQueue reviewDecision";
-/** By the client of a token: the time at which its used-up quota for GraphQL returns. The REST API has its own quota. */
-const graphqlResets = new WeakMap<object, number>();
-const MIN_WAIT_MS = 60_000;
+const METHODS = { merge: "merge", squash: "squash", rebase: "rebase", fastForward: "rebase" } as const;
+/** Time for which a merge in the background is awaited, and the interval at which its result is read, in ms. */
+const BACKGROUND_MERGE = { timeoutMs: 120_000, intervalMs: 1000 };
+const THREAD_STATES = `reviewThreads(first: ${PER_PAGE}, after: $after) {
+  pageInfo { hasNextPage endCursor } nodes { id isResolved viewerCanResolve comments(first: 1) { nodes { id } } } }`;
 
 interface ThreadsAnswer {
   readonly reviewThreads: {
     readonly pageInfo: { readonly hasNextPage: boolean; readonly endCursor: string | null };
-    readonly nodes: readonly { readonly isResolved: boolean; readonly comments: { readonly nodes: readonly { readonly id: string }[] } }[];
+    readonly nodes: readonly ThreadState[];
   };
 }
 
-interface GraphqlFailure extends Error {
-  readonly errors?: readonly { readonly type?: string }[];
-  readonly data?: Pick<GraphqlFailure, "errors"> | null;
-  readonly headers?: Readonly<Record<string, string>>;
-  readonly response?: Pick<GraphqlFailure, "headers">;
-}
-
-interface MergeAnswer {
-  readonly isMergeQueueEnabled?: boolean;
-  readonly isInMergeQueue?: boolean;
-  readonly reviewDecision?: string | null;
-}
-
-/** Pull requests, reviews, check runs and commit statuses at GitHub. Prefers the REST API, whose unchanged answers cost no quota. */
+/** Pull requests at GitHub. Prefers the REST API, whose unchanged answers cost no quota. */
 export class GithubHost implements CodeHost {
   readonly #ask: AskGithub;
   /** Like `#ask`, but a rejection is no failure of the tenant's integration: tokens need not have access to checks, or the right to merge. */
   readonly #askQuietly: AskGithub;
-  readonly #repository: { readonly owner: string; readonly repo: string };
+  readonly #repository: RepositoryPath;
+  readonly #checks: GithubChecks;
   readonly #networks: readonly string[];
-  readonly #fork: { readonly owner: string; readonly repo: string } | undefined;
+  readonly #fork: RepositoryPath | undefined;
   #isFork: boolean | undefined;
 
   /** @param path `OWNER/NAME` @param networks private networks in which logs may be @param fork see `upstream` */
@@ -79,11 +56,12 @@ export class GithubHost implements CodeHost {
     this.#ask = ask;
     this.#askQuietly = askQuietly;
     this.#repository = { owner, repo };
+    this.#checks = new GithubChecks(askQuietly, this.#repository, networks);
     this.#networks = networks;
   }
 
   async upstream(path: string): Promise<CodeHost | null> {
-    this.#isFork ??= (await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}", { ...this.#repository }))).fork;
+    this.#isFork ??= (await this.#settings()).fork;
     return this.#isFork ? new GithubHost(this.#ask, this.#askQuietly, path, this.#networks, this) : null;
   }
 
@@ -96,7 +74,7 @@ export class GithubHost implements CodeHost {
   }
 
   async #list(head: string, state: "open" | "merged"): Promise<HostedPullRequest[]> {
-    const { owner } = this.#fork ?? this.#repository;
+    const { owner } = await this.#currentPath(this.#fork);
     const query = {
       ...this.#repository,
       state: state === "open" ? state : "closed",
@@ -112,8 +90,8 @@ export class GithubHost implements CodeHost {
   }
 
   async create(head: string, fields: PullRequestFields): Promise<HostedPullRequest> {
-    const { owner, repo } = this.#fork ?? {};
-    const from = owner === undefined ? { head } : { head: `${owner}:${head}`, head_repo: `${owner}/${repo}` };
+    const fork = this.#fork && (await this.#currentPath(this.#fork));
+    const from = fork === undefined ? { head } : { head: `${fork.owner}:${head}`, head_repo: `${fork.owner}/${fork.repo}` };
     return toHostedPullRequest(
       await this.#ask((octokit) => octokit.request("POST /repos/{owner}/{repo}/pulls", { ...this.#repository, ...from, ...fields })),
     );
@@ -125,13 +103,12 @@ export class GithubHost implements CodeHost {
     return toHostedPullRequest(await this.#ask((octokit) => octokit.request("PATCH /repos/{owner}/{repo}/pulls/{pull_number}", change)));
   }
 
-  async checks({ commit }: { commit: string }): Promise<HostedCheck[]> {
-    const lists = await Promise.allSettled([this.#checkRuns(commit), this.#statuses(commit)]);
-    const failures = lists.flatMap((list) => (list.status === "rejected" ? [list.reason as unknown] : []));
-    // A token may have access to only one of the two.
-    const isForbidden = (error: unknown) => error instanceof GatewayError && error.code === "INTEGRATION_REFUSED";
-    if (failures.length === lists.length || !failures.every(isForbidden)) throw failures[0];
-    return lists.flatMap((list) => (list.status === "fulfilled" ? list.value : []));
+  checks(pullRequest: Pick<SessionPullRequest, "number" | "commit">): Promise<HostedChecks> {
+    return this.#checks.list(pullRequest);
+  }
+
+  rerun(key: string): Promise<void> {
+    return this.#checks.rerun(key);
   }
 
   async threads({ number }: { number: number }): Promise<HostedThread[]> {
@@ -139,7 +116,8 @@ export class GithubHost implements CodeHost {
       { ...this.#repository, pull_number: number },
       { ...this.#repository, issue_number: number },
     ];
-    const list = <Item>(request: (paging: object) => GithubRequest<Item[]>) => allPages((paging) => this.#askQuietly(request(paging)));
+    const list = <Item>(request: (paging: object) => GithubRequest<Item[]>) =>
+      allPages(MAX_PAGES, (paging) => this.#askQuietly(request(paging)));
     const reviews = await list(
       (paging) => (octokit) => octokit.request("GET /repos/{owner}/{repo}/pulls/{pull_number}/reviews", { ...pull, ...paging }),
     );
@@ -149,118 +127,136 @@ export class GithubHost implements CodeHost {
     const general = await list(
       (paging) => (octokit) => octokit.request("GET /repos/{owner}/{repo}/issues/{issue_number}/comments", { ...issue, ...paging }),
     );
-    return toThreads({ reviews, onLines, general, resolved: new Set(onLines.length === 0 ? [] : await this.#resolved(number)) });
+    return toThreads({ reviews, onLines, general, states: onLines.length === 0 ? [] : await this.#threadStates(number) });
   }
 
-  async mergeStatus({ number, checks }: Pick<SessionPullRequest, "number" | "checks">): Promise<MergeStatus> {
-    const { draft, mergeable_state: state, base } = await this.#read(number);
-    const settings = await this.#askQuietly((octokit) => octokit.request("GET /repos/{owner}/{repo}", this.#repository));
-    const methods = await this.#methods(base.ref, {
-      merge: settings.allow_merge_commit,
-      squash: settings.allow_squash_merge,
-      rebase: settings.allow_rebase_merge,
-    });
-    // As for the author of a fork. For the token of an App, all permissions can be false.
-    if (settings.permissions?.pull && !settings.permissions.push) return { methods, ...blockedBy("permission") };
-    const blocker = draft ? "draft" : BLOCKERS[state];
-    if (blocker !== undefined && blocker !== "behind") return { methods, ...blockedBy(blocker) };
-    // A server that is too old for merge queues rejects the query.
-    const more = await this.#query<MergeAnswer>(number, MERGE_FIELDS).catch(orElse<MergeAnswer>({}, "INVALID_MESSAGE", "NOT_FOUND"));
-    const status = { methods, ...(more.isMergeQueueEnabled && { usesQueue: true }) };
-    if (more.isInMergeQueue) return { ...status, ...blockedBy("queued") };
-    if (state !== "blocked") return { ...status, ...blockedBy(status.usesQueue ? undefined : blocker) };
-    if (more.reviewDecision === "CHANGES_REQUESTED") return { ...status, ...blockedBy("review", "A reviewer has requested changes.") };
-    if (more.reviewDecision === "REVIEW_REQUIRED") return { ...status, ...blockedBy("review") };
-    if (checks.some((check) => check.state === "failed" || check.state === "pending")) return { ...status, ...blockedBy("checks") };
-    // The need to use the queue can be the only rule. Adding it there bypasses none.
-    return { ...status, ...blockedBy(status.usesQueue ? undefined : "other") };
-  }
-
-  async merge({ number, commit, method, usesQueue }: MergeRequest): Promise<void> {
-    if (usesQueue) {
-      const input = "input: { pullRequestId: $id, expectedHeadOid: $commit }";
-      const mutation = `mutation ($id: ID!, $commit: GitObjectID!) { enqueuePullRequest(${input}) { clientMutationId } }`;
-      await graphql(this.#askQuietly, mutation, { id: (await this.#read(number)).node_id, commit });
+  async reply(number: number, thread: HostedThread, body: string): Promise<void> {
+    const first = firstLineComment(thread);
+    if (first === null) {
+      const comment = { ...this.#repository, issue_number: number, body };
+      await this.#askQuietly((octokit) => octokit.request("POST /repos/{owner}/{repo}/issues/{issue_number}/comments", comment));
       return;
+    }
+    const reply = { ...this.#repository, pull_number: number, comment_id: first, body };
+    await this.#askQuietly((octokit) =>
+      octokit.request("POST /repos/{owner}/{repo}/pulls/{pull_number}/comments/{comment_id}/replies", reply),
+    );
+  }
+
+  resolve(_number: number, key: string): Promise<void> {
+    return mutate(this.#askQuietly, "resolveReviewThread", { threadId: key });
+  }
+
+  async requestReview(number: number, names: readonly string[]): Promise<void> {
+    const { teams = [], reviewers = [] } = Object.groupBy(names, (name) => (name.includes("/") ? "teams" : "reviewers"));
+    const { owner } = await this.#currentPath();
+    if (!teams.every((team) => team.toLowerCase().startsWith(`${owner.toLowerCase()}/`))) {
+      throw invalidField("/reviewers", `must be accounts, or teams of ${owner}`, `Only teams of ${owner} can review in this repository.`);
     }
     const fields = {
       ...this.#repository,
       pull_number: number,
-      sha: commit,
-      merge_method: method === "fastForward" ? "rebase" : method,
-    } as const;
-    await this.#askQuietly((octokit) => octokit.request("PUT /repos/{owner}/{repo}/pulls/{pull_number}/merge", fields));
+      reviewers,
+      team_reviewers: teams.map((team) => team.slice(owner.length + 1)),
+    };
+    await this.#askQuietly((octokit) => octokit.request("POST /repos/{owner}/{repo}/pulls/{pull_number}/requested_reviewers", fields));
   }
 
-  /** Returns the methods that both the repository and the rules of a branch permit. */
-  async #methods(branch: string, allowed: Record<Exclude<MergeMethod, "fastForward">, boolean | undefined>): Promise<MergeMethod[]> {
-    const rules = await this.#askQuietly((octokit) =>
-      octokit.request("GET /repos/{owner}/{repo}/rules/branches/{branch}", { ...this.#repository, branch, per_page: PER_PAGE }),
+  async mergeStatus({ number, checks }: Pick<SessionPullRequest, "number" | "checks">): Promise<MergeStatus> {
+    const [pull, settings] = await Promise.all([this.#read(number), this.#settings()]);
+    const path = { owner: settings.owner.login, repo: settings.name };
+    const branch = (pull.stack ?? pull).base.ref;
+    const rules = await allPages(MAX_PAGES, (paging) =>
+      this.#askQuietly((octokit) => octokit.request("GET /repos/{owner}/{repo}/rules/branches/{branch}", { ...path, branch, ...paging })),
     ).catch(orElse([], "NOT_FOUND", "INTEGRATION_REFUSED"));
-    const isRuledOut = (method: keyof typeof allowed) =>
-      rules.some((rule) => {
-        if (rule.type === "required_linear_history") return method === "merge";
-        if (rule.type === "merge_queue") return rule.parameters !== undefined && rule.parameters.merge_method.toLowerCase() !== method;
-        return rule.type === "pull_request" && rule.parameters?.allowed_merge_methods?.includes(method) === false;
-      });
-    return (["merge", "squash", "rebase"] as const).filter((method) => allowed[method] !== false && !isRuledOut(method));
+    if (pull.draft) return toMergeStatus({ pull, settings, rules, checks });
+    // A server that is too old for merge queues rejects the query.
+    const fields = await queryPullRequest<MergeFields>(this.#askQuietly, MERGE_FIELDS, { ...path, number }).catch(
+      orElse({}, "INVALID_MESSAGE", "NOT_FOUND", "INTEGRATION_REFUSED"),
+    );
+    return toMergeStatus({ ...fields, pull, settings, rules, checks });
   }
 
-  /** Returns the node IDs of the first comments of resolved threads, which the REST API does not show. */
-  async #resolved(number: number): Promise<string[]> {
-    const ids: string[] = [];
+  async merge(request: MergeRequest): Promise<void> {
+    const { number, commit, method, usesQueue } = request;
+    const { node_id: pullRequestId, stack } = await this.#read(number);
+    if (stack) return this.#mergeInBackground(request);
+    if (usesQueue) return mutate(this.#askQuietly, "enqueuePullRequest", { pullRequestId, expectedHeadOid: commit });
+    const fields = { ...this.#repository, pull_number: number, sha: commit, merge_method: METHODS[method] };
+    const { merged } = await this.#askQuietly((octokit) => octokit.request("PUT /repos/{owner}/{repo}/pulls/{pull_number}/merge", fields));
+    if (!merged) throw unconfirmed(200);
+  }
+
+  async enableAutoMerge({ number, commit, method }: MergeRequest): Promise<void> {
+    const input = {
+      pullRequestId: (await this.#read(number)).node_id,
+      expectedHeadOid: commit,
+      mergeMethod: METHODS[method].toUpperCase(),
+    };
+    await mutate(this.#askQuietly, "enablePullRequestAutoMerge", input);
+  }
+
+  async cancelAutoMerge(number: number): Promise<void> {
+    await mutate(this.#askQuietly, "disablePullRequestAutoMerge", { pullRequestId: (await this.#read(number)).node_id });
+  }
+
+  branchCommit(branch: string): Promise<string | null> {
+    const ref = { ...(this.#fork ?? this.#repository), ref: `heads/${branch}` };
+    const found = this.#askQuietly((octokit) => octokit.request("GET /repos/{owner}/{repo}/git/ref/{ref}", ref));
+    return found.then(({ object }) => object.sha, orElse(null, "NOT_FOUND"));
+  }
+
+  async deleteBranch(branch: string): Promise<void> {
+    const path = this.#fork ?? this.#repository;
+    // GitHub can close the pull requests whose base is deleted through its API.
+    const [dependent] = await this.#askQuietly((octokit) => octokit.request("GET /repos/{owner}/{repo}/pulls", { ...path, base: branch }));
+    if (dependent?.base.ref === branch) {
+      throw new GatewayError("INVALID_MESSAGE", `The branch is the base of pull request #${dependent.number}. Change that base first.`);
+    }
+    await this.#askQuietly((octokit) =>
+      octokit.request("DELETE /repos/{owner}/{repo}/git/refs/{ref}", { ...path, ref: `heads/${branch}` }),
+    );
+  }
+
+  /** Uses the only API that merges a pull request of a stack. It checks the rules after it has accepted the request. */
+  async #mergeInBackground({ number, commit, method, usesQueue }: MergeRequest): Promise<void> {
+    const pull = { ...this.#repository, pull_number: number };
+    const fields = { ...pull, sha: commit, ...(!usesQueue && { merge_method: METHODS[method] }) };
+    let result = await this.#askQuietly((octokit) => octokit.request("PUT /repos/{owner}/{repo}/pulls/{pull_number}/merge-async", fields));
+    const deadline = Date.now() + BACKGROUND_MERGE.timeoutMs;
+    while (result.status === "pending" && "uuid" in result.details) {
+      if (Date.now() > deadline)
+        throw new GatewayError("INTEGRATION_UNAVAILABLE", "GitHub is still merging. Check the pull request later.");
+      await sleep(BACKGROUND_MERGE.intervalMs);
+      const path = { ...pull, uuid: result.details.uuid };
+      result = await this.#askQuietly((octokit) =>
+        octokit.request("GET /repos/{owner}/{repo}/pulls/{pull_number}/merge-async/{uuid}", path),
+      );
+    }
+    if (result.status === "failed") throw invalidRequest(result.details.message);
+    if (result.status !== "merged" && result.status !== "enqueued") throw unconfirmed(200);
+  }
+
+  async #threadStates(number: number): Promise<ThreadState[]> {
+    const pull = { ...(await this.#currentPath()), number };
+    const states: ThreadState[] = [];
     for (let page = 1, after: string | null = null; page <= MAX_PAGES; page++) {
-      const { reviewThreads: threads }: ThreadsAnswer = await this.#query<ThreadsAnswer>(number, RESOLVED_THREADS, { after });
-      ids.push(...threads.nodes.flatMap(({ isResolved, comments }) => (isResolved ? comments.nodes.map(({ id }) => id) : [])));
+      const { reviewThreads: threads }: ThreadsAnswer = await queryPullRequest(this.#askQuietly, THREAD_STATES, { ...pull, after });
+      states.push(...threads.nodes);
       if (!threads.pageInfo.hasNextPage) break;
       after = threads.pageInfo.endCursor;
     }
-    return ids;
+    return states;
   }
 
-  /** Reads fields of a pull request from the GraphQL API. */
-  async #query<Answer>(number: number, fields: string, paging?: { after: string | null }): Promise<Answer> {
-    const query = `query ($owner: String!, $repo: String!, $number: Int!${paging ? ", $after: String" : ""}) {
-      repository(owner: $owner, name: $repo) { pullRequest(number: $number) { ${fields} } } }`;
-    const variables = { ...this.#repository, number, ...paging };
-    return (await graphql<{ repository: { pullRequest: Answer } }>(this.#askQuietly, query, variables)).repository.pullRequest;
+  /** Returns the present owner and name of a repository. Redirects correct only the path of a request, not its query or body. */
+  async #currentPath(repository?: RepositoryPath): Promise<RepositoryPath> {
+    const { owner, name } = await this.#settings(repository);
+    return { owner: owner.login, repo: name };
   }
 
-  /** Reads the log of a job of Actions, whose ID is that of its check run. GitHub redirects to a signed URL. */
-  async #log(id: number): Promise<string | null> {
-    const job = { ...this.#repository, job_id: id };
-    const { headers, data } = await this.#askQuietly(async (octokit) => ({
-      data: await octokit.request("GET /repos/{owner}/{repo}/actions/jobs/{job_id}/logs", job),
-    }));
-    // The client has followed a redirect within the server.
-    if (headers.location === undefined) return typeof data === "string" ? data : null;
-    const response = await downloadEnd(this.#networks, headers.location).catch(() => null);
-    return response?.ok ? response.text() : null;
-  }
-
-  #checkRuns(ref: string): Promise<HostedCheck[]> {
-    return allPages(async (paging) => {
-      const { check_runs: runs } = await this.#askQuietly((octokit) =>
-        octokit.request("GET /repos/{owner}/{repo}/commits/{ref}/check-runs", { ...this.#repository, ref, ...paging }),
-      );
-      return runs.map(({ name, status, conclusion, html_url: url, id, app, output }) => ({
-        ...toCheck(name, status === "completed" ? (CONCLUSIONS[conclusion ?? ""] ?? "failed") : "pending", url),
-        description: [output?.title, output?.summary, output?.text].filter(Boolean).join("\n"),
-        ...(app?.slug === "github-actions" && { readLog: () => this.#log(Number(id)) }),
-      }));
-    });
-  }
-
-  #statuses(ref: string): Promise<HostedCheck[]> {
-    return allPages(async (paging) => {
-      const { statuses } = await this.#askQuietly((octokit) =>
-        octokit.request("GET /repos/{owner}/{repo}/commits/{ref}/status", { ...this.#repository, ref, ...paging }),
-      );
-      return statuses.map(({ context, state, target_url: url, description }) => ({
-        ...toCheck(context, STATES[state] ?? "failed", url),
-        description,
-      }));
-    });
+  #settings(repository = this.#repository) {
+    return this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}", { ...repository }));
   }
 
   #read(number: number) {
@@ -271,39 +267,9 @@ export class GithubHost implements CodeHost {
 
   /** Only GitHub's GraphQL API can change this. */
   async #setDraft(number: number, draft: boolean): Promise<void> {
-    const { node_id: id } = await this.#read(number);
     const mutation = draft ? "convertPullRequestToDraft" : "markPullRequestReadyForReview";
-    const query = `mutation ($id: ID!) { ${mutation}(input: { pullRequestId: $id }) { clientMutationId } }`;
-    await graphql(this.#ask, query, { id }, "/draft");
+    await mutate(this.#ask, mutation, { pullRequestId: (await this.#read(number)).node_id }, "/draft");
   }
-}
-
-/** Sends a request to the GraphQL API, which reports errors with the status 200. @param field that a rejection is about */
-function graphql<Answer>(ask: AskGithub, query: string, variables: Record<string, unknown>, field = ""): Promise<Answer> {
-  return ask(async (octokit) => {
-    const wait = (graphqlResets.get(octokit) ?? 0) - Date.now();
-    if (wait > 0) throw limited(wait);
-    const data = await octokit.graphql<Answer>(query, variables).catch((error: GraphqlFailure) => {
-      // The plugin for throttling throws its own error, but not for GitHub Enterprise Server.
-      if ((error.errors ?? error.data?.errors)?.some(({ type }) => type === "RATE_LIMITED")) {
-        const reset = Number((error.headers ?? error.response?.headers)?.["x-ratelimit-reset"]) * 1000 || 0;
-        const duration = Math.max(reset - Date.now(), MIN_WAIT_MS);
-        graphqlResets.set(octokit, Date.now() + duration);
-        throw limited(duration);
-      }
-      if (error.name !== "GraphqlResponseError") throw error;
-      throw invalidField(field, "cannot be changed", `GitHub rejects the request: ${safeMessage(error.message)}`);
-    });
-    return { data };
-  });
-}
-
-async function allPages<Item>(read: (paging: { page: number; per_page: number }) => Promise<Item[]>): Promise<Item[]> {
-  const items: Item[] = [];
-  for (let page = 1; page <= MAX_PAGES && items.length === (page - 1) * PER_PAGE; page++) {
-    items.push(...(await read({ page, per_page: PER_PAGE })));
-  }
-  return items;
 }
 
 function toHostedPullRequest(

@@ -5,6 +5,9 @@ interface Comment {
   readonly user: { readonly login: string; readonly type: string } | null;
   readonly body?: string;
   readonly html_url: string;
+  readonly created_at?: string;
+  /** A review has this instead of `created_at`. */
+  readonly submitted_at?: string;
   /** Set if somebody has hidden it, for example as spam. */
   readonly minimized?: object | null;
 }
@@ -24,19 +27,27 @@ interface LineComment extends Comment {
   readonly original_start_line?: number | null;
 }
 
+/** State of a thread on lines, which only the GraphQL API shows. */
+export interface ThreadState {
+  readonly id: string;
+  readonly isResolved: boolean;
+  readonly viewerCanResolve: boolean;
+  /** Has the node ID of the first comment. */
+  readonly comments: { readonly nodes: readonly { readonly id: string }[] };
+}
+
 /** The three lists in which GitHub has the comments of a pull request. */
 interface CommentLists {
   readonly reviews: readonly (Comment & { readonly state: string })[];
   readonly onLines: readonly LineComment[];
   readonly general: readonly Comment[];
-  /** Node IDs of the first comments of resolved threads. */
-  readonly resolved: ReadonlySet<string>;
+  readonly states: readonly ThreadState[];
 }
 
 const REVIEW_RESULTS: Readonly<Record<string, HostedThread["review"]>> = { APPROVED: "approved", CHANGES_REQUESTED: "changesRequested" };
 
 /** Returns the threads of a pull request, without the review that the token's user is still writing. Pure. */
-export function toThreads({ reviews, onLines, general, resolved }: CommentLists): HostedThread[] {
+export function toThreads({ reviews, onLines, general, states }: CommentLists): HostedThread[] {
   const pending = new Set<number | bigint | null>(reviews.filter(({ state }) => state === "PENDING").map(({ id }) => id));
   const published = onLines.filter((comment) => !pending.has(comment.pull_request_review_id));
   return [
@@ -46,7 +57,7 @@ export function toThreads({ reviews, onLines, general, resolved }: CommentLists)
     ...[...Map.groupBy(published, (comment) => comment.in_reply_to_id ?? comment.id).values()].flatMap((thread) =>
       thread.slice(0, 1).map((first) => ({
         ...toThread("line", first),
-        isResolved: resolved.has(first.node_id),
+        ...resolutionOf(states.find(({ comments }) => comments.nodes[0]?.id === first.node_id)),
         path: first.path,
         lines: linesOf(first),
         comments: thread.map(toComment),
@@ -54,6 +65,16 @@ export function toThreads({ reviews, onLines, general, resolved }: CommentLists)
     ),
     ...general.map((each) => toThread("comment", each)),
   ];
+}
+
+/** Returns the ID of the first comment of a thread on lines; null for other threads, which have no replies. */
+export function firstLineComment({ key }: HostedThread): number | null {
+  const [kind, id] = key.split(" ");
+  return kind === "line" ? Number(id) : null;
+}
+
+function resolutionOf(state: ThreadState | undefined): Pick<HostedThread, "isResolved" | "resolveKey"> {
+  return { isResolved: state?.isResolved ?? false, resolveKey: state?.viewerCanResolve ? state.id : undefined };
 }
 
 function linesOf(comment: LineComment): CommentedLines | undefined {
@@ -67,6 +88,6 @@ function toThread(kind: string, found: Comment): HostedThread {
   return { key: `${kind} ${found.id}`, isResolved: found.minimized != null, url: found.html_url, comments: [toComment(found)] };
 }
 
-function toComment({ user, body }: Comment): HostedThread["comments"][number] {
-  return { author: user?.login ?? "ghost", body: body ?? "", ...(user?.type === "Bot" && { isBot: true }) };
+function toComment({ user, body, submitted_at = "", created_at: createdAt = submitted_at }: Comment): HostedThread["comments"][number] {
+  return { author: user?.login ?? "ghost", body: body ?? "", createdAt, ...(user?.type === "Bot" && { isBot: true }) };
 }

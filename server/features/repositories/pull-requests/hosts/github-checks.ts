@@ -1,0 +1,175 @@
+import type { PullRequestCheck, SessionPullRequest } from "../../../../../generated/gateway/types.ts";
+import type { AskGithub, RepositoryPath } from "../../../integrations/github/github-client.ts";
+import { allPages } from "../../../integrations/github/github-pages.ts";
+import { orElse } from "../../failures.ts";
+import { type HostedCheck, type HostedChecks, MAX_PAGES, toCheck } from "./code-host.ts";
+import { downloadEnd } from "./job-log.ts";
+
+/** By the conclusion of a run. All others count as failures, unless they are in `CANCELLED`. */
+const CONCLUSIONS: Readonly<Record<string, PullRequestCheck["state"]>> = { success: "passed", neutral: "skipped", skipped: "skipped" };
+const CANCELLED: readonly unknown[] = ["cancelled", "stale"];
+/** By the state of a commit status. */
+const STATES: Readonly<Record<string, PullRequestCheck["state"]>> = { success: "passed", pending: "pending" };
+const OTHER_APPS = "GitHub reports a check that has not passed. The token cannot read the checks of other apps than Actions.";
+
+/** The common fields of check runs, workflow runs and jobs. */
+interface Run {
+  readonly id: number | bigint;
+  readonly name?: string | null;
+  readonly status: string | null;
+  readonly conclusion: string | null;
+  readonly html_url: string | null;
+}
+
+interface WorkflowRun extends Run {
+  readonly workflow_id: number;
+  readonly event: string;
+  readonly check_suite_id?: number;
+  /** Start of its latest attempt. */
+  readonly run_started_at?: string;
+}
+
+/** Check runs, workflow runs and commit statuses at GitHub. Its methods are those of a `CodeHost`. */
+export class GithubChecks {
+  readonly #ask: AskGithub;
+  readonly #repository: RepositoryPath;
+  readonly #networks: readonly string[];
+
+  /** @param networks private networks in which logs may be */
+  constructor(ask: AskGithub, repository: RepositoryPath, networks: readonly string[]) {
+    this.#ask = ask;
+    this.#repository = repository;
+    this.#networks = networks;
+  }
+
+  async list({ number, commit }: Pick<SessionPullRequest, "number" | "commit">): Promise<HostedChecks> {
+    // Each list needs its own permission. A fine-grained token cannot have the one for check runs.
+    const unreadable = orElse(null, "INTEGRATION_REFUSED");
+    const [suites, runs, statuses] = await Promise.all([
+      this.#checkRuns(commit).catch(unreadable),
+      // A server can have Actions turned off.
+      this.#workflowRuns(commit).catch(orElse([], "NOT_FOUND")).catch(unreadable),
+      this.#statuses(commit).catch(unreadable),
+    ]);
+    const ofWorkflows = newestRuns(runs ?? []).map(async (run) =>
+      checksOfRun(run, suites === null ? await this.#jobs(run) : (suites.get(run.check_suite_id) ?? [])),
+    );
+    const others = [...(suites ?? [])].flatMap(([id, checks]) => (runs?.some((run) => run.check_suite_id === id) ? [] : checks));
+    const checks = [...(await Promise.all(ofWorkflows)).flat(), ...others, ...(statuses ?? [])];
+    const missing = [...(suites === null && runs === null ? ["Actions"] : []), ...(statuses === null ? ["Commit statuses"] : [])];
+    if (missing.length > 0)
+      return { checks, problem: `The token cannot read all checks. Give it read access to ${missing.join(" and ")}.` };
+    const hasHiddenCheck = suites === null && checks.every(isSatisfied) && (await this.#isUnstable(number, commit));
+    return { checks, ...(hasHiddenCheck && { problem: OTHER_APPS }) };
+  }
+
+  async rerun(key: string): Promise<void> {
+    const [scope, id] = key.split(" ");
+    const run = { ...this.#repository, run_id: Number(id) };
+    await this.#ask((octokit) =>
+      scope === "all"
+        ? octokit.request("POST /repos/{owner}/{repo}/actions/runs/{run_id}/rerun", run)
+        : octokit.request("POST /repos/{owner}/{repo}/actions/runs/{run_id}/rerun-failed-jobs", run),
+    );
+  }
+
+  /** Returns the check runs by the ID of their suite. Each workflow run has its own suite. */
+  async #checkRuns(ref: string): Promise<Map<number | undefined, HostedCheck[]>> {
+    const runs = await allPages(MAX_PAGES, async (paging) => {
+      const query = { ...this.#repository, ref, ...paging };
+      return (await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/commits/{ref}/check-runs", query))).check_runs;
+    });
+    const toHostedCheck = ({ app, output, ...run }: (typeof runs)[number]): HostedCheck => ({
+      ...checkOf(run),
+      description: [output.title, output.summary, output.text].filter(Boolean).join("\n"),
+      ...(app?.slug === "github-actions" && { readLog: () => this.#log(run) }),
+      ...(output.annotations_count > 0 && { readAnnotations: () => this.#annotations(run) }),
+    });
+    const suites = Map.groupBy(runs, (run) => run.check_suite?.id);
+    return new Map([...suites].map(([id, ofSuite]) => [id, ofSuite.map(toHostedCheck)]));
+  }
+
+  #workflowRuns(commit: string): Promise<WorkflowRun[]> {
+    return allPages(MAX_PAGES, async (paging) => {
+      const query = { ...this.#repository, head_sha: commit, ...paging };
+      return (await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/actions/runs", query))).workflow_runs;
+    });
+  }
+
+  #jobs({ id }: Run): Promise<HostedCheck[]> {
+    return allPages(MAX_PAGES, async (paging) => {
+      const query = { ...this.#repository, run_id: Number(id), ...paging };
+      const { jobs } = await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/actions/runs/{run_id}/jobs", query));
+      return jobs.map((job) => ({ ...checkOf(job), readLog: () => this.#log(job) }));
+    });
+  }
+
+  #statuses(ref: string): Promise<HostedCheck[]> {
+    return allPages(MAX_PAGES, async (paging) => {
+      const query = { ...this.#repository, ref, ...paging };
+      const { statuses } = await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/commits/{ref}/status", query));
+      return statuses.map(({ context, state, target_url: url, description }) => ({
+        ...toCheck(context, STATES[state] ?? "failed", url),
+        description,
+      }));
+    });
+  }
+
+  /** Whether GitHub allows the merge of a commit although a check has not passed. */
+  async #isUnstable(number: number, commit: string): Promise<boolean> {
+    const path = { ...this.#repository, pull_number: number };
+    const pull = await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/pulls/{pull_number}", path));
+    return pull.head.sha === commit && pull.mergeable_state === "unstable";
+  }
+
+  /** Reads the annotations of a check run. Warnings are left out if there are failures. */
+  async #annotations({ id }: Run): Promise<string[]> {
+    const query = { ...this.#repository, check_run_id: Number(id), per_page: 100 };
+    const all = await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/check-runs/{check_run_id}/annotations", query));
+    const failures = all.filter(({ annotation_level: level }) => level === "failure");
+    return (failures.length > 0 ? failures : all).map(({ path, start_line: line, title, message }) =>
+      // Actions uses this path for messages that are about no file.
+      [path !== ".github" && `${path}:${line}`, title, message].filter(Boolean).join(": ").replace(/\s+/g, " "),
+    );
+  }
+
+  /** Reads the log of a job of Actions, whose ID is that of its check run. GitHub redirects to a signed URL. */
+  async #log({ id }: Run): Promise<string | null> {
+    const job = { ...this.#repository, job_id: Number(id) };
+    const { headers, data } = await this.#ask(async (octokit) => ({
+      data: await octokit.request("GET /repos/{owner}/{repo}/actions/jobs/{job_id}/logs", job),
+    }));
+    // The client has followed a redirect within the server.
+    if (headers.location === undefined) return typeof data === "string" ? data : null;
+    const response = await downloadEnd(this.#networks, headers.location).catch(() => null);
+    return response?.ok ? response.text() : null;
+  }
+}
+
+/** Whether a check meets a rule that requires it. */
+export function isSatisfied({ state, cancelled }: PullRequestCheck): boolean {
+  return state === "passed" || (state === "skipped" && !cancelled);
+}
+
+/** Returns the newest run of each workflow for each kind of event. GitHub's lists keep the superseded ones. */
+function newestRuns(runs: readonly WorkflowRun[]): WorkflowRun[] {
+  const sorted = runs.toSorted((a, b) => (a.run_started_at ?? "").localeCompare(b.run_started_at ?? "") || Number(a.id) - Number(b.id));
+  return [...new Map(sorted.map((run) => [`${run.workflow_id} ${run.event}`, run])).values()];
+}
+
+/** Returns the jobs of a run, and the run itself if it waits or has ended without a job that shows this. */
+function checksOfRun(run: WorkflowRun, jobs: readonly HostedCheck[]): HostedCheck[] {
+  // With this conclusion, a maintainer has yet to approve the run.
+  const own = checkOf(run.conclusion === "action_required" ? { ...run, status: "waiting" } : run);
+  const isShown = isSatisfied(own) || jobs.some(({ state }) => own.cancelled || state === own.state || state === "pending");
+  const description = own.state === "failed" ? "The workflow has failed outside of its jobs. Its file may be invalid." : undefined;
+  const checks = isShown ? jobs : [...jobs, { ...own, description }];
+  const canRerun = own.state !== "pending" && run.conclusion !== "startup_failure";
+  const rerunKey = `${isShown ? "failed" : "all"} ${run.id}`;
+  return checks.map((check) => (canRerun && (check.state === "failed" || check.cancelled) ? { ...check, rerunKey } : check));
+}
+
+function checkOf({ name, status, conclusion, html_url: url }: Run): PullRequestCheck {
+  const check = toCheck(name || "Workflow", status === "completed" ? (CONCLUSIONS[conclusion ?? ""] ?? "failed") : "pending", url);
+  return status === "completed" && CANCELLED.includes(conclusion) ? { ...check, state: "skipped", cancelled: true } : check;
+}
