@@ -7,6 +7,10 @@ const changes = { head: "b", checkpoint: "c", hasUncommitted: false, commits: [{
 const dirty = { changes: { ...changes, hasUncommitted: true } };
 const conflict = { branch: { base: { conflicts: ["a.js"] } } };
 const open = (fields: object = {}) => ({ session: { pullRequest: { number: 1, state: "open", commit: "b", ...fields } } });
+const updated = {
+  ...open({ commit: "a", merge: { blocker: "behind" } }),
+  changes: { ...changes, commits: [{ commit: "b" }, { commit: "a" }] },
+};
 const delivered = (how: string, commit = "b") => ({ deliveries: [{ how, commit }] });
 
 test.each<[string, object, string | undefined]>([
@@ -24,7 +28,18 @@ test.each<[string, object, string | undefined]>([
   ["a merge with conflicts", { ...dirty, ...conflict, ways: ["merge"] }, "resolve"],
   ["an unfinished rebase", { ...dirty, branch: { operation: {} } }, "resolve"],
   ["feedback", open({ feedback: { comments: 0, checks: 1 }, merge: {} }), "feedback"],
-  ["a blocked merge", open({ merge: { blocker: "review" } }), undefined],
+  ["a missing review", open({ merge: { blocker: "review" } }), "requestReview"],
+  ["a requested review", open({ merge: { blocker: "review", requestedReviewers: ["reviewer"] } }), undefined],
+  ["open threads", open({ merge: { blocker: "review", needsResolvedThreads: true } }), "resolveThreads"],
+  ["a draft", open({ merge: { blocker: "draft" } }), "ready"],
+  ["a branch that is behind", open({ merge: { blocker: "behind" } }), "update"],
+  ["its update", updated, "pull_request"],
+  ["a push that the server has not noticed", { ...updated, ...delivered("push") }, undefined],
+  ["a cancelled check", open({ merge: { blocker: "checks" }, checks: [{ canRerun: true }] }), "rerun"],
+  ["a running check", open({ merge: { blocker: "checks" }, checks: [{ canRerun: true }, { state: "pending" }] }), undefined],
+  ["unreadable checks", open({ merge: {}, checksProblem: "Forbidden." }), undefined],
+  ["auto-merge", open({ merge: { autoMerge: "enabled" } }), undefined],
+  ["the merge queue", open({ merge: { blocker: "queued" } }), undefined],
   ["a permitted merge", open({ merge: {} }), "mergePullRequest"],
   ["a merged pull request", open({ state: "merged" }), "archive"],
   ["work after the merge", { ...open({ state: "merged" }), ...dirty }, "pull_request"],

@@ -25,6 +25,11 @@ export const ACTIVITIES: Readonly<Record<Way, string>> = {
   apply: "Applying",
 };
 
+/** Whether a step or a remedy is a way to deliver. Pure. */
+export function isWay(step: string): step is Way {
+  return Object.hasOwn(ACTIVITIES, step);
+}
+
 /** The requests that deliver the work of a session. It is JSON, so that a page can continue it after a reload. */
 export interface Plan {
   readonly sessionId: string;
@@ -185,7 +190,6 @@ export function remediesFor({ step, error }: NonNullable<Outcome["failure"]>, wa
   if (code === "TURN_IN_PROGRESS" && retryAfterMs !== undefined) return ["retry"];
   const paths = details.map(({ path }) => path);
   const remedies = paths.map((path) => BY_DETAIL[path]).find(Boolean) ?? BY_CODE[code] ?? remediesOfStep(step, code, paths);
-  const isWay = (remedy: Remedy): remedy is Remedy & Way => ["push", "merge", "branch", "apply"].includes(remedy);
   return remedies.filter((remedy) => !isWay(remedy) || (remedy !== step && ways.includes(remedy)));
 }
 

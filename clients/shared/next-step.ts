@@ -1,11 +1,14 @@
-import type { BranchState, ChangedFilePage, CommitDelivered, DeliveryWays, RestClient, Session } from "#sdk";
+import type { BranchState, ChangedFilePage, CommitDelivered, DeliveryWays, RestClient, Session, SessionPullRequest } from "#sdk";
 import { readChoice, rememberChoice } from "./choices.ts";
 
 /** A way to deliver the work of a session. Each but `apply` commits it first; `commit` does only that. */
 export type Way = DeliveryWays["ways"][number] | "commit";
 
+/** A step that meets a rule which blocks the merge of a pull request. `resolve` is for conflicts. */
+export type UnblockingStep = "resolve" | "update" | "ready" | "rerun" | "resolveThreads" | "requestReview";
+
 /** A way to deliver, or one of the steps that follow it. */
-export type Step = Way | "resolve" | "feedback" | "mergePullRequest" | "archive";
+export type Step = Way | UnblockingStep | "feedback" | "mergePullRequest" | "archive";
 
 /** The facts that decide the next step. */
 export interface Situation {
@@ -37,7 +40,37 @@ export function nextStep(situation: Situation): Step | undefined {
   const { feedback, merge } = pullRequest;
   if (conflicts.length > 0 || merge?.blocker === "conflict") return "resolve";
   if (feedback !== undefined && feedback.comments + feedback.checks > 0) return "feedback";
-  return merge !== undefined && merge.blocker === undefined ? "mergePullRequest" : undefined;
+  // The server may not have noticed the last push yet.
+  if (merge === undefined || changes.commits.some(({ commit }) => commit === pullRequest.commit && commit !== changes.head))
+    return undefined;
+  if (merge.blocker !== undefined) return unblockingStep(pullRequest);
+  return pullRequest.checksProblem === undefined && merge.autoMerge !== "enabled" ? "mergePullRequest" : undefined;
+}
+
+/** Returns the step that removes the blocker of a pull request; undefined if it has none, or waits for others. Pure. */
+export function unblockingStep({ merge, checks }: SessionPullRequest): UnblockingStep | undefined {
+  switch (merge?.blocker) {
+    case "conflict":
+      return "resolve";
+    case "behind":
+      return "update";
+    case "draft":
+      return "ready";
+    case "checks":
+      if (checks.some(({ state }) => state === "pending")) return undefined;
+      return checks.some(({ canRerun, optional }) => canRerun && !optional) ? "rerun" : undefined;
+    case "review":
+      if (merge.needsResolvedThreads) return "resolveThreads";
+      return merge.requestedReviewers === undefined ? "requestReview" : undefined;
+    default:
+      return undefined;
+  }
+}
+
+/** Whether a pull request waits for something that needs no new commit, and its server can merge it afterwards. Pure. */
+export function offersAutoMerge(pullRequest: SessionPullRequest | undefined): boolean {
+  const { autoMerge, blocker } = pullRequest?.merge ?? {};
+  return autoMerge === "available" && (blocker === "checks" || blocker === "review" || blocker === "other");
 }
 
 /** Returns the way of the session's open pull request, else the preferred one. Pure. */

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { COMMANDS } from "./pull-requests.ts";
 
 const commit = "1".repeat(40);
@@ -36,5 +36,36 @@ test("a push publishes the user's own files that the agent has committed only wi
   expect(await push({ committedPersonal: ["notes"] }, { commit: "HEAD" })).toMatchObject({ json: { commit } });
   expect(await push({ hasUncommitted: true, onlyPersonalUncommitted: true, unpushed: { count: 2 } })).toMatchObject({
     warning: "The push includes unpushed commits of your folder: 2.",
+  });
+});
+
+/** Runs `sessions merge --archive --delete-branch` against a server that leaves the pull request with these fields. */
+async function merge(fields: object, deleteBranch = vi.fn(async () => ({ body: {} }))) {
+  const archive = vi.fn();
+  const rest = {
+    sessions: { read: async () => ({ body: {} }), archive },
+    sessionChanges: { list: async () => ({ body: { head: commit, commits: [] } }) },
+    sessionPullRequests: { merge: async () => ({ body: { number: 1, base: "main", ...fields } }), deleteBranch },
+  };
+  const options = { archive: true, "delete-branch": true };
+  const result = await COMMANDS.find(({ name }) => name === "sessions merge")?.run?.({ args: ["s"], options, rest } as never);
+  return { ...result, archived: archive.mock.calls.length, deleted: deleteBranch.mock.calls.length };
+}
+
+test.each([
+  [{ blocker: "queued", message: "It is in the merge queue." }, "It is in the merge queue."],
+  [{ autoMerge: "enabled" }, "Auto-merge is on."],
+])("a merge that ends as %j archives and deletes nothing", async (status, words) => {
+  const note = `#1 is not merged yet. ${words} The session is not archived. The branch is not deleted.`;
+  expect(await merge({ state: "open", merge: status })).toMatchObject({ note, archived: 0, deleted: 0 });
+});
+
+test("a merge is reported also if its branch cannot be deleted", async () => {
+  expect(await merge({ state: "merged" })).toMatchObject({ archived: 1, deleted: 1 });
+  expect(await merge({ state: "merged" }, vi.fn().mockRejectedValue(new Error("Protected.")))).toMatchObject({
+    note: "Merged #1 into main.",
+    warning: "Protected. The session is not archived.",
+    exitCode: 1,
+    archived: 0,
   });
 });

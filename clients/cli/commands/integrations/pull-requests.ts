@@ -3,8 +3,11 @@ import { columns } from "../../../../packages/text-files/columns.ts";
 import { keptBranchNote } from "../../../shared/branch-text.ts";
 import { requestedLogin } from "../../../shared/error-details.ts";
 import { hasWork } from "../../../shared/next-step.ts";
+import { checkResult, reviewerNames, waitingNotes } from "../../../shared/pull-request-text.ts";
 import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
+import { EXIT } from "../../exit-codes.ts";
+import { stepLines } from "../../format/next-step.ts";
 import {
   askForLogin,
   changesReader,
@@ -119,6 +122,48 @@ export const COMMANDS = [
     },
   }),
   command({
+    name: "sessions reply",
+    about: "reply to a thread of a session's pull request, or resolve it",
+    example: 'diminuendo sessions reply $ID 3f2a9c1d07be --message "Done" --resolve',
+    details: "THREAD is an ID that sessions feedback shows. It changes with each reply.",
+    arguments: [SESSION, { name: "THREAD" }],
+    options: {
+      message: { type: "string", short: "m", value: "TEXT", about: "reply in Markdown" },
+      resolve: { type: "boolean", about: "resolve the thread" },
+      ...COMMON,
+    },
+    async run({ args: [sessionId, threadId], options: { message, resolve }, rest }) {
+      if (message === undefined && !resolve) throw new UsageError("Use --message, --resolve or both.");
+      const body = { threadId, ...(message !== undefined && { body: message }), ...(resolve && { resolve }) };
+      const { body: json } = await withLogin(rest, sessionId, () => rest.sessionPullRequests.reply({ sessionId, body }));
+      return { json, note: [message && "Replied.", resolve && "Resolved the thread."].filter(Boolean).join(" ") };
+    },
+  }),
+  command({
+    name: "sessions request-review",
+    about: "ask people or teams to review the pull request of a session",
+    example: "diminuendo sessions request-review $ID acme/backend,acme/security",
+    arguments: [SESSION, { name: "REVIEWERS" }],
+    options: COMMON,
+    async run({ args: [sessionId, names], rest }) {
+      const body = { reviewers: reviewerNames(names) };
+      const { body: json } = await withLogin(rest, sessionId, () => rest.sessionPullRequests.requestReview({ sessionId, body }));
+      return { json, note: `Requested a review from ${harmless(body.reviewers.join(", "))}.` };
+    },
+  }),
+  command({
+    name: "sessions rerun",
+    about: "run the failed and cancelled checks of a session's pull request again",
+    example: "diminuendo sessions rerun $ID",
+    arguments: [SESSION],
+    options: { check: { type: "string", value: "NAME", about: "only this check, and those that its server runs with it" }, ...COMMON },
+    async run({ args: [sessionId], options: { check }, rest }) {
+      const body = check === undefined ? {} : { names: [check] };
+      const { body: json } = await withLogin(rest, sessionId, () => rest.sessionPullRequests.rerunChecks({ sessionId, body }));
+      return { json, text: summary(json) };
+    },
+  }),
+  command({
     name: "sessions merge",
     about: "merge the pull request of a session at its server",
     example: "diminuendo sessions merge $ID --method squash --archive",
@@ -131,11 +176,20 @@ export const COMMANDS = [
         choices: MERGE_METHODS,
       },
       commit: { type: "string", value: "HASH", about: "full hash that the newest commit must have (default: the session's HEAD)" },
-      archive: { type: "boolean", about: "archive the session once it is merged" },
+      archive: { type: "boolean", about: "archive the session if this command merges it" },
+      "delete-branch": { type: "boolean", about: "delete its branch at the server if this command merges it" },
+      auto: { type: "boolean", about: "turn on auto-merge if the server does not allow the merge yet" },
+      "disable-auto": { type: "boolean", about: "turn off auto-merge, and merge nothing" },
       ...COMMON,
     },
     async run({ args: [sessionId], options, rest }) {
-      const { method } = options;
+      const { method, auto, archive, "delete-branch": deletes } = options;
+      if (options["disable-auto"]) {
+        if (method || auto || archive || deletes || options.commit)
+          throw new UsageError("Use --disable-auto without the options of a merge.");
+        const { body: json } = await withLogin(rest, sessionId, () => rest.sessionPullRequests.cancelAutoMerge({ sessionId }));
+        return { json, note: "Auto-merge is off." };
+      }
       const changes = await changesReader(rest, sessionId)();
       const lacking = await commitBehind(rest, sessionId, changes);
       if (lacking !== undefined && options.commit === undefined) {
@@ -143,17 +197,43 @@ export const COMMANDS = [
         throw new CommandError(`The session has commits that are not in the pull request. ${advice}`);
       }
       const commit = options.commit ?? changes.head ?? "";
-      const body = { commit, ...(method && { method }) };
+      const body = { commit, ...(method && { method }), ...(auto && { auto }) };
       const { body: merged } = await withLogin(rest, sessionId, () => rest.sessionPullRequests.merge({ sessionId, body }));
       const isLeft = hasWork(changes) || lacking !== undefined;
       const result = {
         json: merged,
         ...(isLeft && { warning: "The session has changes that are not in the pull request. They stay in its workspace." }),
       };
-      if (merged.state !== "merged") return { ...result, note: `#${merged.number} is in the merge queue. The session is not archived.` };
-      if (options.archive) await rest.sessions.archive({ sessionId });
-      const archived = options.archive ? ` Archived the session. Undo that with: diminuendo sessions archive ${sessionId} --undo` : "";
-      return { ...result, note: `Merged #${merged.number} into ${harmless(merged.base)}.${archived}` };
+      if (merged.state !== "merged") {
+        const kept = [archive && "The session is not archived.", deletes && "The branch is not deleted."].filter(Boolean);
+        return { ...result, note: harmless([`#${merged.number} is not merged yet.`, ...waitingNotes(merged), ...kept].join(" ")) };
+      }
+      const done = [`Merged #${merged.number} into ${harmless(merged.base)}.`];
+      try {
+        if (deletes) {
+          result.json = (await rest.sessionPullRequests.deleteBranch({ sessionId })).body;
+          done.push("The branch is deleted.");
+        }
+        if (archive) {
+          await rest.sessions.archive({ sessionId });
+          done.push(`Archived the session. Undo that with: diminuendo sessions archive ${sessionId} --undo`);
+        }
+      } catch (error) {
+        const warning = [result.warning, harmless((error as Error).message), archive && "The session is not archived."];
+        return { ...result, note: done.join(" "), warning: warning.filter(Boolean).join(" "), exitCode: EXIT.failed };
+      }
+      return { ...result, note: [done.join(" "), ...stepLines(sessionId, result.json)].join("\n") };
+    },
+  }),
+  command({
+    name: "sessions delete-branch",
+    about: "delete the branch of a session's merged pull request at its server",
+    example: "diminuendo sessions delete-branch $ID",
+    arguments: [SESSION],
+    options: COMMON,
+    async run({ args: [sessionId], rest }) {
+      const { body: json } = await withLogin(rest, sessionId, () => rest.sessionPullRequests.deleteBranch({ sessionId }));
+      return { json, note: `The branch ${harmless(json.head)} is deleted.` };
     },
   }),
 ];
@@ -199,15 +279,13 @@ async function openPullRequest(rest: RestClient, sessionId: string): Promise<Ses
   return current;
 }
 
-function summary({ number, url, title, state, draft, head, base, checks, feedback, merge }: SessionPullRequest): string {
+function summary(pullRequest: SessionPullRequest): string {
+  const { number, url, title, state, draft, head, base, checks, feedback, merge } = pullRequest;
   const lines = [url, `#${number} ${title}`, `${draft && state === "open" ? "draft" : state}: ${head} into ${base}`];
-  if (merge !== undefined) lines.push(merge.message ?? `It can be merged by: ${merge.methods.join(", ")}`);
+  lines.push(...waitingNotes(pullRequest));
+  if (merge !== undefined && merge.blocker === undefined) lines.push(`It can be merged by: ${merge.methods.join(", ")}`);
   if (state === "open" && feedback?.comments) lines.push(`New comments: ${feedback.comments}. Read them with sessions feedback.`);
-  const rows = checks.map((check) => [
-    check.optional ? "allowed to fail" : check.state,
-    oneLine(check.name, LINE_LENGTH),
-    harmless(check.url ?? ""),
-  ]);
+  const rows = checks.map((check) => [checkResult(check), oneLine(check.name, LINE_LENGTH), harmless(check.url ?? "")]);
   return [...lines.map((line) => harmless(line)), ...(rows.length === 0 ? [] : ["", columns(rows)])].join("\n");
 }
 
@@ -215,9 +293,11 @@ function feedbackText({ threads, checks }: PullRequestFeedback): string {
   const block = (heading: string, text: string) => `${oneLine(heading, LINE_LENGTH)}\n${harmless(text).replace(/^/gm, "  ")}`;
   const blocks = [
     ...checks.map(({ id, status, name, log, url }) => block(`${id} ${status} ${name} failed`, log ?? url ?? "No log.")),
-    ...threads.map(({ id, status, review, path, line, outdated, comments }) =>
+    ...threads.map(({ id, status, review, path, line, outdated, canResolve, comments }) =>
       block(
-        [id, status, review, path && [path, line].filter(Boolean).join(":"), outdated && "outdated"].filter(Boolean).join(" "),
+        [id, status, review, path && [path, line].filter(Boolean).join(":"), outdated && "outdated", canResolve && "unresolved"]
+          .filter(Boolean)
+          .join(" "),
         comments.map(({ author, body }) => `${author}: ${body}`).join("\n"),
       ),
     ),

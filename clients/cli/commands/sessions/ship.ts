@@ -1,10 +1,22 @@
-import type { ChangedFilePage, RestClient } from "#sdk";
-import { ACTIVITIES, deliver, type Outcome, type Plan, planOf, type Remedy, remediesFor, type Texts } from "../../../shared/delivery.ts";
+import type { ChangedFilePage, RestClient, Session } from "#sdk";
+import {
+  ACTIVITIES,
+  deliver,
+  isWay,
+  type Outcome,
+  type Plan,
+  planOf,
+  type Remedy,
+  remediesFor,
+  type Texts,
+} from "../../../shared/delivery.ts";
 import { hasWork, nextStep, ownPullRequest, readWays, rememberWay, type Step, type Way } from "../../../shared/next-step.ts";
+import { waitingNotes } from "../../../shared/pull-request-text.ts";
 import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
 import { EXIT } from "../../exit-codes.ts";
 import { formatPaths } from "../../format/changed-files.ts";
+import { commandLine, stepLines } from "../../format/next-step.ts";
 import { printProgress } from "../../format/progress.ts";
 import { askForLogin, currentSession, REPLACES_OPTION, SKIP_OPTIONS, skippedSteps } from "../../options/commit-options.ts";
 import { COMMON, SESSION } from "../../options/shared-options.ts";
@@ -12,12 +24,8 @@ import type { Result } from "../../output.ts";
 import { harmless } from "../../style.ts";
 import { TextsFile } from "./ship-texts.ts";
 
-/** Commands for the steps that follow a delivery, and for the remedies that the text of an error does not name. */
-const COMMAND_LINES: Readonly<Partial<Record<Step | Remedy, string>>> = {
-  resolve: "sessions update ID --resolve",
-  feedback: "sessions feedback ID --send",
-  mergePullRequest: "sessions merge ID",
-  archive: "sessions archive ID",
+/** Commands for the remedies that the text of an error does not name. */
+const COMMAND_LINES: Readonly<Partial<Record<Remedy, string>>> = {
   askAgent: 'run --session ID "Fix …"',
   rename: "sessions rename-branch ID NAME",
   review: "sessions changes ID --patch",
@@ -35,7 +43,7 @@ export const COMMANDS = [
     about: "commit the work of a session, and open its pull request, push it or merge it",
     example: "diminuendo sessions ship $ID",
     details:
-      "Texts that no option gives are drafted, and in a terminal opened in VISUAL or EDITOR. After a failure it keeps them, and continues where it stopped. If the work is delivered, it names the next step.",
+      "Texts that no option gives are drafted, and in a terminal opened in VISUAL or EDITOR. After a failure it keeps them, and continues where it stopped. If the work is delivered, it names the next step, and what the pull request waits for.",
     changesFiles: true,
     arguments: [SESSION],
     options: {
@@ -70,8 +78,8 @@ export const COMMANDS = [
       const step = chosen ?? nextStep({ session, ways, changes, branch, deliveries: [] });
       const editsProposal = (title ?? body ?? base) !== undefined || Boolean(draft);
       if (editsProposal && step !== "pull_request") throw new UsageError("--title, --body, --base and --draft need --how pull-request.");
-      if (step === undefined || !Object.hasOwn(ACTIVITIES, step)) return undelivered(step, sessionId);
-      const way = step as Way;
+      if (step === undefined || !isWay(step)) return undelivered(step, session);
+      const way = step;
       if (replaces !== undefined && (way === "merge" || way === "apply" || way === "commit" || !/^[0-9a-f]{40}$/.test(replaces)))
         throw new UsageError("--replaces takes the 40 digits that a rejected push or branch has named.");
       const commits = way !== "apply" && (all ? changes.hasUncommitted : hasWork(changes));
@@ -107,9 +115,11 @@ export const COMMANDS = [
 ];
 
 /** Returns the result for a next step that is no delivery. Conflicts are a failure. Pure. */
-function undelivered(step: Step | undefined, sessionId: string): Result {
-  const json = { next: step ?? null };
-  const next = step === undefined ? "No step is left for now." : `The next step is: ${commandLine(COMMAND_LINES[step], sessionId)}`;
+function undelivered(step: Step | undefined, { id, pullRequest }: Session): Result {
+  const waiting = pullRequest === undefined ? [] : waitingNotes(pullRequest);
+  const json = { next: step ?? null, ...(waiting.length > 0 && { waiting }) };
+  const state = pullRequest === undefined ? [] : [[`Pull request #${pullRequest.number} is ${pullRequest.state}.`, ...waiting].join(" ")];
+  const next = harmless([...state, ...stepLines(id, pullRequest, step)].join("\n")) || "No step is left for now.";
   if (step === "resolve") return { json, warning: `Nothing was delivered, because of conflicts. ${next}`, exitCode: EXIT.failed };
   return { json, note: `Nothing was delivered. ${next}` };
 }
@@ -155,10 +165,6 @@ async function completeTexts(
 
 function report(line: string): void {
   process.stderr.write(`${harmless(line)}\n`);
-}
-
-function commandLine(line: string | undefined, sessionId: string): string {
-  return `diminuendo ${line?.replace("ID", sessionId)}`;
 }
 
 /** Returns the commands that solve a failure. Pure. */

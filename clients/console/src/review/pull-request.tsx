@@ -1,20 +1,38 @@
 import type { ComponentChildren, JSX } from "preact";
 import type { PullRequestCheck, PullRequestFeedback, PullRequestThread, Session, SessionPullRequest } from "#sdk";
+import { unblockingStep } from "../../../shared/next-step.ts";
+import { checkResult, overallResult, waitingNotes } from "../../../shared/pull-request-text.ts";
 import { visibleText } from "../content/visible-text.tsx";
 import { mayChange } from "../gateway/may-change.ts";
+import { rest } from "../gateway/rest.ts";
 import { counted } from "../page/format.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { GitIcon } from "./git-icons.tsx";
 import { useFeedback } from "./pull-request/feedback.ts";
 import { HostLink } from "./pull-request/host-link.tsx";
-import { FeedbackActions, Thread } from "./pull-request/threads.tsx";
+import { type StepAction, stepAction } from "./pull-request/steps.ts";
+import { Actions, FeedbackActions, Thread, threadKey, threadName } from "./pull-request/threads.tsx";
 
-const CHECK_STATES = { pending: "Running", passed: "Passed", failed: "Failed", skipped: "Skipped" };
+const CHECK_STATES = {
+  pending: "Running",
+  passed: "Passed",
+  failed: "Failed",
+  skipped: "Skipped",
+  cancelled: "Cancelled",
+  "allowed to fail": "Allowed to fail",
+};
 
 const PULL_REQUEST_STATES = { open: "Open", draft: "Draft", closed: "Closed", merged: "Merged" };
 
-const TONES = { pending: "caution", passed: "good", failed: "bad", skipped: "soft" } as const;
+const TONES = {
+  pending: "caution",
+  passed: "good",
+  failed: "bad",
+  skipped: "soft",
+  cancelled: "caution",
+  "allowed to fail": "soft",
+} as const;
 
 const THREAD_STATES = { new: "", sent: "Sent", resolved: "Resolved", note: "" };
 
@@ -39,13 +57,13 @@ export function PullRequestLink({ pullRequest }: { pullRequest: SessionPullReque
 interface CardProps {
   readonly session: Session;
   readonly pullRequest: SessionPullRequest;
-  /** Whether it has only the new feedback, folded. */
+  /** Whether it has only the new feedback, folded, and no list of checks. */
   readonly isBrief?: boolean;
 }
 
 /** The pull request of a session with its checks and comments, and with what prevents its merge. */
 export function PullRequestCard({ session, pullRequest, isBrief = false }: CardProps): JSX.Element {
-  const { title, state, merge } = pullRequest;
+  const { title, state } = pullRequest;
   const { value: feedback, problem, reload } = useFeedback(session);
   return (
     <section class="card pull-request" aria-label="Pull request">
@@ -60,18 +78,31 @@ export function PullRequestCard({ session, pullRequest, isBrief = false }: CardP
       {state === "open" && !isBrief && (
         <OtherChecks checks={pullRequest.checks.filter((check) => feedback === null || check.state !== "failed")} />
       )}
-      {merge?.message !== undefined && !isBrief && <p class="soft">Not merged yet. {merge.message}</p>}
+      <MergeState session={session} pullRequest={pullRequest} />
     </section>
+  );
+}
+
+/** The rule that a pull request waits for, or its leftover branch, with the actions for them. */
+function MergeState({ session, pullRequest }: CardProps): JSX.Element | null {
+  const notes = pullRequest.canDeleteBranch ? [`The server still has the branch ${pullRequest.head}.`] : waitingNotes(pullRequest);
+  if (notes.length === 0) return null;
+  const steps = [unblockingStep(pullRequest), "cancelAutoMerge", "deleteBranch"] as const;
+  return (
+    <div class="merge-state">
+      <p class="soft">{visibleText(notes.join(" "))}</p>
+      <Actions actions={steps.map((step) => stepAction(session, step))} />
+    </div>
   );
 }
 
 function FeedbackRows({ session, feedback, isBrief }: { session: Session; feedback: PullRequestFeedback; isBrief: boolean }): JSX.Element {
   const shared = { sessionId: session.id, maySend: mayChange(session) };
   const checks = feedback.checks.filter(({ status }) => !isBrief || status === "new");
-  const active = feedback.threads.filter(({ status }) => status === "new" || (status === "sent" && !isBrief));
+  const active = feedback.threads.filter(({ status, canResolve }) => status === "new" || ((status === "sent" || canResolve) && !isBrief));
   const others = isBrief ? [] : feedback.threads.filter((thread) => !active.includes(thread));
   const threadRow = (thread: PullRequestThread) => (
-    <Row key={thread.id} name={nameOf(thread)} preview={previewOf(thread)} note={noteOf(thread)}>
+    <Row key={threadKey(thread)} name={threadName(thread)} preview={previewOf(thread)} note={noteOf(thread)}>
       {thread.quote && <code class="quoted-line cut">{visibleText(thread.quote)}</code>}
       <Thread {...shared} item={thread} />
     </Row>
@@ -91,7 +122,7 @@ function FeedbackRows({ session, feedback, isBrief }: { session: Session; feedba
           ) : (
             <Log name={check.name} text={check.log} />
           )}
-          <FeedbackActions {...shared} item={check} />
+          <FeedbackActions {...shared} item={check} actions={[rerunAction(session, check.name)]} />
         </Row>
       ))}
       {active.map(threadRow)}
@@ -100,11 +131,16 @@ function FeedbackRows({ session, feedback, isBrief }: { session: Session; feedba
   );
 }
 
-/** The end of a log. It is scrolled to its last line. */
+function rerunAction({ id: sessionId, pullRequest }: Session, name: string): StepAction | undefined {
+  if (!pullRequest?.checks.some((check) => check.name === name && check.canRerun)) return undefined;
+  return ["Run again", () => rest.sessionPullRequests.rerunChecks({ sessionId, body: { names: [name] } })];
+}
+
+/** An excerpt of a log. It is scrolled to its last line. */
 function Log({ name, text }: { name: string; text: string }): JSX.Element {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard
-    <section class="check-log" tabIndex={0} aria-label={`End of the log of ${name}`}>
+    <section class="check-log" tabIndex={0} aria-label={`Log of ${name}`}>
       <pre>{visibleText(text)}</pre>
     </section>
   );
@@ -119,7 +155,7 @@ function OtherChecks({ checks }: { checks: readonly PullRequestCheck[] }): JSX.E
         {checks.map((check, index) => (
           <li key={index}>
             <HostLink url={check.url}>{visibleText(check.name)}</HostLink>
-            <span class={TONES[check.state]}>{stateOf(check)}</span>
+            <span class={TONES[checkResult(check)]}>{stateOf(check)}</span>
           </li>
         ))}
       </ul>
@@ -152,11 +188,6 @@ function Row({ name, preview, note, tone = "soft", isOpen = false, children }: R
   );
 }
 
-function nameOf({ path, line, comments }: PullRequestThread): string {
-  if (path === undefined) return comments[0]?.author ?? "";
-  return line === undefined ? path : `${path}:${line}`;
-}
-
 /** Returns the start of a thread, with its author unless that is its name. Pure. */
 function previewOf({ path, comments: [first] }: PullRequestThread): string | undefined {
   return first && `${path === undefined ? "" : `${first.author}: `}${first.body.slice(0, PREVIEW_LENGTH)}`;
@@ -166,20 +197,18 @@ function noteOf({ review, outdated, status }: PullRequestThread): string {
   return [review && REVIEWS[review], outdated && "Outdated", THREAD_STATES[status]].filter(Boolean).join(" · ");
 }
 
-function stateOf({ state, optional }: PullRequestCheck): string {
-  return optional ? "Allowed to fail" : CHECK_STATES[state];
-}
-
-/** Returns the checks of a pull request that are in a state. Pure. */
-function checksIn({ checks }: SessionPullRequest, state: PullRequestCheck["state"]): PullRequestCheck[] {
-  return checks.filter((check) => check.state === state);
+function stateOf(check: PullRequestCheck): string {
+  return CHECK_STATES[checkResult(check)];
 }
 
 function statusOf(pullRequest: SessionPullRequest): [tone: string, status: string] {
-  const { state, draft } = pullRequest;
+  const { state, draft, checks, merge } = pullRequest;
   if (state !== "open") return [state === "merged" ? "good" : "soft", PULL_REQUEST_STATES[state]];
-  const worst = (["failed", "pending", "passed"] as const).find((each) => checksIn(pullRequest, each).length > 0);
+  if (merge?.blocker === "queued") return ["soft", "In the merge queue"];
+  if (merge?.removedFromQueue !== undefined) return ["bad", "Removed from the queue"];
+  const worst = overallResult(pullRequest);
+  if (worst === "unreadable") return ["caution", "Checks unreadable"];
   if (worst === undefined) return ["soft", PULL_REQUEST_STATES[draft ? "draft" : "open"]];
-  const result = `${counted(checksIn(pullRequest, worst).length, "check")} ${worst === "pending" ? "running" : worst}`;
+  const result = `${counted(checks.filter((check) => checkResult(check) === worst).length, "check")} ${worst === "pending" ? "running" : worst}`;
   return [TONES[worst], draft ? `${PULL_REQUEST_STATES.draft} · ${result}` : result];
 }

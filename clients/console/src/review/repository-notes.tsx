@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import type { Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
+import { waitingNotes } from "../../../shared/pull-request-text.ts";
 import { isReviewer } from "../../../shared/review-terms.ts";
 import { visibleText } from "../content/visible-text.tsx";
 import { Icon } from "../ui/icon.tsx";
@@ -47,12 +48,13 @@ interface RepositoryNotesProps {
   readonly showsChanges: boolean;
 }
 
-/** The notes after the last turn: the state of the clone, unless that turn reports it, the review, and new feedback of a pull request. */
+/** The notes after the last turn: the state of the clone, unless that turn reports it, the review, and what a pull request waits for. */
 export function RepositoryNotes({ session, view, showsChanges }: RepositoryNotesProps): JSX.Element {
   const last = view.turns.at(-1);
   const isReported = last?.end?.type === "turn_error" && last.end.message === originOf(session)?.message;
   const { pullRequest } = session;
-  const hasNews = pullRequest !== undefined && hasNewFeedback(pullRequest);
+  const hasNews =
+    pullRequest !== undefined && (hasNewFeedback(pullRequest) || (view.activeTurn === null && waitingNotes(pullRequest).length > 0));
   return (
     <div class="workspace-lines">
       {!isReported && <CloneNote session={session} />}

@@ -7,6 +7,7 @@ import Lock from "lucide/dist/esm/icons/lock.mjs";
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { Comparison, SessionActivity, SessionPullRequest } from "#sdk";
+import { overallResult } from "../../../shared/pull-request-text.ts";
 import { trueStatus } from "../../../shared/true-status.ts";
 import { Counts } from "../content/counts.tsx";
 import { agentTitle } from "../gateway/agents.ts";
@@ -268,15 +269,16 @@ const SessionRow = memo(({ entry, isCurrent, isUnread, hasPlace, comparison, ori
   );
 });
 
-function PullRequestMark({ pullRequest: { number, state, draft, checks } }: { pullRequest: SessionPullRequest }): JSX.Element {
-  const has = (result: string) => checks.some((check) => check.state === result);
+function PullRequestMark({ pullRequest }: { pullRequest: SessionPullRequest }): JSX.Element {
+  const { number, state, draft } = pullRequest;
+  const result = overallResult(pullRequest);
   const [icon, tone, note] =
     state !== "open"
       ? [state === "merged" ? GitMerge : GitPullRequestClosed, "", ""]
-      : has("failed")
+      : result === "failed"
         ? [CircleX, "bad", "a check failed"]
-        : has("pending")
-          ? [GitPullRequest, "", "checks are running"]
+        : result !== undefined && result !== "passed"
+          ? [GitPullRequest, "", `checks are ${result === "pending" ? "running" : result}`]
           : [GitPullRequest, draft ? "" : "good", ""];
   return (
     <span class={`pull-request-mark ${tone}`} title={`Pull request #${number}${note && `: ${note}`}`}>

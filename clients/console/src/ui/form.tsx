@@ -61,7 +61,7 @@ function revealInDialog(element: HTMLElement | null): void {
 }
 
 interface Action {
-  readonly run: (action: () => Promise<void>) => void;
+  readonly run: (action: () => Promise<unknown>) => void;
   readonly isBusy: boolean;
   readonly problem: string | null;
 }
@@ -70,7 +70,7 @@ interface Action {
 export function useAction(): Action {
   const [isBusy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string | null>(null);
-  const run = (action: () => Promise<void>) => {
+  const run = (action: () => Promise<unknown>) => {
     setBusy(true);
     setProblem(null);
     action()

@@ -2,8 +2,8 @@ import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { ChangedFilePage, DeliveryWays, Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
-import { ACTIVITIES } from "../../../../shared/delivery.ts";
-import { hasWork, nextStep, possibleWays, readWays, type Step, usualWay, type Way } from "../../../../shared/next-step.ts";
+import { ACTIVITIES, isWay } from "../../../../shared/delivery.ts";
+import { hasWork, nextStep, offersAutoMerge, possibleWays, readWays, type Step, usualWay, type Way } from "../../../../shared/next-step.ts";
 import { mayChange } from "../../gateway/may-change.ts";
 import { rest } from "../../gateway/rest.ts";
 import { backgroundOf, pauseOf } from "../../gateway/sessions.ts";
@@ -16,7 +16,16 @@ import { Menu, MenuItem } from "../../ui/menu.tsx";
 import { Dot } from "../../ui/status.tsx";
 import { branchOf, showBranch } from "../branch/branch-state.ts";
 import { MergeDialog } from "../pull-request/merge-dialog.tsx";
-import { archiveSession, feedbackLabel, mayArchive, mayMerge, sendFeedback } from "../pull-request/steps.ts";
+import { StepDialog } from "../pull-request/step-dialogs.tsx";
+import {
+  archiveSession,
+  feedbackLabel,
+  mayArchive,
+  mayMerge,
+  type PullRequestStep,
+  sendFeedback,
+  stepAction,
+} from "../pull-request/steps.ts";
 import { originOf } from "../session-origin.ts";
 import { lastChangeOf, readBranch, recentBranch } from "../use-changes.ts";
 import { DeliveryDialog, OutcomeDialog } from "./delivery-dialog.tsx";
@@ -32,7 +41,7 @@ export function DeliveryButton({ session, view }: { session: Session; view: Sess
   const run = running.value;
   const work = useWork(session, view, run?.outcome);
   const action = useAction();
-  const once = (send: (id: string) => Promise<void>) => () =>
+  const once = (send: (id: string) => Promise<unknown>) => () =>
     action.run(() => send(sessionId).catch(({ message }: Error) => showProblem(message)));
   const close = () => {
     setDialog(null);
@@ -50,19 +59,22 @@ export function DeliveryButton({ session, view }: { session: Session; view: Sess
   const deliveries = view.workspaceEvents.filter((event) => event.type === "commit.delivered");
   const branch = branchOf(sessionId).state.value;
   const situation = { session, ways: ways.ways, changes, branch, deliveries };
-  const actionOf = (step: Step): [label: string, action: () => void] | undefined => {
+  const actionOf = (step: Step | PullRequestStep): [label: string, action: () => void] | undefined => {
     if (!mayChange(session)) return undefined;
     const resolve = branch?.operation?.hasMarkers === false ? "Finish the update" : "Resolve conflicts";
     if (step === "resolve") return [resolve, () => showBranch(sessionId, usualWay(situation) === "merge" ? "folder" : "base")];
     if (step === "feedback") return pullRequest && [feedbackLabel(pullRequest), once(sendFeedback)];
-    if (step === "mergePullRequest") return mayMerge(session) ? ["Merge", () => setDialog(step)] : undefined;
+    if (step === "mergePullRequest")
+      return mayMerge(session) ? [offersAutoMerge(pullRequest) ? "Merge when ready" : "Merge", () => setDialog(step)] : undefined;
     if (step === "archive") return mayArchive(session) ? ["Archive", once(archiveSession)] : undefined;
-    return [wayName(step, session), () => setDialog(step)];
+    if (isWay(step)) return [wayName(step, session), () => setDialog(step)];
+    const offered = stepAction(session, step);
+    return offered && [offered[0], once(offered[1])];
   };
   // The work may be half done. It can still be delivered from the menu, because a server may be all that runs.
   const next = (backgroundOf(sessionId) ?? pauseOf(sessionId)) === undefined ? nextStep(situation) : undefined;
   const main = next && actionOf(next);
-  const steps: Step[] = [...possibleWays(situation), "mergePullRequest"];
+  const steps = [...possibleWays(situation), "rerun", "requestReview", "mergePullRequest", "cancelAutoMerge", "deleteBranch"] as const;
   const others = steps.filter((step) => step !== next).map(actionOf);
   if (changes.totals.files > 0) others.push(["Download patch", () => attempt(savePatch(session, changes))]);
   const items = others.flatMap((item) =>
@@ -103,6 +115,7 @@ export function DeliveryButton({ session, view }: { session: Session; view: Sess
           </Menu>
         )}
       </span>
+      <StepDialog session={session} />
       {dialog === null ? null : dialog === "mergePullRequest" ? (
         <MergeDialog session={session} hasUndelivered={hasWork(changes) || next === usualWay(situation)} onClose={close} />
       ) : run !== null && sent !== undefined ? (

@@ -3,6 +3,8 @@ import { useEffect, useState } from "preact/hooks";
 import type { MergeMethod, RequestProgress, Session, SessionPullRequest } from "#sdk";
 import { readChoice, rememberChoice } from "../../../../shared/choices.ts";
 import { remediesFor } from "../../../../shared/delivery.ts";
+import { offersAutoMerge, ownPullRequest, unblockingStep } from "../../../../shared/next-step.ts";
+import { type CheckResult, checkResult, waitingNotes } from "../../../../shared/pull-request-text.ts";
 import { visibleText } from "../../content/visible-text.tsx";
 import { rest } from "../../gateway/rest.ts";
 import { counted } from "../../page/format.ts";
@@ -13,11 +15,10 @@ import { Checkbox, Form } from "../../ui/form.tsx";
 import { Link } from "../../ui/link.tsx";
 import { SelectField } from "../../ui/select-field.tsx";
 import { useLoaded } from "../../ui/use-loaded.ts";
-import { showBranch } from "../branch/branch-state.ts";
 import { shortHash } from "../session-origin.ts";
 import { Progress, Reason, tokenPage } from "../step-status.tsx";
 import { HostLink } from "./host-link.tsx";
-import { archiveSession, mayArchive } from "./steps.ts";
+import { archiveSession, mayArchive, stepAction } from "./steps.ts";
 
 const METHODS = { merge: "Merge commit", squash: "Squash", rebase: "Rebase", fastForward: "Fast-forward" };
 
@@ -47,17 +48,20 @@ export function MergeDialog({ session, hasUndelivered, onClose }: MergeDialogPro
   const { number, url, title, base, merge } = pullRequest;
   const { methods = [], usesQueue = false } = merge ?? {};
   const selected = methods.find((each) => each === (chosen ?? remembered)) ?? methods[0] ?? "";
+  const auto = offersAutoMerge(pullRequest);
+  const isImmediate = !usesQueue && !auto;
   const accept = () => {
     setCommit(pullRequest.commit);
     setStatus({});
   };
-  const submit = async ({ method, archive }: Readonly<Record<string, string>>) => {
-    const body = { commit, ...(method !== undefined && { method: method as MergeMethod }) };
+  const submit = async ({ method, archive, deleteBranch }: Readonly<Record<string, string>>) => {
+    const body = { commit, auto, ...(method !== undefined && { method: method as MergeMethod }) };
     const onProgress = (latest: RequestProgress) => setStatus({ isRunning: true, progress: latest });
     setStatus({ isRunning: true });
     try {
       const { state } = (await rest.sessionPullRequests.merge({ sessionId, body }, { onProgress })).body;
       if (chosen !== undefined) void rememberChoice(rest, session, "merge", chosen);
+      if (state === "merged" && deleteBranch === "on") attempt(rest.sessionPullRequests.deleteBranch({ sessionId }));
       if (state === "merged" && archive === "on") attempt(archiveSession(sessionId));
       onClose();
     } catch (failure) {
@@ -71,8 +75,8 @@ export function MergeDialog({ session, hasUndelivered, onClose }: MergeDialogPro
           {visibleText(title)} #{number}
         </HostLink>
       </p>
-      {merge?.blocker !== undefined && merge.blocker !== "checking" ? (
-        <Blocked sessionId={sessionId} pullRequest={pullRequest} onClose={onClose} />
+      {merge?.blocker !== undefined && merge.blocker !== "checking" && !auto ? (
+        <Blocked session={session} pullRequest={pullRequest} onClose={onClose} />
       ) : commit !== pullRequest.commit ? (
         <>
           <p class="warning" role="alert">
@@ -83,7 +87,7 @@ export function MergeDialog({ session, hasUndelivered, onClose }: MergeDialogPro
           </Button>
         </>
       ) : (
-        <Form action={usesQueue ? "Add to the merge queue" : "Merge"} onSubmit={submit}>
+        <Form action={auto ? "Turn on auto-merge" : usesQueue ? "Add to the merge queue" : "Merge"} onSubmit={submit}>
           <Warnings pullRequest={pullRequest} hasUndelivered={hasUndelivered} />
           {methods.length > 1 && (
             <SelectField
@@ -94,12 +98,13 @@ export function MergeDialog({ session, hasUndelivered, onClose }: MergeDialogPro
               choices={methods.map((each) => [each, METHODS[each]])}
             />
           )}
-          {!usesQueue && mayArchive(session) && (
+          {isImmediate && ownPullRequest(session) && <Checkbox name="deleteBranch">Delete the branch</Checkbox>}
+          {isImmediate && mayArchive(session) && (
             <Checkbox name="archive" defaultChecked={!hasUndelivered}>
               Archive the session
             </Checkbox>
           )}
-          {isRunning && <Progress activity="Merging" progress={progress} />}
+          {isRunning && <Progress activity={auto ? "Turning on auto-merge" : "Merging"} progress={progress} />}
           {error !== undefined && <Reason error={error} />}
           {settings !== undefined && <Link to={settings}>Set the token</Link>}
         </Form>
@@ -108,43 +113,39 @@ export function MergeDialog({ session, hasUndelivered, onClose }: MergeDialogPro
   );
 }
 
-/** The reasons against a merge that the server allows, or is still checking. */
+/** The reasons against a merge that the person can still ask for. */
 function Warnings({ pullRequest, hasUndelivered }: { pullRequest: SessionPullRequest; hasUndelivered: boolean }): JSX.Element | null {
-  const count = (state: string) => pullRequest.checks.filter((check) => check.state === state).length;
+  const count = (result: CheckResult) => pullRequest.checks.filter((check) => checkResult(check) === result).length;
   const warnings = [
-    pullRequest.merge?.message,
+    ...waitingNotes(pullRequest),
     count("failed") > 0 && `${counted(count("failed"), "check")} failed.`,
+    count("cancelled") > 0 && `${counted(count("cancelled"), "check")} cancelled.`,
     count("pending") > 0 && `${counted(count("pending"), "check")} still running.`,
     hasUndelivered && "The session has changes that are not in the pull request.",
   ].filter(Boolean);
-  return warnings.length === 0 ? null : <p class="warning">{warnings.join(" ")}</p>;
+  return warnings.length === 0 ? null : <p class="warning">{visibleText(warnings.join(" "))}</p>;
 }
 
 /** The reason why the server does not merge, with the button that solves it. */
 function Blocked({
-  sessionId,
+  session,
   pullRequest,
   onClose,
 }: {
-  sessionId: string;
+  session: Session;
   pullRequest: SessionPullRequest;
   onClose: () => void;
 }): JSX.Element {
-  const { commit, title, base, merge } = pullRequest;
-  const isDraft = merge?.blocker === "draft";
-  const needsUpdate = merge?.blocker === "conflict" || merge?.blocker === "behind";
+  const step = unblockingStep(pullRequest);
+  const [label, run] = stepAction(session, step) ?? ["Check again", () => rest.sessionPullRequests.read({ sessionId: session.id })];
   const solve = async () => {
-    if (needsUpdate) {
-      onClose();
-      return showBranch(sessionId, "base");
-    }
-    if (isDraft) await rest.sessionPullRequests.propose({ sessionId, body: { commit, title, draft: false } });
-    await rest.sessionPullRequests.read({ sessionId });
+    await run();
+    if (step !== undefined && step !== "ready") onClose();
   };
   return (
-    <Form action={isDraft ? "Mark as ready" : needsUpdate ? `Update from ${base}` : "Check again"} onSubmit={solve}>
+    <Form action={label} onSubmit={solve}>
       <p class="warning" role="alert">
-        {merge?.message}
+        {visibleText(waitingNotes(pullRequest).join(" "))}
       </p>
     </Form>
   );

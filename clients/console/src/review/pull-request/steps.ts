@@ -1,8 +1,62 @@
+import { signal } from "@preact/signals";
 import type { Session, SessionPullRequest } from "#sdk";
+import type { UnblockingStep } from "../../../../shared/next-step.ts";
 import { client, may } from "../../gateway/client.ts";
 import { mayChange } from "../../gateway/may-change.ts";
 import { rest } from "../../gateway/rest.ts";
 import { counted } from "../../page/format.ts";
+import { showBranch } from "../branch/branch-state.ts";
+
+/** The text of a button, and its effect. */
+export type StepAction = readonly [label: string, run: () => Promise<unknown>];
+
+/** A step of a pull request, besides sending its feedback and merging it. */
+export type PullRequestStep = UnblockingStep | "cancelAutoMerge" | "deleteBranch";
+
+/** The step whose dialog is open. */
+export const stepDialog = signal<"requestReview" | "resolveThreads" | null>(null);
+
+/** Returns the action of a step; undefined if it does not apply, or the person may not take it. */
+export function stepAction(session: Session, step: PullRequestStep | undefined): StepAction | undefined {
+  const { id: sessionId, pullRequest } = session;
+  if (pullRequest === undefined || step === undefined) return undefined;
+  const { state, base, checks, merge, canDeleteBranch } = pullRequest;
+  const requests = rest.sessionPullRequests;
+  if (step === "deleteBranch") {
+    const isOffered = canDeleteBranch && mayChange({ ...session, archived: false });
+    return isOffered ? ["Delete the branch", () => requests.deleteBranch({ sessionId })] : undefined;
+  }
+  if (state !== "open" || !mayChange(session)) return undefined;
+  switch (step) {
+    case "resolve":
+    case "update":
+      return [`Update from ${base}`, async () => showBranch(sessionId, "base")];
+    case "ready":
+      return ["Mark as ready", () => markReady(sessionId)];
+    case "rerun":
+      return checks.some(({ canRerun }) => canRerun)
+        ? ["Run checks again", () => requests.rerunChecks({ sessionId, body: {} })]
+        : undefined;
+    case "resolveThreads":
+      return ["Resolve threads", () => showDialog(step)];
+    case "requestReview":
+      return ["Request a review", () => showDialog(step)];
+    case "cancelAutoMerge":
+      if (merge?.autoMerge !== "enabled" || !mayMerge(session)) return undefined;
+      return ["Turn off auto-merge", () => requests.cancelAutoMerge({ sessionId })];
+  }
+}
+
+async function showDialog(step: typeof stepDialog.value): Promise<void> {
+  stepDialog.value = step;
+}
+
+async function markReady(sessionId: string): Promise<void> {
+  // Somebody may have changed it at the server since the last poll.
+  const { state, commit, title } = (await rest.sessionPullRequests.read({ sessionId })).body;
+  if (state === "open") await rest.sessionPullRequests.propose({ sessionId, body: { commit, title, draft: false } });
+  await rest.sessionPullRequests.read({ sessionId });
+}
 
 /** Whether an open pull request has feedback that the agent has not received. Pure. */
 export function hasNewFeedback({ state, feedback }: SessionPullRequest): boolean {

@@ -1,12 +1,14 @@
 import "../../styles/pull-request.css";
-import type { JSX } from "preact";
+import type { ComponentChildren, JSX } from "preact";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { FailedCheck, PullRequestThread } from "#sdk";
 import { visibleText } from "../../content/visible-text.tsx";
+import { rest } from "../../gateway/rest.ts";
 import { Button } from "../../ui/button.tsx";
 import { Problem, useAction } from "../../ui/form.tsx";
 import { openThreads } from "./feedback.ts";
 import { HostLink } from "./host-link.tsx";
-import { sendFeedback } from "./steps.ts";
+import { type StepAction, sendFeedback } from "./steps.ts";
 
 interface ItemProps<Item> {
   readonly sessionId: string;
@@ -14,25 +16,48 @@ interface ItemProps<Item> {
   readonly maySend: boolean;
 }
 
+/** Unsent replies by `threadKey`. They outlast a closed dialog, and the move of a thread to another list. */
+const drafts = new Map<string, string>();
+
+/** Returns a key that, unlike the ID of a thread, stays the same after a reply. Pure. */
+export function threadKey({ url, id, path, comments }: PullRequestThread): string {
+  return JSON.stringify([url ?? id, path, comments[0]]);
+}
+
+/** Returns the place of a thread, or else its author. Pure. */
+export function threadName({ path, line, comments }: PullRequestThread): string {
+  if (path === undefined) return comments[0]?.author ?? "";
+  return line === undefined ? path : `${path}:${line}`;
+}
+
 /** Returns the threads on lines of a file, for its diff. */
 export function threadNotes(sessionId: string, path: string, maySend: boolean) {
   return openThreads(sessionId).flatMap((thread) => {
-    const { id, side = "new", line, quote } = thread;
+    const { side = "new", line, quote } = thread;
     if (thread.path !== path || line === undefined) return [];
     const content = (
       <div class="line-comment">
         <Thread sessionId={sessionId} item={thread} maySend={maySend} />
       </div>
     );
-    return [{ id, side, line, quote, content }];
+    return [{ id: threadKey(thread), side, line, quote, content }];
   });
 }
 
 /** A reviewer's comment with its replies. They are plain text, because Markdown can hide words that the agent would receive. */
 export function Thread(props: ItemProps<PullRequestThread>): JSX.Element {
-  const { comments, startLine, line } = props.item;
+  const { sessionId, item, maySend } = props;
+  const { id: threadId, comments, startLine, line, canResolve } = item;
+  const element = useRef<HTMLDivElement>(null);
+  const [isReplying, setReplying] = useState(false);
+  const endReply = () => {
+    drafts.delete(threadKey(item));
+    setReplying(false);
+    element.current?.focus();
+  };
+  const resolve = () => rest.sessionPullRequests.reply({ sessionId, body: { threadId, resolve: true } });
   return (
-    <div class="review-thread">
+    <div ref={element} class="review-thread" tabIndex={-1}>
       {comments.map(({ author, isBot, body }, index) => (
         <div key={index}>
           <b>{visibleText(author)}</b>
@@ -43,23 +68,85 @@ export function Thread(props: ItemProps<PullRequestThread>): JSX.Element {
           <p dir="auto">{visibleText(body)}</p>
         </div>
       ))}
-      <FeedbackActions {...props} />
+      {isReplying && maySend ? (
+        <ReplyForm {...props} onEnd={endReply} />
+      ) : (
+        <FeedbackActions {...props} actions={[["Reply", async () => setReplying(true)], canResolve ? ["Resolve", resolve] : undefined]} />
+      )}
     </div>
   );
 }
 
-/** The link to a thread or check, and the button that sends it alone. */
-export function FeedbackActions({ sessionId, item, maySend }: ItemProps<PullRequestThread | FailedCheck>): JSX.Element {
+function ReplyForm({ sessionId, item, onEnd }: ItemProps<PullRequestThread> & { onEnd: () => void }): JSX.Element {
+  const { run, isBusy, problem } = useAction();
+  const field = useRef<HTMLTextAreaElement>(null);
+  const [text, setText] = useState(drafts.get(threadKey(item)) ?? "");
+  useLayoutEffect(() => field.current?.focus(), []);
+  const write = (value: string) => {
+    drafts.set(threadKey(item), value);
+    setText(value);
+  };
+  const send = (resolve: boolean) =>
+    run(() => rest.sessionPullRequests.reply({ sessionId, body: { threadId: item.id, body: text, resolve } }).then(onEnd));
+  const disabled = isBusy || text.trim() === "";
+  return (
+    <div class="feedback-actions reply">
+      <textarea
+        ref={field}
+        class="input"
+        dir="auto"
+        aria-label="Reply"
+        value={text}
+        onInput={(event) => write(event.currentTarget.value)}
+      />
+      <Problem message={problem} />
+      <Button variant="quiet" onClick={onEnd}>
+        Cancel
+      </Button>
+      {item.canResolve && (
+        <Button size="small" disabled={disabled} onClick={() => send(true)}>
+          Reply and resolve
+        </Button>
+      )}
+      <Button variant="primary" size="small" disabled={disabled} onClick={() => send(false)}>
+        Reply
+      </Button>
+    </div>
+  );
+}
+
+interface ActionsProps {
+  readonly actions: readonly (StepAction | undefined)[];
+  readonly children?: ComponentChildren;
+}
+
+/** The link to a thread or check, its own actions, and the button that sends it alone. */
+export function FeedbackActions({
+  sessionId,
+  item,
+  maySend,
+  actions,
+}: ItemProps<PullRequestThread | FailedCheck> & ActionsProps): JSX.Element {
+  const send: StepAction = [item.status === "sent" ? "Send again" : "Send to the agent", () => sendFeedback(sessionId, [item.id])];
+  return (
+    <Actions actions={maySend ? [...actions, send] : []}>{item.url !== undefined && <HostLink url={item.url}>Open</HostLink>}</Actions>
+  );
+}
+
+/** A row of quiet buttons, with the reason why the last one has failed. */
+export function Actions({ actions, children }: ActionsProps): JSX.Element {
   const { run, isBusy, problem } = useAction();
   return (
     <footer class="feedback-actions">
       <Problem message={problem} />
-      {maySend && (
-        <Button variant="quiet" disabled={isBusy} onClick={() => run(() => sendFeedback(sessionId, [item.id]))}>
-          {item.status === "sent" ? "Send again" : "Send to the agent"}
-        </Button>
-      )}
-      {item.url !== undefined && <HostLink url={item.url}>Open</HostLink>}
+      {actions
+        .filter((action) => action !== undefined)
+        .map(([label, action]) => (
+          <Button key={label} variant="quiet" aria-disabled={isBusy} onClick={() => isBusy || run(action)}>
+            {label}
+          </Button>
+        ))}
+      {children}
     </footer>
   );
 }
