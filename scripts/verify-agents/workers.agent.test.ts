@@ -3,10 +3,10 @@ import { basename, dirname, join } from "node:path";
 import { expect, onTestFinished } from "vitest";
 import { DiminuendoClient, RestClient } from "../../clients/typescript/src/index.ts";
 import { Issuer } from "../../conformance/target/issuer.ts";
-import { MockHost } from "../../server/features/repositories/pull-requests/testing/mock-hosts.ts";
 import { NODE_MODULES, TestPreview } from "../../server/sessions/previews/testing/test-preview.ts";
 import { TestTerminal } from "../../server/sessions/processes/testing/test-terminal.ts";
 import { git } from "../../server/test/fixtures/git-repository.ts";
+import { startGithub } from "../../server/test/fixtures/mock-github-host.ts";
 import { TestClient } from "../../server/test/fixtures/test-client.ts";
 import { LocalCluster, type LocalGateway } from "../cluster/local-cluster.ts";
 import { queryOnce } from "../cluster/postgres.ts";
@@ -88,7 +88,7 @@ function toolCallsOf({ requests }: CompletedTurn): object[] {
 }
 
 testIsolated(["SEAWEEDFS", "bwrap"], "Claude Code continues its pull request on another worker after the loss of a disk", async () => {
-  const [model, issuer, host] = await Promise.all([ScriptedModel.start(), Issuer.start(), MockHost.start("github")]);
+  const [model, issuer, host] = await Promise.all([ScriptedModel.start(), Issuer.start(), startGithub()]);
   const cluster = await startCluster(model, issuer);
   const [{ url }, token] = [cluster, await issuer.token({ user: "ada", tenant: "acme" })];
   const rest = new RestClient({ url, token });

@@ -9,8 +9,8 @@ import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 /** A console whose tenant is connected to GitHub. */
 async function open() {
   const github = await MockGithub.start();
-  await github.addRepository("acme", "website");
-  await github.addRepository("acme", "billing");
+  await github.addRepository("acme", "website", undefined, { isRenamed: false });
+  await github.addRepository("acme", "billing", undefined, { isRenamed: false });
   const gateway = await startTestGateway({ config: { integrationNetworks: ["127.0.0.1"] } });
   const api = async (method: string, path: string, body: object) =>
     expect((await gateway.request(method, `/api/v1${path}`, { body })).ok).toBe(true);

@@ -30,7 +30,7 @@ test("another gateway finds the comment of one that has left without its respons
   expect(comments()).toMatchObject([{ html_url: run.github?.url }]);
 
   await cluster.start(options);
-  await github.addRepository("acme", "website");
+  const { pulls } = await github.addRepository("acme", "website");
   const project = await api<Project>("POST", "/projects", { name: "Website", repository: { owner: "acme", name: "website" } });
   const proposing = await automate({ post: "pullRequest" }, { agentType: "scripted", projectId: project.id });
   await threads.openIssue(8);
@@ -38,5 +38,5 @@ test("another gateway finds the comment of one that has left without its respons
   await writeFile(join(agents.context?.workspace ?? "", "greeting"), "Hello\n");
   turn.complete();
   await outcome(proposing, { status: "posted" });
-  expect(github.lists.get("/repos/acme/website/pulls")).toMatchObject([{ title: "Triage" }]);
+  expect(pulls).toMatchObject([{ title: "Triage" }]);
 });

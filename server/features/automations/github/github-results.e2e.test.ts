@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { Project } from "../../../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../../../agents/testing/scripted-agents.ts";
+import { pullView } from "../../../test/fixtures/mock-github-pulls.ts";
 import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
 import { PATIENT, withGithub } from "./testing/posting-gateway.ts";
 
@@ -196,7 +197,7 @@ test("a result without a place is skipped; a fixed issue gets labels alone", asy
 
 test("the changes of a read-only agent become one pull request, and no changes none", async () => {
   const { github, threads, api, automate, answer, outcome, runsOf } = await start();
-  await github.addRepository("acme", "website");
+  const { pulls } = await github.addRepository("acme", "website");
   const project = await api<Project>("POST", "/projects", { name: "Website", repository: { owner: "acme", name: "website" } });
   const id = await automate({ post: "pullRequest" }, { projectId: project.id });
   await threads.openIssue(7);
@@ -206,15 +207,14 @@ test("the changes of a read-only agent become one pull request, and no changes n
   await threads.openIssue(8);
   await answer("# Greet everybody\n\nAs @ada asked.", (workspace) => writeFile(join(workspace, "greeting"), "Hello\n"));
   const run = await outcome(id, { status: "posted" });
-  const pulls = github.lists.get("/repos/acme/website/pulls") ?? [];
   expect(pulls).toMatchObject([
-    { title: "Greet everybody", html_url: run.github?.url, body: expect.stringMatching(/-->\n\nAs @\u200bada asked.$/) },
+    { title: "Greet everybody", url: run.github?.url, body: expect.stringMatching(/-->\n\nAs @\u200bada asked.$/) },
   ]);
   const git = (...args: string[]) => execFileSync("git", args, { cwd: github.pathOf("acme", "website"), encoding: "utf8" });
   const branch = `diminuendo/${run.sessionId?.slice(0, 8)}`;
   expect([git("show", `${branch}:greeting`), git("log", "--format=%s", "main")]).toEqual(["Hello\n", "First commit\n"]);
   await threads.send("push", { ref: `refs/heads/${branch}`, after: git("rev-parse", branch).trim() });
-  await threads.send("pull_request", { action: "opened", pull_request: pulls[0] });
+  await threads.send("pull_request", { action: "opened", pull_request: pulls.map(pullView)[0] });
   expect(await runsOf(id)).toHaveLength(2);
 });
 

@@ -50,9 +50,8 @@ test("repositories are found by their names, page by page, and asked for only on
     description: null,
     private: true,
     default_branch: "main",
-    html_url: "",
   });
-  github.lists.set("/user/repos", [...names, "website"].map(found));
+  github.listed.push(...[...names, "website"].map(found));
   const list = (query: string) => call<{ items: GithubRepository[]; nextCursor: string | null }>("GET", `/github/repositories?${query}`);
   const collected: string[] = [];
   for (let cursor: string | null = ""; cursor !== null; ) {
@@ -70,7 +69,7 @@ test("repositories are found by their names, page by page, and asked for only on
 
 test("issues, comments and pull requests are read and written", async () => {
   const { github, call, connect } = await connected();
-  await github.addRepository("acme", "website");
+  const repository = await github.addRepository("acme", "website");
   await connect();
   expect((await call("GET", `${REPOSITORY}/branches`)).body).toMatchObject({ items: [{ name: "main" }] });
   const created = await call<GithubIssue>("POST", `${REPOSITORY}/issues`, { title: "It is broken", body: "Very" });
@@ -80,6 +79,7 @@ test("issues, comments and pull requests are read and written", async () => {
   expect((await call("GET", `${REPOSITORY}/issues`)).body).toEqual({ items: [created.body], nextCursor: null });
   const comment = await call("POST", `${REPOSITORY}/issues/1/comments`, { body: "Indeed" });
   expect((await call("GET", `${REPOSITORY}/issues/1/comments`)).body).toEqual({ items: [comment.body], nextCursor: null });
+  repository.commit("change");
   const branches = { head: "change", base: "main" };
   const pullRequest = await call<GithubPullRequest>("POST", `${REPOSITORY}/pull-requests`, { title: "Repair it", ...branches });
   expect(pullRequest).toMatchObject({ status: 201, body: { state: "open", ...branches } });

@@ -19,6 +19,7 @@ import {
   runShell,
   shellAgents,
 } from "../../../test/fixtures/git-repository.ts";
+import { startGithub } from "../../../test/fixtures/mock-github-host.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
 import { fingerprint } from "../clones/testing/test-clones.ts";
@@ -110,9 +111,21 @@ async function lifeOfPullRequest(host: TestHost): Promise<void> {
   if (host instanceof MockHost) expect(host.answered.filter((line) => line.endsWith(" 304"))).not.toEqual([]);
 }
 
-test.each(["github", "gitlab"] as const)(
-  "a pull request at %s is created once, updated, polled until it is closed, and followed by one that is reviewed and merged",
-  async (kind) => lifeOfPullRequest(await MockHost.start(kind)),
+test(
+  "a pull request at GitLab is created once, updated, polled until it is closed, and followed by one that is reviewed and merged",
+  async () => lifeOfPullRequest(await MockHost.start("gitlab")),
+  TIME_LIMIT_MS,
+);
+
+test(
+  "so is a pull request at GitHub, in a repository that does not require its one check",
+  async () => {
+    const { github, repository, ...host } = await startGithub();
+    repository.rules = {};
+    const job = { name: "test", conclusion: "failure", log: "\u001b[31m1 test failed\u001b[0m" } as const;
+    await lifeOfPullRequest({ ...host, reportFailure: async (commit) => repository.checks.run(commit, [job]) });
+    expect(github.arrived.map(({ status }) => status)).toEqual(expect.arrayContaining([301, 304, 307]));
+  },
   TIME_LIMIT_MS,
 );
 

@@ -86,9 +86,9 @@ test("changes at GitHub are explained, and need no restart", async () => {
   expect(await call("POST", ISSUES, { title: "Login", body: "" })).toMatchObject({ number: 1 });
   expect(await call("GET", "/github/repositories/globex/shop/issues")).toMatchObject(problem("NOT_FOUND", "not installed on globex/shop"));
   app.install("globex", ["shop"]);
-  expect(await call("GET", "/github/repositories")).toMatchObject({ items: [{ name: "website" }, { name: "shop" }] });
+  expect(await call("GET", "/github/repositories")).toMatchObject({ items: [{ name: "website-next" }, { name: "shop-next" }] });
   installation.isSuspended = true;
-  expect(await call("GET", "/github/repositories")).toMatchObject({ items: [{ name: "shop" }] });
+  expect(await call("GET", "/github/repositories")).toMatchObject({ items: [{ name: "shop-next" }] });
   expect(await call("GET", ISSUES)).toMatchObject(problem("INTEGRATION_REFUSED", "for acme is suspended"));
   expect(await call("GET", "/integrations/github")).toMatchObject({ failure: { message: expect.stringContaining("suspended") } });
   app.install("acme", ["website"]);
