@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { MergeMethod, MergeStatus, PullRequestCheck, SessionPullRequest } from "../../../../../generated/gateway/types.ts";
-import { GatewayError } from "../../../../core/request/gateway-error.ts";
+import { GatewayError, invalidField } from "../../../../core/request/gateway-error.ts";
 import { orElse } from "../../failures.ts";
 import {
   blockedBy,
@@ -211,18 +211,23 @@ export class GiteaHost implements CodeHost {
       const comments = [{ path, body, [`${lines.side}_position`]: lines.line }];
       return this.#api.change("POST", `${pull}/reviews`, { event: "COMMENT", comments });
     }
-    return this.#api.change("POST", `${this.#url}/issues/${number}/comments`, { body: lines ? `${body}\n\nIn reply to ${url}` : body });
+    return this.#api.change("POST", `${this.#url}/issues/${number}/comments`, { body: lines ? `In reply to ${url}\n\n${body}` : body });
   }
 
   resolve(_number: number, key: string): Promise<void> {
     return this.#api.change("POST", `${this.#url}/pulls/comments/${key}/resolve`);
   }
 
-  requestReview(number: number, reviewers: readonly string[]): Promise<void> {
-    return this.#api.change("POST", `${this.#url}/pulls/${number}/requested_reviewers`, {
+  async requestReview(number: number, reviewers: readonly string[]): Promise<void> {
+    const body = {
       reviewers: reviewers.filter((name) => !name.includes("/")),
       team_reviewers: reviewers.flatMap((name) => name.split("/").slice(1)),
-    });
+    };
+    const result = await this.#api
+      .change("POST", `${this.#url}/pulls/${number}/requested_reviewers`, body)
+      .catch(orElse(null, "NOT_FOUND"));
+    if (result === null)
+      throw invalidField("/body/reviewers", "must be users or teams", `Gitea has no user or team ${reviewers.join(" or ")}.`);
   }
 
   async mergeStatus({ number, checks }: Pick<SessionPullRequest, "number" | "checks">): Promise<MergeStatus> {
@@ -250,7 +255,10 @@ export class GiteaHost implements CodeHost {
     });
   }
 
-  enableAutoMerge(request: MergeRequest): Promise<void> {
+  async enableAutoMerge(request: MergeRequest): Promise<void> {
+    // Gitea compares the commit only if it merges at once.
+    if ((await this.read(request.number)).commit !== request.commit)
+      throw invalidField("/body/commit", "must be the newest commit", "The pull request has a newer commit.");
     return this.#merge(request, { merge_when_checks_succeed: true });
   }
 

@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { text } from "node:stream/consumers";
 import { GitServer, git } from "../../../../test/fixtures/git-repository.ts";
+import { type Answer, CREATED_AT, type Fields, LOG, MockGitlab, NOT_FOUND, QUICK_ACTION } from "./mock-gitlab.ts";
 
 /** A host with the repository `acme/website`, and what other people do there. */
 export interface TestHost {
@@ -15,8 +16,6 @@ export interface TestHost {
   comment(number: number, path: string, body: string): Promise<unknown>;
 }
 
-type Fields = Record<string, unknown>;
-type Answer = readonly [status: number, body: unknown];
 interface Stored {
   readonly number: number;
   readonly head: string;
@@ -30,12 +29,9 @@ interface Stored {
 }
 
 const TOKEN = "made-up-token-of-the-host";
-const CREATED_AT = "2026-03-12T09:20:00Z";
 /** Maximum lengths of a title and of a description, in characters. */
 const MAX_LENGTHS = { github: [256, 65_536], gitlab: [255, 1_048_576] } as const;
-const QUERY_FIELDS = { github: ["state", "head"], gitlab: ["state", "source_branch"] };
-const LOG = "2026-03-12T09:20:00.0000000Z \u001b[31m1 test failed\u001b[0m\n";
-const NOT_FOUND: Answer = [404, { message: "Not Found" }];
+const QUERY_FIELDS = { github: ["state", "head"], gitlab: ["state", "source_branch", "username"] };
 
 /** The pull requests of GitHub or GitLab, over a repository that git serves. Also rejects fields that the services would ignore, and the quick actions that GitLab would run. */
 export class MockHost implements TestHost {
@@ -45,8 +41,7 @@ export class MockHost implements TestHost {
   readonly pushUrl: string;
   /** Requests to the API, as `METHOD PATH STATUS`. */
   readonly answered: string[] = [];
-  /** Status of the job in a failed pipeline of GitLab. The pipeline also fails by the status that another service reports. */
-  jobStatus: "failed" | "success" = "failed";
+  readonly gitlab = new MockGitlab();
   readonly #logUrl: string;
   readonly #pulls: Stored[] = [];
   readonly #failed = new Set<string>();
@@ -82,7 +77,10 @@ export class MockHost implements TestHost {
 
   async comment(number: number, path: string, body: string): Promise<void> {
     const found = this.#pulls[number - 1];
-    if (found !== undefined) found.comments = [...(found.comments ?? []), { path, body, commit: await this.#tip(found.head) }];
+    if (found === undefined) return;
+    const commit = await this.#tip(found.head);
+    found.comments = [...(found.comments ?? []), { path, body, commit }];
+    this.gitlab.note(number, { body, resolvable: true, position: { new_path: path, new_line: 1, head_sha: commit } });
   }
 
   async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
@@ -95,10 +93,14 @@ export class MockHost implements TestHost {
     const answer = (): Answer | Promise<Answer> => {
       if (![...searchParams].every(isKnownField)) return [400, { message: "The query is invalid." }];
       if (this.kind === "github") return this.#githubReview(route, fields) ?? this.#github(route, searchParams, fields);
-      return this.#gitlabReview(route, fields) ?? this.#gitlab(route, searchParams, fields);
+      return (
+        this.gitlab.answer(route, searchParams, fields) ??
+        this.#gitlabRepository(route, fields) ??
+        this.#gitlab(route, searchParams, fields)
+      );
     };
     const [status, body] = isAuthorized ? await answer() : [401, { message: "Unauthorized" }];
-    if (status === 302) return void response.writeHead(status, { location: String(body) }).end();
+    if (status === 301 || status === 302) return void response.writeHead(status, { location: String(body) }).end();
     if (body === LOG) return void response.end(LOG);
     const content = JSON.stringify(body);
     const etag = `"${Buffer.from(content).toString("base64url")}"`;
@@ -129,18 +131,24 @@ export class MockHost implements TestHost {
     return route === "GET /pulls/N/reviews" || route === "GET /issues/N/comments" ? [200, []] : null;
   }
 
-  /** Like `#githubReview`. */
-  #gitlabReview(fullRoute: string, fields: Fields): Answer | Promise<Answer> | null {
-    const [, number, resource] = /\/merge_requests\/(\d+)\/(\w+)$/.exec(fullRoute) ?? [];
-    const found = this.#pulls[Number(number) - 1];
-    if (fullRoute === "GET /api/v4/projects/7/jobs/5/trace") return [200, LOG];
+  /** Answers about merges and branches; null for other requests. */
+  #gitlabRepository(fullRoute: string, fields: Fields): Answer | Promise<Answer> | null {
+    const route = fullRoute.replace("/api/v4/projects/7", "");
+    const [, method, branch] = /^(GET|DELETE) \/repository\/branches\/([^/]+)$/.exec(route) ?? [];
+    if (branch !== undefined) return this.#gitlabBranch(decodeURIComponent(branch), method === "DELETE");
+    const [, plain, train] = /^PUT \/merge_requests\/(\d+)\/merge$|^POST \/merge_trains\/merge_requests\/(\d+)$/.exec(route) ?? [];
+    const found = this.#pulls[Number(plain ?? train) - 1];
     if (found === undefined) return null;
-    if (resource === "merge" && fullRoute.startsWith("PUT")) return this.#merge(found, fields["sha"], fields["squash"] === true);
-    const discussions = (found.comments ?? []).map(({ path, body, commit }, id) => ({
-      id: String(id),
-      notes: [{ id, body, system: false, author: { username: "grace" }, position: { new_path: path, new_line: 1, head_sha: commit } }],
-    }));
-    return resource === "discussions" ? [200, discussions] : null;
+    return this.#tip(found.head).then((tip) => {
+      if (fields["sha"] !== tip) return [409, { message: "SHA does not match HEAD of source branch" }];
+      return this.gitlab.deferMerge(train !== undefined, fields) ?? this.#merge(found, tip, fields["squash"] === true);
+    });
+  }
+
+  async #gitlabBranch(branch: string, isDeletion: boolean): Promise<Answer> {
+    const id = await this.#tip(branch);
+    if (id === null) return NOT_FOUND;
+    return isDeletion ? [204, await git(this.pushUrl, "branch", "-D", branch)] : [200, { commit: { id } }];
   }
 
   async #merge(found: Stored, commit: unknown, isPermitted: boolean): Promise<Answer> {
@@ -204,10 +212,10 @@ export class MockHost implements TestHost {
   }
 
   async #gitlab(fullRoute: string, query: URLSearchParams, fields: Fields): Promise<Answer> {
-    const route = fullRoute.replace(/\/api\/v4\/projects\/(acme%2Fwebsite|7)/, "");
+    const route = fullRoute.replace("/api/v4/projects/7", "");
     const view = async ({ number, title, body, head, base, isOpen, isMerged }: Stored) => {
       const sha = (await this.#tip(head)) ?? "";
-      const pipeline = { id: 1, project_id: 7, sha, ref: head, status: "failed", web_url: `${this.location}/-/pipelines/1` };
+      const pipeline = this.#failed.has(sha) ? this.gitlab.pipeline(1, sha, head) : null;
       return {
         ...{
           iid: number,
@@ -219,20 +227,20 @@ export class MockHost implements TestHost {
           sha,
         },
         ...{ source_project_id: 7, target_project_id: 7, author: { username: "acme-agents" }, created_at: CREATED_AT },
-        ...{ web_url: `${this.location}/-/merge_requests/${number}`, head_pipeline: this.#failed.has(sha) ? pipeline : null },
-        detailed_merge_status: title.startsWith("Draft:") ? "draft_status" : "mergeable",
+        ...{ web_url: `${this.location}/-/merge_requests/${number}`, head_pipeline: this.gitlab.canReadPipelines ? pipeline : undefined },
+        detailed_merge_status: title.startsWith("Draft:") ? "draft_status" : this.gitlab.status(),
+        merge_when_pipeline_succeeds: this.gitlab.hasAutoMerge || this.gitlab.isOnTrain,
       };
     };
     const stored = { title: fields["title"], body: fields["description"], base: fields["target_branch"] };
-    if (route === "GET ") return [200, { id: 7, path_with_namespace: "acme/website", squash_option: "always" }];
-    if (route === "GET /pipelines/1/jobs") return [200, [{ id: 5, name: "test", status: this.jobStatus, allow_failure: false }]];
-    if (route === "GET /pipelines/1/bridges") return [200, []];
     if (route === "GET /merge_requests") {
       const all = await Promise.all(this.#pulls.filter(({ head }) => head === query.get("source_branch")).map(view));
       return [200, all.filter(({ state }) => state === query.get("state")).map(({ head_pipeline: _omitted, ...basic }) => basic)];
     }
     if (route === "POST /merge_requests") {
-      if (!fits(fields, ["source_branch", "target_branch", "title"], ["description"])) return [400, { error: "a field is invalid" }];
+      const { target_project_id: target = 7, ...texts } = fields;
+      if (target !== 7 || !fits(texts, ["source_branch", "target_branch", "title"], ["description"]))
+        return [400, { error: "a field is invalid" }];
       const head = String(fields["source_branch"]);
       return this.#gitlabRejection(fields, head) ?? [201, await view(this.#add({ ...stored, head }))];
     }
@@ -249,8 +257,7 @@ export class MockHost implements TestHost {
     if (base !== current?.base && this.#hasOpen(head, String(base)))
       return [409, { message: ["Another open merge request already exists"] }];
     if (String(title).trim() === "") return [400, { message: { title: ["can't be blank"] } }];
-    if (/^\/(approve|close|merge)( |$)/im.test(String(description).replaceAll("\r", "")))
-      return [400, { error: "a quick action would run" }];
+    if (QUICK_ACTION.test(String(description).replaceAll("\r", ""))) return [400, { error: "a quick action would run" }];
     const long = this.#tooLong(title, description);
     return long && [400, { message: { [long.field]: [`is too long (maximum is ${long.max} characters)`] } }];
   }

@@ -8,8 +8,15 @@ import { expect, onTestFinished } from "vitest";
 import { temporaryFolder } from "../../../../test/fixtures/temporary-folder.ts";
 import type { TestHost } from "./mock-hosts.ts";
 
+export interface RealGitea extends TestHost {
+  /** Calls the API, by default as the owner of the repository, and expects a success. */
+  call(method: string, path: string, body?: object, token?: string): Promise<void>;
+  /** Creates an account that may write to the repository, and returns its token. */
+  addCollaborator(name: string): Promise<string>;
+}
+
 /** Starts Gitea on loopback until the test ends. @param program path of its binary */
-export async function startGitea(program: string): Promise<TestHost> {
+export async function startGitea(program: string): Promise<RealGitea> {
   const folder = await temporaryFolder();
   const probe = createServer().listen(0, "127.0.0.1");
   await once(probe, "listening");
@@ -27,6 +34,7 @@ OFFLINE_MODE = true
 LFS_START_SERVER = true
 [database]
 DB_TYPE = sqlite3
+SQLITE_TIMEOUT = 20000
 [security]
 INSTALL_LOCK = true
 [cron.update_checker]
@@ -37,13 +45,22 @@ ENABLED = false
   const options = { cwd: folder, env: { PATH: process.env["PATH"], HOME: folder } };
   const run = (...args: string[]) => promisify(execFile)(program, [...args, ...config], options);
   await run("migrate");
-  const user = ["--username=acme", "--email=acme@example.com", "--random-password", "--must-change-password=false", "--access-token"];
-  const token = /\b[0-9a-f]{40}\b/.exec((await run("admin", "user", "create", ...user)).stdout)?.[0] ?? "";
+  const addUser = async (name: string) => {
+    const user = [
+      `--username=${name}`,
+      `--email=${name}@example.com`,
+      "--random-password",
+      "--must-change-password=false",
+      "--access-token",
+    ];
+    return /\b[0-9a-f]{40}\b/.exec((await run("admin", "user", "create", ...user)).stdout)?.[0] ?? "";
+  };
+  const token = await addUser("acme");
   const server = spawn(program, ["web", ...config], { ...options, stdio: "ignore" });
   const ended = once(server, "exit");
   onTestFinished(async () => void (await Promise.all([server.kill("SIGKILL"), ended])));
-  const call = async (method: string, path: string, body?: object) => {
-    const headers = { authorization: `token ${token}`, "content-type": "application/json" };
+  const call = async (method: string, path: string, body?: object, caller = token) => {
+    const headers = { authorization: `token ${caller}`, "content-type": "application/json" };
     const response = await fetch(`${url}/api/v1${path}`, { method, headers, body: body ? JSON.stringify(body) : null });
     expect(response.ok, await response.text()).toBe(true);
   };
@@ -52,6 +69,12 @@ ENABLED = false
   return {
     kind: "gitea",
     token,
+    call,
+    addCollaborator: async (name) => {
+      const created = await addUser(name);
+      await call("PUT", `/repos/acme/website/collaborators/${name}`, { permission: "write" });
+      return created;
+    },
     location: `${url}/acme/website.git`,
     pushUrl: `http://acme:${token}@127.0.0.1:${port}/acme/website.git`,
     reportFailure: (commit) =>
