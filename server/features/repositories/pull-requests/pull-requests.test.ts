@@ -1,94 +1,18 @@
 import { expect, test, vi } from "vitest";
-import type { SessionPullRequest } from "../../../../generated/gateway/types.ts";
 import { LaterError } from "../../../core/jobs/job.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { memberWithout, outcomeOf, stub } from "../../../core/request/testing/access-checks.ts";
-import { Layout } from "../../../core/storage/data-folder/layout.ts";
-import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
-import type { Statement } from "../../../core/storage/requests.ts";
 import { writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { CheckoutsOperations } from "./checkouts-operations.ts";
-import { FeedbackReader } from "./feedback/feedback-reader.ts";
-import type { CodeHost, HostedPullRequest } from "./hosts/code-host.ts";
+import type { HostedPullRequest } from "./hosts/code-host.ts";
 import { readCurrentState, withChecks } from "./pull-request-state.ts";
 import { searchJob, watch, watchJob } from "./pull-request-watch.ts";
-import { PullRequests } from "./pull-requests.ts";
 import { PullRequestsOperations } from "./pull-requests-operations.ts";
-import type { Pushed, PushRequest } from "./push/pusher.ts";
+import { hosted, KNOWN, NEW, OLD, prepared } from "./testing/test-pull-requests.ts";
 import { unattendedProposals } from "./unattended-proposals.ts";
 
-const [OLD, NEW] = ["a".repeat(40), "b".repeat(40)];
-const FIELDS = { number: 1, url: "url", title: "Title", state: "open", draft: false, head: "own", base: "main", commit: OLD } as const;
-const KNOWN: SessionPullRequest = { ...FIELDS, checks: [{ name: "test", state: "passed" }] };
-const hosted = (change: Partial<HostedPullRequest> = {}): HostedPullRequest => ({
-  ...FIELDS,
-  body: "",
-  author: "",
-  createdAt: "",
-  ...change,
-});
 const OF_GITHUB = { source: null, repository: { owner: "acme", name: "shop", ref: "main" } };
-
-/** Returns the service for a session, at a host that has these pull requests. */
-function prepared(fields: object = {}, open: HostedPullRequest[] = [], root = "/missing") {
-  const record = {
-    id: "id",
-    source: { ref: "main" },
-    repository: null,
-    inPlaceFolder: null,
-    archived: false,
-    pullRequest: null,
-    ...fields,
-  };
-  const [events, statements]: [{ type: string }[], Statement[]] = [[], []];
-  const log = { whenPersisted: async () => undefined, assertNotStalled: vi.fn() };
-  const accept = vi.fn(async (_message: { text: string }) => ({ turnId: "turn", begin: () => undefined }));
-  const session = {
-    workspace: { restoreFolder: () => null, storeFolder: () => null },
-    record,
-    log,
-    accept,
-    scope: { admit: vi.fn() },
-    deletion: null as object | null,
-    append: (added: { type: string }[]) => events.push(...added),
-  };
-  const host = {
-    upstream: async () => null,
-    openFor: async (head) => open.filter((each) => each.head === head),
-    mergedFor: vi.fn<CodeHost["mergedFor"]>(async () => []),
-    read: async () => open[0] ?? hosted(),
-    create: async (head, given) => hosted({ number: 9, head, ...given }),
-    update: vi.fn<CodeHost["update"]>(async (current, given) => ({ ...current, ...given })),
-    checks: vi.fn<CodeHost["checks"]>(async () => []),
-    threads: vi.fn<CodeHost["threads"]>(async () => []),
-    mergeStatus: vi.fn<CodeHost["mergeStatus"]>(async () => ({ methods: ["squash"] })),
-    merge: vi.fn<CodeHost["merge"]>(async () => undefined),
-  } satisfies CodeHost;
-  const push = vi.fn(async ({ commit }: PushRequest): Promise<Pushed> => ({ commit, branch: "own", previous: OLD }));
-  const world = { now: 0, remote: { tenantId: "acme", kind: "gitea" } as object | null };
-  const storage = { layout: new Layout(root), transact: async (_database: unknown, given: Statement[]) => statements.push(...given) };
-  const service = new PullRequests({
-    storage: stub(storage),
-    git: { setFields: async (_tenantId, _sessionId, changed) => void Object.assign(record, changed) },
-    remotes: stub({ ofSession: async () => world.remote }),
-    hosts: stub({ of: async () => host }),
-    pusher: stub({ push }),
-    branches: { hasCreated: async (_sessionId, name) => name !== "theirs" },
-    reader: new FeedbackReader(stub({})),
-    devMode: false,
-    now: () => world.now,
-  });
-  const call = {
-    session,
-    membership: { tenantId: "acme", userId: "ada" },
-    actor: BY_GATEWAY,
-    http: { closed: AbortSignal.abort() },
-  };
-  /** Returns the types of the events, jobs and journal entries since the last call. */
-  const effects = () => [...events.splice(0), ...statements.splice(0).map(({ notification }) => notification)].map((each) => each?.type);
-  return { service, storage, session, host, push, world, call, events, statements, effects };
-}
 
 test.each([
   ["is archived", { archived: true }, "SESSION_ARCHIVED"],
@@ -156,7 +80,7 @@ test.each(["session", "colleague"])("after a push of a %s, the merge waits a min
   const { service, session, host, world, call } = prepared({ pullRequest: KNOWN }, [hosted({ commit: NEW })]);
   if (who === "session") await service.propose({ commit: NEW, title: "Title" }, stub(call));
   const blockerWith = async (...names: string[]) => {
-    host.checks.mockResolvedValue(names.map((name) => ({ name, state: "passed" })));
+    host.checks.mockResolvedValue({ checks: names.map((name) => ({ name, state: "passed" })) });
     return (await service.refresh("acme", stub(session))).merge?.blocker;
   };
   expect([await blockerWith(), await blockerWith("lint"), await blockerWith("test")]).toEqual(["checking", "checking", undefined]);
@@ -262,8 +186,8 @@ test("checks are sorted, and the known ones of the same commit stay if they cann
   const checksOf = async (checks: () => Promise<unknown>, commit = OLD) =>
     (await withChecks(stub({ checks }), hosted(), commit, KNOWN)).checks;
   const sorted = [{ name: "a", url: "1" }, { name: "a", url: "2" }, { name: "b" }];
-  expect(await checksOf(async () => sorted.toReversed())).toEqual(sorted);
-  expect(await checksOf(async () => sorted)).toEqual(sorted);
+  expect(await checksOf(async () => ({ checks: sorted.toReversed() }))).toEqual(sorted);
+  expect(await checksOf(async () => ({ checks: sorted }))).toEqual(sorted);
   const refused = () => Promise.reject(new GatewayError("INTEGRATION_REFUSED", ""));
   expect([await checksOf(refused), await checksOf(refused, NEW)]).toEqual([KNOWN.checks, []]);
   await expect(checksOf(() => Promise.reject(new Error("Fault.")))).rejects.toThrow("Fault.");
@@ -276,13 +200,14 @@ test.each([
   [{ commit: NEW }, NEW, OLD],
   [{ commit: NEW, state: "merged" }, NEW, NEW],
 ] as const)("a host's report %j, with the replaced commit %s, gives %s", async (change, outdated, commit) => {
-  const host = { read: async () => hosted(change), checks: async () => [] };
+  const host = { read: async () => hosted(change), checks: async () => ({ checks: [] }) };
   expect((await readCurrentState(stub(host), KNOWN, outdated)).commit).toBe(commit);
 });
 
 test("after a repository has moved, the same number counts only for the same branch", async () => {
   const url = "https://new.example/pull/1";
-  const read = (head: string) => readCurrentState(stub({ read: async () => hosted({ url, head }), checks: async () => [] }), KNOWN);
+  const read = (head: string) =>
+    readCurrentState(stub({ read: async () => hosted({ url, head }), checks: async () => ({ checks: [] }) }), KNOWN);
   expect(await read(KNOWN.head)).toMatchObject({ url });
   await expect(read("of-a-stranger")).rejects.toMatchObject({ code: "NOT_FOUND" });
 });
@@ -409,7 +334,7 @@ test("polls read comments again only after a change or two minutes, and keep wha
 
 test("feedback is sent once, again after a reply or on request, and not if the turn is rejected", async () => {
   const { service, session, host, call } = prepared({ pullRequest: KNOWN });
-  const comments = [{ author: "grace", body: "Why?" }];
+  const comments = [{ author: "grace", body: "Why?", createdAt: "" }];
   host.threads.mockImplementation(async () => [{ key: "1", isResolved: false, comments }]);
   const send = (ids?: string[]) => outcomeOf(() => service.sendFeedback(ids, stub(call)));
   session.accept.mockRejectedValueOnce(new GatewayError("QUEUE_FULL", ""));
@@ -417,38 +342,8 @@ test("feedback is sent once, again after a reply or on request, and not if the t
   expect((await Promise.all([send(), send()])).map((outcome) => outcome.split(":")[0])).toEqual(["passed", "INVALID_STATE"]);
   const ids = (await service.feedback("acme", stub(session))).threads.map(({ id }) => id);
   expect([session.record.pullRequest, await send(ids)]).toMatchObject([{ feedback: { comments: 0, sent: ids } }, "passed"]);
-  comments.push({ author: "grace", body: "Still." });
+  comments.push({ author: "grace", body: "Still.", createdAt: "" });
   expect([await send(ids), await send()]).toEqual([expect.stringMatching(/^CONFLICT/), "passed"]);
   session.record.archived = true;
   expect(await send(ids)).toMatch(/^SESSION_ARCHIVED/);
-});
-
-test("a merge needs the newest commit, a permitted method and no blocker, and is recorded", async () => {
-  const open = [hosted()];
-  const { service, session, host, call, effects } = prepared({ pullRequest: KNOWN }, open);
-  const merge = (commit = OLD, method?: "rebase") => outcomeOf(() => service.merge(commit, method, stub(call)));
-  expect([await merge(NEW), await merge(OLD, "rebase")]).toEqual([
-    expect.stringMatching(/^CONFLICT/),
-    expect.stringMatching(/^INVALID_MESSAGE/),
-  ]);
-  host.mergeStatus.mockResolvedValueOnce({ methods: ["squash"], blocker: "review", message: "Ask." });
-  expect([await merge(), session.record.pullRequest]).toMatchObject([
-    expect.stringMatching(/^INVALID_STATE.*Ask/),
-    { merge: { blocker: "review" } },
-  ]);
-  expect(host.merge).not.toHaveBeenCalled();
-  host.merge.mockRejectedValueOnce(invalidField("", "", "Protected."));
-  expect([await merge(), effects().includes("pull_request.merged")]).toEqual(["INVALID_STATE: Protected.", false]);
-  host.mergeStatus.mockResolvedValueOnce({ methods: ["squash"], usesQueue: true });
-  expect(await service.merge(OLD, undefined, stub(call))).toMatchObject({ state: "open", merge: { blocker: "queued" } });
-  host.merge.mockImplementationOnce(async () => {
-    open[0] = hosted({ state: "merged" });
-    throw new GatewayError("INTEGRATION_UNAVAILABLE", "Timed out.");
-  });
-  expect([await merge(), await merge(), host.merge.mock.calls.length]).toEqual(["passed", "passed", 3]);
-  expect(session.record.pullRequest).toMatchObject({ state: "merged" });
-  open[0] = hosted({ state: "closed" });
-  expect(await merge()).toMatch(/^INVALID_STATE.*closed/);
-  session.record.archived = true;
-  expect(await merge()).toMatch(/^SESSION_ARCHIVED/);
 });

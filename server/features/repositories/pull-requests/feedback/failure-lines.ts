@@ -27,7 +27,7 @@ const FAILURES = [
 /** A line that may be about a failure. Tests that pass print such lines too. */
 const SUSPECT = /(?:error|exception)\b|\b(?:fail(?:ed|ure)?|fatal)\b/i;
 /** A passed test, or a row of a coverage table. */
-const ROUTINE = /^\s*(?:PASS|✓|✔|ok|--- PASS:|=== RUN)\s|\.\.\. ok$| PASSED\b|(?:\| +[\d.]+ ){4}\||\d +\d+ +\d+%/;
+const ROUTINE = /^\s*(?:PASS|✓|✔|ok|--- PASS:|=== RUN)\s|\.\.\. ok$|^\S+ PASSED\b|(?:\| +[\d.]+ ){4}\||^\S+(?: +\d+){3,5}%/;
 
 /** Returns the lines of a log that explain its failure, or else its last ones, without recognizable secrets. `[…]` marks a gap. Pure. */
 export function failureLines(log: string): string {
@@ -48,14 +48,14 @@ export function failureLines(log: string): string {
     .toWellFormed();
 }
 
-/** Returns the lines of a log up to the runner's last error, as a terminal would show them. */
+/** Returns the lines of a log up to the runner's last error, as a terminal would show them, without routine ones. */
 function readableLines(log: string): string[] {
   const lines = log
     .replace(PRIVATE_KEY, redactSecrets)
     .split("\n")
     .map((line) => stripVTControlCharacters(line.slice(-MAX_SCANNED_UNITS)).replace(TIMESTAMP, "").trimEnd())
     .map((line) => line.slice(line.lastIndexOf("\r") + 1))
-    .filter((line) => line !== "" && !SECTION.test(line));
+    .filter((line) => line !== "" && !SECTION.test(line) && !ROUTINE.test(line));
   const error = lines.findLastIndex((line) => line.startsWith("##[error]"));
   return error < 0 ? lines : lines.slice(0, error + 1);
 }
@@ -64,12 +64,10 @@ function readableLines(log: string): string[] {
 function byImportance(lines: readonly string[]): Set<number> {
   const all = [...lines.keys()];
   const matches = (pattern: RegExp, index: number) => pattern.test(lines[index]?.slice(0, MAX_LINE_LENGTH) ?? "");
-  const isNotable = (index: number) => !matches(ROUTINE, index);
-  const around = (index: number) => [index, ...all.slice(Math.max(index - LINES_BEFORE, 0), index + LINES_AFTER + 1).filter(isNotable)];
-  const notable = all.filter(isNotable);
-  const failures = notable.filter((index) => FAILURES.some((pattern) => matches(pattern, index))).slice(0, MAX_LINES);
-  const suspects = notable.filter((index) => matches(SUSPECT, index)).slice(-MAX_LINES);
-  const end = notable.slice(-MAX_LINES).reverse();
+  const around = (index: number) => [index, ...all.slice(Math.max(index - LINES_BEFORE, 0), index + LINES_AFTER + 1)];
+  const failures = all.filter((index) => FAILURES.some((pattern) => matches(pattern, index))).slice(0, MAX_LINES);
+  const suspects = all.filter((index) => matches(SUSPECT, index)).slice(-MAX_LINES);
+  const end = all.slice(-MAX_LINES).reverse();
   if (failures.length > 0) return new Set([...end.slice(0, LAST_LINES), ...failures.flatMap(around), ...suspects.slice(-LAST_LINES)]);
-  return new Set([...end.slice(0, LINES_AFTER), ...suspects.reverse().flatMap(around), ...all.slice(-MAX_LINES).reverse()]);
+  return new Set([...end.slice(0, LINES_AFTER), ...suspects.reverse().flatMap(around), ...end]);
 }
