@@ -67,6 +67,8 @@ testWith("GITEA")(
     await expectHidden("review requests", "A requested review is missing.");
 
     await protect({ required_approvals: 1, enable_status_check: true, status_check_contexts: ["test"] });
+    // Gitea looks for conflicts again after a change of the rules.
+    await expect.poll(() => status()).toMatchObject({ blocker: "checks", autoMerge: "available" });
     await expect(host.enableAutoMerge({ ...(await current()), commit: "0".repeat(40) })).rejects.toThrow("newer commit");
     await host.enableAutoMerge(await current());
     expect(await status()).toMatchObject({ message: "Required checks have not passed: test.", autoMerge: "enabled" });
