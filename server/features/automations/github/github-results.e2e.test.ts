@@ -68,6 +68,15 @@ test("the answer becomes a comment and permitted labels on the webhook's issue, 
   expect(await runsOf(id)).toHaveLength(5);
 });
 
+test("labels count as posted only once GitHub lists them", async () => {
+  const { github, threads, automate, answer, outcome } = await start();
+  github.routes.unshift(async ({ path }) => (path.endsWith("/labels") ? { status: 200, body: [] } : undefined));
+  const id = await automate({ labels: ["bug"] });
+  await threads.openIssue(7);
+  await answer("Labels: bug");
+  await outcome(id, { status: "pending", message: expect.stringContaining("unusable answer") });
+});
+
 test.each([
   ["its response is lost", null],
   ["GitHub fails after it has stored it", { status: 502, body: { message: "Server Error" } }],

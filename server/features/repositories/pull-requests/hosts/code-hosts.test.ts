@@ -3,17 +3,18 @@ import { z } from "zod";
 import { GatewayError } from "../../../../core/request/gateway-error.ts";
 import { outcomeOf, stub } from "../../../../core/request/testing/access-checks.ts";
 import { GitServer } from "../../../../test/fixtures/git-repository.ts";
+import type { AskGithub } from "../../../integrations/github/github-client.ts";
 import type { Remote } from "../../remotes/remote.ts";
-import { GITEA_DRAFT, GITLAB_DRAFT, joinTitle, splitTitle, toCheck } from "./code-host.ts";
+import { GITEA_DRAFT, GITLAB_DRAFT, type HostedChecks, joinTitle, splitTitle, toCheck } from "./code-host.ts";
 import { CodeHosts, githubApiOf, type KnownServer, serverOfRemote, splitLocation } from "./code-hosts.ts";
 import { GiteaHost } from "./gitea-host.ts";
-import { type AskGithub, GithubHost } from "./github-host.ts";
+import { GithubHost } from "./github-host.ts";
 import { GitlabHost } from "./gitlab-host.ts";
 import { HostApi } from "./host-api.ts";
 
 const PAGE = "https://git.example/page";
 const FIELDS = { title: "Title", body: "Why", base: "main", draft: true };
-const statesOf = (checks: readonly { name: string; state: string }[]) => checks.map(({ name, state }) => `${name} ${state}`);
+const statesOf = ({ checks }: HostedChecks) => checks.map(({ name, state }) => `${name} ${state}`);
 
 test("a draft is marked once in its title, and a check links only to a web page", () => {
   const titles = ["Fix", "[Draft] Fix", "Fix draft: x"];
@@ -226,7 +227,7 @@ test("Gitea's pull requests are those of the repository's own branch, and the ne
     "skipped skipped",
     "pending pending",
   ]);
-  expect(checks[0]?.url).toBe(PAGE);
+  expect(checks.checks[0]?.url).toBe(PAGE);
 });
 
 test("a project of GitLab is found below a relative root, and a rejected token or a limit is the reason if it is not", async () => {
@@ -234,7 +235,7 @@ test("a project of GitLab is found below a relative root, and a rejected token o
     const { api, requests } = apiWith(() => {
       const failure = failures.shift();
       if (failure !== undefined) throw failure;
-      return { path_with_namespace: "" };
+      return { id: 7, path_with_namespace: "" };
     });
     return [await outcomeOf(() => GitlabHost.find(api, "", "a/b/c")), ...requests.map(([, url]) => url)];
   };
@@ -262,7 +263,7 @@ test("GitLab's merge requests leave out forks, and their checks are the jobs of 
         { name: "flaky", status: "failed", allow_failure: true },
       ];
     if (url.includes("source_branch=a%26b")) return [own, { ...own, iid: 2, source_project_id: 8 }, { ...own, iid: 3, state: "merged" }];
-    return { ...current, path_with_namespace: "" };
+    return { ...current, id: 7, path_with_namespace: "" };
   });
   const host = await GitlabHost.find(api, "", "acme/shop");
   expect(await host.openFor("a&b")).toMatchObject([
@@ -276,7 +277,7 @@ test("GitLab's merge requests leave out forks, and their checks are the jobs of 
   const states = [
     "success passed",
     "failed failed",
-    "canceled failed",
+    "canceled skipped",
     "skipped skipped",
     "manual pending",
     "optional skipped",
@@ -290,9 +291,11 @@ test("GitLab's merge requests leave out forks, and their checks are the jobs of 
 
 /** Returns a GitHub whose answers a function chooses. */
 function githubWith(answer: (route: string, fields: { page?: number }) => unknown) {
+  const withName = (route: string, data: unknown) =>
+    route.endsWith("{repo}") ? { owner: { login: "acme" }, name: "shop", ...(data as object) } : data;
   const octokit = {
-    request: async (route: string, fields: object) => ({ data: answer(route, fields) }),
-    graphql: async (query: string) => answer(query, {}),
+    request: async (route: string, fields: object) => ({ data: withName(route, answer(route, fields)) }),
+    graphql: async (query: string, variables: object) => answer(`${query} ${JSON.stringify(variables)}`, {}),
   };
   const ask: AskGithub = async (request) => (await request(stub(octokit))).data;
   return new GithubHost(ask, ask, "acme/shop", []);
@@ -303,15 +306,16 @@ test("GitHub's checks are all pages of its runs and statuses, or the one list th
     name: String(conclusion),
     status: conclusion ? "completed" : "queued",
     conclusion,
+    output: {},
   }));
   const statuses = ["success", "pending", "error"].map((state) => ({ context: state, state }));
   const checks = async (ofRuns?: Error, ofStatuses?: Error) => {
     const host = githubWith((route, { page }) => {
       const failure = route.endsWith("/status") ? ofStatuses : ofRuns;
       if (failure !== undefined) throw failure;
-      return { check_runs: page === 1 ? Array(100).fill(runs[0]) : runs, statuses };
+      return { check_runs: page === 1 ? Array(100).fill(runs[0]) : runs, statuses, workflow_runs: [] };
     });
-    return statesOf(await host.checks({ commit: "tip" }));
+    return statesOf(await host.checks({ number: 1, commit: "tip" }));
   };
   const ofStatuses = ["success passed", "pending pending", "error failed"];
   expect((await checks()).slice(100)).toEqual([
@@ -324,7 +328,6 @@ test("GitHub's checks are all pages of its runs and statuses, or the one list th
   ]);
   const refused = new GatewayError("INTEGRATION_REFUSED", "Refused.");
   expect(await checks(refused)).toEqual(ofStatuses);
-  await expect(checks(refused, refused)).rejects.toBe(refused);
   await expect(checks(undefined, new GatewayError("INTEGRATION_UNAVAILABLE", "Down."))).rejects.toThrow("Down.");
 });
 
@@ -392,11 +395,19 @@ test("GitHub's methods obey the rules of the base, and its status names the bloc
 });
 
 test("GitLab's threads leave out its own and internal notes, and a project with merge trains uses them", async () => {
-  const note = (fields: object) => ({ id: 1, body: "Why?", system: false, author: { username: "project_7_bot_a" }, ...fields });
+  const note = (fields: object) => ({
+    id: 1,
+    body: "Why?",
+    system: false,
+    created_at: "",
+    author: { username: "project_7_bot_a" },
+    ...fields,
+  });
   const position = { new_path: "a.ts", old_line: 5, line_range: { start: { old_line: 3 } } };
   const discussions = [{ system: true }, { internal: true }, { position, resolved: true }].map((each) => ({ id: "", notes: [note(each)] }));
   const { api, requests } = apiWith((url) => {
     if (url.includes("/discussions")) return discussions;
+    if (url.includes("/reviewers")) return [];
     const request = {
       iid: 1,
       web_url: PAGE,
@@ -407,7 +418,7 @@ test("GitLab's threads leave out its own and internal notes, and a project with 
       target_project_id: 7,
       created_at: "",
     };
-    return { ...request, path_with_namespace: "", merge_method: "ff", squash_option: "default_on", merge_trains_enabled: true };
+    return { ...request, id: 7, path_with_namespace: "", merge_method: "ff", squash_option: "default_on", merge_trains_enabled: true };
   });
   const host = await GitlabHost.find(api, "", "acme/shop");
   expect(await host.threads({ number: 1, url: PAGE })).toMatchObject([

@@ -1,5 +1,5 @@
 import type { PullRequestCheck, SessionPullRequest } from "../../../../../generated/gateway/types.ts";
-import type { AskGithub, RepositoryPath } from "../../../integrations/github/github-client.ts";
+import { type AskGithub, GithubRejection, type RepositoryPath } from "../../../integrations/github/github-client.ts";
 import { allPages } from "../../../integrations/github/github-pages.ts";
 import { orElse } from "../../failures.ts";
 import { type HostedCheck, type HostedChecks, MAX_PAGES, toCheck } from "./code-host.ts";
@@ -24,7 +24,7 @@ interface Run {
 interface WorkflowRun extends Run {
   readonly workflow_id: number;
   readonly event: string;
-  readonly check_suite_id?: number;
+  readonly check_suite_id?: Run["id"];
   /** Start of its latest attempt. */
   readonly run_started_at?: string;
 }
@@ -44,12 +44,11 @@ export class GithubChecks {
 
   async list({ number, commit }: Pick<SessionPullRequest, "number" | "commit">): Promise<HostedChecks> {
     // Each list needs its own permission. A fine-grained token cannot have the one for check runs.
-    const unreadable = orElse(null, "INTEGRATION_REFUSED");
     const [suites, runs, statuses] = await Promise.all([
-      this.#checkRuns(commit).catch(unreadable),
+      this.#checkRuns(commit).catch(nullIfNotPermitted),
       // A server can have Actions turned off.
-      this.#workflowRuns(commit).catch(orElse([], "NOT_FOUND")).catch(unreadable),
-      this.#statuses(commit).catch(unreadable),
+      this.#workflowRuns(commit).catch(orElse([], "NOT_FOUND")).catch(nullIfNotPermitted),
+      this.#statuses(commit).catch(nullIfNotPermitted),
     ]);
     const ofWorkflows = newestRuns(runs ?? []).map(async (run) =>
       checksOfRun(run, suites === null ? await this.#jobs(run) : (suites.get(run.check_suite_id) ?? [])),
@@ -74,7 +73,7 @@ export class GithubChecks {
   }
 
   /** Returns the check runs by the ID of their suite. Each workflow run has its own suite. */
-  async #checkRuns(ref: string): Promise<Map<number | undefined, HostedCheck[]>> {
+  async #checkRuns(ref: string): Promise<Map<Run["id"] | undefined, HostedCheck[]>> {
     const runs = await allPages(MAX_PAGES, async (paging) => {
       const query = { ...this.#repository, ref, ...paging };
       return (await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/commits/{ref}/check-runs", query))).check_runs;
@@ -144,6 +143,12 @@ export class GithubChecks {
     const response = await downloadEnd(this.#networks, headers.location).catch(() => null);
     return response?.ok ? response.text() : null;
   }
+}
+
+/** Returns null if the token lacks a permission. Throws other rejections, such as for single sign-on, whose reason the user needs. */
+function nullIfNotPermitted(error: unknown): null {
+  if (error instanceof GithubRejection && !/not accessible by/i.test(error.reason)) throw error;
+  return orElse(null, "INTEGRATION_REFUSED")(error);
 }
 
 /** Whether a check meets a rule that requires it. */

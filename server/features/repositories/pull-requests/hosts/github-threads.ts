@@ -50,6 +50,7 @@ const REVIEW_RESULTS: Readonly<Record<string, HostedThread["review"]>> = { APPRO
 export function toThreads({ reviews, onLines, general, states }: CommentLists): HostedThread[] {
   const pending = new Set<number | bigint | null>(reviews.filter(({ state }) => state === "PENDING").map(({ id }) => id));
   const published = onLines.filter((comment) => !pending.has(comment.pull_request_review_id));
+  const submissions = new Map<unknown, string | undefined>(reviews.map(({ id, submitted_at: time }) => [id, time]));
   return [
     ...reviews
       .filter(({ id }) => !pending.has(id))
@@ -60,7 +61,7 @@ export function toThreads({ reviews, onLines, general, states }: CommentLists): 
         ...resolutionOf(states.find(({ comments }) => comments.nodes[0]?.id === first.node_id)),
         path: first.path,
         lines: linesOf(first),
-        comments: thread.map(toComment),
+        comments: thread.map((each) => toComment(each, submissions.get(each.pull_request_review_id))),
       })),
     ),
     ...general.map((each) => toThread("comment", each)),
@@ -88,6 +89,9 @@ function toThread(kind: string, found: Comment): HostedThread {
   return { key: `${kind} ${found.id}`, isResolved: found.minimized != null, url: found.html_url, comments: [toComment(found)] };
 }
 
-function toComment({ user, body, submitted_at = "", created_at: createdAt = submitted_at }: Comment): HostedThread["comments"][number] {
+/** @param submittedAt time of its review, before which a comment was only a draft */
+function toComment(comment: Comment, submittedAt = comment.submitted_at ?? ""): HostedThread["comments"][number] {
+  const { user, body, created_at: writtenAt = "" } = comment;
+  const createdAt = submittedAt > writtenAt ? submittedAt : writtenAt;
   return { author: user?.login ?? "ghost", body: body ?? "", createdAt, ...(user?.type === "Bot" && { isBot: true }) };
 }
