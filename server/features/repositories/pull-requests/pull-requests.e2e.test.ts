@@ -132,6 +132,35 @@ test(
 testWith("GITEA")("so is a pull request at a real Gitea", async () => lifeOfPullRequest(await startGitea(GITEA)), TIME_LIMIT_MS);
 
 test(
+  "a push of a member or of the agent first turns off the automatic merge, and fails if that stays on",
+  async () => {
+    const { github, repository, ...host } = await startGithub();
+    const { call, path, branch, commit, propose } = await begin(host);
+    const enable = async (reviewed: string) =>
+      expect(await call("POST", `${path}/pull-request/merge`, { commit: reviewed, auto: true })).toMatchObject({
+        merge: { autoMerge: "enabled" },
+      });
+    const state = () => [repository.branches().get(branch), repository.pull(1).autoMerge];
+    const { commit: first } = await propose({ commit: await commit(add("one")) });
+    await enable(first);
+    expect(await call("POST", `${path}/push`, { commit: "1".repeat(40) })).toMatchObject({ code: "NOT_FOUND" });
+    github.routes.unshift((request) => (request.path.endsWith("/pulls/1") ? { status: 404, body: { message: "Not Found" } } : undefined));
+    const second = await commit(`${add("two")} && ! git push -q origin HEAD`);
+    expect([await call("POST", `${path}/push`, { commit: second }), state()]).toMatchObject([
+      { message: expect.stringContaining("automatic merge") },
+      [first, "squash"],
+    ]);
+    github.routes.shift();
+    await call("POST", `${path}/push`, { commit: second });
+    expect(state()).toEqual([second, null]);
+    await enable(second);
+    const third = await commit(`${add("three")} && git push -q origin HEAD`);
+    expect(state()).toEqual([third, null]);
+  },
+  TIME_LIMIT_MS,
+);
+
+test(
   "Changes equals the pull request after merging main, a rewind and git replace",
   async () => {
     const host = await MockHost.start("gitlab");

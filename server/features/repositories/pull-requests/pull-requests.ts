@@ -294,6 +294,9 @@ export class PullRequests {
     if (status?.autoMerge !== "enabled") return;
     await this.#change(tenantId, session, BY_GATEWAY, async (change) => {
       if (change.current.state === "open") await cancelAutoMerge(change);
+    }).catch((error: unknown) => {
+      if (!(error instanceof GatewayError)) throw error;
+      throw new GatewayError(error.code, `The automatic merge must be turned off before a push. ${error.message}`, error.data);
     });
   }
 
