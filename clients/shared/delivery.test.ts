@@ -6,7 +6,7 @@ import { nextStep, type Situation } from "./next-step.ts";
 const changes = { head: "b", checkpoint: "c", hasUncommitted: false, commits: [{ commit: "b", subject: "Fix" }] };
 const dirty = { changes: { ...changes, hasUncommitted: true } };
 const conflict = { branch: { base: { conflicts: ["a.js"] } } };
-const open = (fields: object = {}) => ({ session: { pullRequest: { number: 1, state: "open", commit: "b", ...fields } } });
+const open = (fields: object = {}) => ({ session: { pullRequest: { number: 1, state: "open", commit: "b", checks: [], ...fields } } });
 const updated = {
   ...open({ commit: "a", merge: { blocker: "behind" } }),
   changes: { ...changes, commits: [{ commit: "b" }, { commit: "a" }] },

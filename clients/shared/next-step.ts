@@ -49,6 +49,8 @@ export function nextStep(situation: Situation): Step | undefined {
 
 /** Returns the step that removes the blocker of a pull request; undefined if it has none, or waits for others. Pure. */
 export function unblockingStep({ merge, checks }: SessionPullRequest): UnblockingStep | undefined {
+  const isRunning = checks.some(({ state }) => state === "pending");
+  const rerun = !isRunning && checks.some(({ canRerun, optional }) => canRerun && !optional) ? "rerun" : undefined;
   switch (merge?.blocker) {
     case "conflict":
       return "resolve";
@@ -57,11 +59,11 @@ export function unblockingStep({ merge, checks }: SessionPullRequest): Unblockin
     case "draft":
       return "ready";
     case "checks":
-      if (checks.some(({ state }) => state === "pending")) return undefined;
-      return checks.some(({ canRerun, optional }) => canRerun && !optional) ? "rerun" : undefined;
+      return rerun;
     case "review":
       if (merge.needsResolvedThreads) return "resolveThreads";
-      return merge.requestedReviewers === undefined ? "requestReview" : undefined;
+      // `blocker` is only one of the unmet rules.
+      return merge.requestedReviewers === undefined ? "requestReview" : rerun;
     default:
       return undefined;
   }

@@ -19,9 +19,9 @@ export function waitingNotes({ state, merge, checksProblem }: SessionPullRequest
   if (state !== "open") return [];
   return [
     merge?.removedFromQueue,
+    merge?.autoMerge === "enabled" ? "Auto-merge is on." : undefined,
     merge?.message,
     merge?.requestedReviewers && `A review is requested from ${merge.requestedReviewers.join(", ")}.`,
-    merge?.autoMerge === "enabled" ? "Auto-merge is on." : undefined,
     checksProblem,
   ].filter((note) => note !== undefined);
 }

@@ -1,0 +1,32 @@
+import { expect, test } from "vitest";
+import { companyPullRequest } from "../../testing/company-pull-request.ts";
+import { CommandProcess } from "../testing/command-process.ts";
+
+test("sessions ship names what a pull request waits for, and the commands that take it to the merge", async () => {
+  const { url, id, repository, pull } = await companyPullRequest();
+  const run = async (name: string, ...args: string[]) => {
+    const { code, output, errors } = await new CommandProcess(["sessions", name, id, ...args, "--url", url]).result;
+    expect(code, errors).toBe(0);
+    return output + errors;
+  };
+  expect(await run("ship")).toMatch(/approval.*sessions request-review.*--auto/s);
+  await run("request-review", "grace");
+  expect([...pull.requestedReviewers]).toEqual(["grace"]);
+  for (const job of repository.checks.fail(pull.commit).jobs) job.conclusion = "cancelled";
+  expect(await run("ship")).toContain(`sessions rerun ${id}`);
+  expect(await run("rerun")).toContain("pending");
+  repository.checks.pass(pull.commit);
+  expect(await run("merge", "--auto", "--archive")).toMatch(/not merged yet.*Auto-merge is on.*not archived/);
+  await run("merge", "--disable-auto");
+  expect(pull.autoMerge).toBeNull();
+
+  const thread = pull.startThread("login.js", "Why?");
+  pull.review("APPROVED");
+  expect(await run("ship")).toContain(`sessions reply ${id} THREAD --resolve`);
+  const [, threadId = ""] = /^(\w+) .*unresolved/m.exec(await run("feedback")) ?? [];
+  await run("reply", threadId, "--message", "Done", "--resolve");
+  expect(thread).toMatchObject({ isResolved: true, comments: { length: 2 } });
+  expect(await run("merge", "--archive")).toMatch(/Merged #1 into main.*sessions delete-branch/s);
+  await run("delete-branch");
+  expect([...repository.branches().keys()]).toEqual(["main"]);
+});

@@ -1,0 +1,113 @@
+import { expect, test } from "vitest";
+import { useBrowser } from "../../testing/browser.ts";
+import { companyPullRequest } from "../../testing/company-pull-request.ts";
+import { expectGoodPage } from "./accessibility.ts";
+import { openConsole } from "./console-page.ts";
+
+async function begin() {
+  const company = await companyPullRequest();
+  const opened = await openConsole(await useBrowser(), `${company.url}/s/${company.id}/changes`);
+  const { page } = opened;
+  const [dialog, card] = [page.getByRole("dialog"), page.locator(".changes .pull-request")];
+  const step = (name: string) => page.locator(".split-button > button").getByText(name, { exact: true });
+  const choose = async (name: string) => {
+    await page.getByRole("button", { name: "Other ways" }).click();
+    await page.locator(".split-button").getByRole("button", { name }).click();
+  };
+  return { ...company, ...opened, dialog, card, step, choose };
+}
+
+test("a pull request gets past a review, a failed check, a thread and a moved base, and is merged", async () => {
+  const { page, complaints, dialog, card, step, repository, pull, poll, readSession } = await begin();
+  await poll();
+  await step("Request a review").click();
+  await dialog.getByLabel("Reviewers").fill("@grace");
+  await page.keyboard.press("Enter");
+  await card.getByText("A review is requested from grace.").waitFor();
+
+  const run = repository.checks.fail(pull.commit);
+  await poll();
+  await card.getByText("1 test failed").waitFor();
+  await card.getByText("5 cancelled").waitFor();
+  await card.getByRole("button", { name: "Run again" }).click();
+  await card.getByRole("link", { name: "running" }).waitFor();
+  for (const job of run.jobs) job.conclusion = job === run.jobs[0] ? "cancelled" : "success";
+  await poll();
+  await card.getByRole("link", { name: "1 check cancelled" }).waitFor();
+  await step("Run checks again").click();
+  await card.getByRole("link", { name: "running" }).waitFor();
+  repository.checks.pass(pull.commit);
+  await poll();
+
+  const thread = pull.startThread("login.js", "Why?");
+  pull.review("APPROVED");
+  await poll();
+  await step("Resolve threads").waitFor();
+  await step("Resolve threads").click();
+  await dialog.getByRole("button", { name: "Reply" }).press("Enter");
+  await dialog.getByLabel("Reply").fill("For the form.");
+  pull.reply(thread, "Just curious.");
+  await poll();
+  await dialog.getByText("Just curious.").waitFor();
+  await expectGoodPage({ page, complaints });
+  await dialog.getByRole("button", { name: "Reply and resolve" }).click();
+  await dialog.waitFor({ state: "detached" });
+  expect(thread).toMatchObject({ isResolved: true, comments: [{}, {}, { body: expect.stringContaining("For the form.") }] });
+
+  repository.rules.upToDate = true;
+  repository.commit("main");
+  await poll();
+  await step("Update from main").click();
+  await dialog.getByRole("button", { name: "Update", exact: true }).click();
+  await step("Update pull request").click();
+  await dialog.getByRole("button", { name: "Update pull request" }).click();
+  await dialog.waitFor({ state: "detached" });
+  pull.settle();
+  repository.checks.pass(pull.commit);
+  await poll();
+  await step("Merge").click();
+  await dialog.getByLabel("Delete the branch").check();
+  await dialog.getByRole("button", { name: "Merge" }).click();
+  await expect.poll(readSession).toMatchObject({ archived: true, pullRequest: { state: "merged" } });
+  await expect.poll(() => [...repository.branches().keys()]).toEqual(["main"]);
+  expect(repository.git("show", "main:login.js")).toBe("login");
+  expect(complaints).toEqual([]);
+});
+
+test("auto-merge and the merge queue archive nothing, and unreadable checks are reported", async () => {
+  const { page, complaints, dialog, card, step, choose, github, repository, pull, poll, readSession } = await begin();
+  await poll();
+  await choose("Merge when ready");
+  await dialog.getByRole("button", { name: "Turn on auto-merge" }).click();
+  await card.getByText("Auto-merge is on.").waitFor();
+  expect(pull.autoMerge).toBe("squash");
+  await card.getByRole("button", { name: "Turn off auto-merge" }).click();
+  await card.getByText("Auto-merge is on.").waitFor({ state: "detached" });
+  expect(pull.autoMerge).toBeNull();
+
+  repository.rules = { queue: true };
+  github.forbidden.push("actions/");
+  await poll();
+  await card.getByRole("link", { name: "Checks unreadable" }).waitFor();
+  expect(await step("Merge").count()).toBe(0);
+  github.forbidden.pop();
+  await poll();
+  const enqueue = async () => {
+    await step("Merge").click();
+    await dialog.getByRole("button", { name: "Add to the merge queue" }).click();
+    await dialog.waitFor({ state: "detached" });
+    await card.getByRole("link", { name: "In the merge queue" }).waitFor();
+  };
+  await enqueue();
+  pull.dequeue();
+  await poll();
+  await page.locator(".page-header").getByRole("link", { name: "Removed from the queue" }).waitFor();
+  await enqueue();
+  expect(await readSession()).toMatchObject({ archived: false });
+  pull.dequeue("merged");
+  await poll();
+  await card.getByRole("button", { name: "Delete the branch" }).click();
+  await card.getByText("still has the branch").waitFor({ state: "detached" });
+  expect([...repository.branches().keys()]).toEqual(["main"]);
+  expect(complaints).toEqual([]);
+});
