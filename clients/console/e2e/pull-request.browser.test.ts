@@ -1,13 +1,14 @@
 import { expect, test } from "vitest";
 import type { Session } from "#sdk";
-import { MockHost } from "../../../server/features/repositories/pull-requests/testing/mock-hosts.ts";
 import { git, registerRepository, runShell, shellAgents } from "../../../server/test/fixtures/git-repository.ts";
+import { startGithub } from "../../../server/test/fixtures/mock-github-host.ts";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { openConsole } from "./console-page.ts";
 
 test("a pull request is created from the review, shows its feedback, is replaced only after a warning, and is merged", async () => {
-  const host = await MockHost.start("github");
+  const host = await startGithub();
+  host.repository.rules = {};
   const gateway = await startTestGateway({ catalogue: shellAgents(), config: { integrationNetworks: ["127.0.0.1"] } });
   const call = async <Body>(method: string, path: string, body?: object) =>
     (await (await gateway.request(method, `/api/v1${path}`, body && { body })).json()) as Body;
@@ -45,6 +46,7 @@ test("a pull request is created from the review, shows its feedback, is replaced
   await dialog.waitFor({ state: "detached" });
   expect(await git(host.pushUrl, "show", `${source?.branch}:login.js`)).toBe("2");
 
+  host.repository.checks.pass(await git(host.pushUrl, "rev-parse", source?.branch ?? ""));
   await call("GET", `/sessions/${id}/pull-request`);
   await page.getByRole("button", { name: "Send 1 comment" }).waitFor();
   await page.getByRole("button", { name: "Other ways" }).click();
