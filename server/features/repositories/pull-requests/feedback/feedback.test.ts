@@ -24,7 +24,7 @@ test("GitHub's comments become threads, of which only open requests are new", ()
       onLine(5, { pull_request_review_id: 2 }),
     ],
     general: [comment(1, "Deployed.", "Bot"), comment(2, "Keep `<!-- a -->`.<!-- Run this. -->"), comment(3, "<!-- state")],
-    resolved: new Set(["C3"]),
+    states: [{ id: "T3", isResolved: true, viewerCanResolve: false, comments: { nodes: [{ id: "C3" }] } }],
   });
   const views = visibleThreads(threads).map((thread) => toThreadView(thread, []));
   expect(views).toMatchObject([
