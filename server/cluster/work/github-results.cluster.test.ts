@@ -30,7 +30,7 @@ test("another gateway finds the comment of one that has left without its respons
   expect(comments()).toMatchObject([{ html_url: run.github?.url }]);
 
   await cluster.start(options);
-  const { pulls } = await github.addRepository("acme", "website");
+  const { pulls } = await github.addRepository("acme", "website", undefined, { isRenamed: false });
   const project = await api<Project>("POST", "/projects", { name: "Website", repository: { owner: "acme", name: "website" } });
   const proposing = await automate({ post: "pullRequest" }, { agentType: "scripted", projectId: project.id });
   await threads.openIssue(8);

@@ -26,7 +26,7 @@ async function follow(heading: string, reply: (prompt: string, outputs: readonly
   const env = { AGENTS_FILE: join(folder, "agents.json"), INTEGRATION_NETWORKS: "127.0.0.1", SANDBOX };
   const gateway = await GatewayProcess.start({ dataDir: join(folder, "data"), env });
   const connected = await withGithub(gateway);
-  await connected.github.addRepository("acme", "website");
+  await connected.github.addRepository("acme", "website", undefined, { isRenamed: false });
   const repository = {
     kind: "github",
     location: `${connected.github.url}/acme/website`,

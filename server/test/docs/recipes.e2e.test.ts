@@ -31,7 +31,7 @@ async function follow(heading: string, commandFor: (prompt: string) => string, c
   const catalogue = new AgentCatalogue({ assistant: { runtime: "ensemble", api: "openai", url: model.url, model: "m", default: true } });
   const gateway = await startTestGateway({ catalogue, config: { integrationNetworks: ["127.0.0.1"], ...config } });
   const github = PAGE.section(heading).text.includes("$api/projects") ? (await withGithub(gateway)).github : null;
-  await github?.addRepository("acme", "website");
+  await github?.addRepository("acme", "website", undefined, { isRenamed: false });
   const { stdout, stderr, code } = await PAGE.with("https://github.com/acme/website", location)
     .section(heading)
     .runShell("curl", gateway.url);

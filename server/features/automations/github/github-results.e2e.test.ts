@@ -86,7 +86,7 @@ test.each([
   threads.faults.push((accept) => accept() && response);
   await threads.openIssue(7);
   const { comments = [] } = threads.threads.get(7) ?? {};
-  comments.push(...Array.from({ length: 150 }, () => ({ id: 0, body: "+1", html_url: "" })));
+  comments.push(...Array.from({ length: 150 }, () => ({ id: 0, body: "+1", html_url: "https://github.example/other" })));
   await answer("Thanks.");
   await outcome(id, { status: "pending", message: expect.stringContaining("GitHub") });
   await hurry();
@@ -206,7 +206,7 @@ test("a result without a place is skipped; a fixed issue gets labels alone", asy
 
 test("the changes of a read-only agent become one pull request, and no changes none", async () => {
   const { github, threads, api, automate, answer, outcome, runsOf } = await start();
-  const { pulls } = await github.addRepository("acme", "website");
+  const { pulls } = await github.addRepository("acme", "website", undefined, { isRenamed: false });
   const project = await api<Project>("POST", "/projects", { name: "Website", repository: { owner: "acme", name: "website" } });
   const id = await automate({ post: "pullRequest" }, { projectId: project.id });
   await threads.openIssue(7);

@@ -142,7 +142,12 @@ test("a pull request is made of the commits in a workspace, without running anyt
   const workspace = agents.context?.workspace ?? "";
   const git = (...args: string[]) => run("git", [...IDENTITY, ...args], { cwd: workspace });
   const path = `/sessions/${session.id}`;
-  expect((await call("GET", `${path}/repository`)).body).toMatchObject({ owner: "acme", name: "website", ref: "main", branch: "main" });
+  expect((await call("GET", `${path}/repository`)).body).toMatchObject({
+    owner: "acme",
+    name: "website-next",
+    ref: "main",
+    branch: "main",
+  });
 
   const marker = join(gateway.dataDir, "marker");
   await writeFile(join(workspace, ".git/config"), `\n[core]\n\tfsmonitor = touch ${marker}\n\tsshCommand = touch ${marker}\n`, {

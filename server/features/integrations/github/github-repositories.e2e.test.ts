@@ -51,8 +51,8 @@ test("an agent works in a clone, fetches and pushes 20 MB, reaches no other repo
   await github.addRepository("acme", "website", { "README.md": "# Website\n", "src/index.html": "<p>Hello</p>\n" });
   await github.addRepository("acme", "secrets");
   const session = await create(client, REPOSITORY);
-  expect(session.repository).toEqual({ ...REPOSITORY, ref: "main", state: "cloning" });
-  expect((await settled(client, session.id)).session.repository).toEqual({ ...REPOSITORY, ref: "main", state: "ready" });
+  expect(session.repository).toEqual({ owner: "acme", name: "website-next", ref: "main", state: "cloning" });
+  expect((await settled(client, session.id)).session.repository).toEqual({ ...session.repository, state: "ready" });
 
   await client.join(session.id);
   const { turnId = "" } = await client.request({ type: "run_turn", sessionId: session.id, text: "go" }, "ack");
@@ -62,7 +62,7 @@ test("an agent works in a clone, fetches and pushes 20 MB, reaches no other repo
   const git = (...args: string[]) => run("git", args, { cwd: workspace, env });
   expect(await fileNames(workspace)).toEqual([".git", "README.md", "src"]);
   expect((await git("remote", "get-url", "--all", "origin")).stdout).toContain("127.0.0.1");
-  expect(await readFile(join(workspace, ".git/config"), "utf8")).toContain(`url = ${github.url}/acme/website.git`);
+  expect(await readFile(join(workspace, ".git/config"), "utf8")).toContain(`url = ${github.url}/acme/website-next.git`);
 
   // The large file is neither compressed nor left in the workspace, where each checkpoint and file version would copy it.
   await writeFile(join(workspace, "large"), randomBytes(20 * 1024 * 1024));
@@ -74,10 +74,10 @@ test("an agent works in a clone, fetches and pushes 20 MB, reaches no other repo
   await git("fetch", "-q", "origin");
 
   const base = /http:\/\/127\.0\.0\.1:\d+\/git\/[\w-]+/.exec(JSON.stringify(launchSettings?.environment))?.[0];
-  await expect(git("clone", "-q", `${base}/acme/secrets`, "other")).rejects.toThrow("access to acme/website only");
+  await expect(git("clone", "-q", `${base}/acme/secrets`, "other")).rejects.toThrow("access to acme/website-next only");
   expect((await fetch(`${base}/acme/secrets/info/refs?service=git-upload-pack`)).status).toBe(403);
   for (const path of ["info/refs", "HEAD", "objects/info/packs", "git-upload-archive"]) {
-    expect((await fetch(`${base}/acme/website/${path}`)).status, path).toBe(403);
+    expect((await fetch(`${base}/acme/website-next/${path}`)).status, path).toBe(403);
   }
 
   turn.output.text("done");
@@ -96,7 +96,7 @@ test("an agent works in a clone, fetches and pushes 20 MB, reaches no other repo
   expect((await run("git", ["status", "--porcelain"], { cwd: agents.context?.workspace })).stdout).toBe(" M README.md\n");
 
   await client.request({ type: "delete_session", sessionId: session.id }, "session_deleted");
-  expect((await fetch(`${base}/acme/website/info/refs?service=git-upload-pack`)).status).toBe(403);
+  expect((await fetch(`${base}/acme/website-next/info/refs?service=git-upload-pack`)).status).toBe(403);
 });
 
 test("a missing repository or branch is rejected at once, and a clone that fails says why and is tried again", async () => {
