@@ -351,7 +351,7 @@ interface SessionPullRequests {
   @sessionScoped
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED, ErrorCode.NOT_FOUND,
-    ErrorCode.INVALID_STATE,
+    ErrorCode.INVALID_STATE, ErrorCode.CONFLICT,
     ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED, ErrorCode.INTEGRATION_UNAVAILABLE
   )
   requestReview(@path sessionId: SessionId, ...SlowRequest, @body body: ReviewerSelection): {
@@ -369,7 +369,7 @@ interface SessionPullRequests {
   @sessionScoped
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED, ErrorCode.NOT_FOUND,
-    ErrorCode.INVALID_STATE,
+    ErrorCode.INVALID_STATE, ErrorCode.CONFLICT,
     ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED, ErrorCode.INTEGRATION_UNAVAILABLE
   )
   rerunChecks(@path sessionId: SessionId, ...SlowRequest, @body body: CheckSelection): {

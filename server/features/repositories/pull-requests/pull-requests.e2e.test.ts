@@ -144,10 +144,12 @@ test(
     const { commit: first } = await propose({ commit: await commit(add("one")) });
     await enable(first);
     expect(await call("POST", `${path}/push`, { commit: "1".repeat(40) })).toMatchObject({ code: "NOT_FOUND" });
-    github.routes.unshift((request) => (request.path.endsWith("/pulls/1") ? { status: 404, body: { message: "Not Found" } } : undefined));
+    github.routes.unshift(async (request) =>
+      request.path.endsWith("/pulls/1") ? { status: 404, body: { message: "Not Found" } } : undefined,
+    );
     const second = await commit(`${add("two")} && ! git push -q origin HEAD`);
     expect([await call("POST", `${path}/push`, { commit: second }), state()]).toMatchObject([
-      { message: expect.stringContaining("automatic merge") },
+      { detail: expect.stringContaining("automatic merge") },
       [first, "squash"],
     ]);
     github.routes.shift();
