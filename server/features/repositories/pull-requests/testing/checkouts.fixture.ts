@@ -1,4 +1,5 @@
-import { type Fixture, oncePerTest } from "../../../../test/endpoints/fixture.ts";
+import { type Fixture, onceIfKept } from "../../../../test/endpoints/fixture.ts";
 import { checkout } from "../../../integrations/github/testing/github.fixture.ts";
 
-export default { requests: { Checkouts: oncePerTest(checkout) } } satisfies Fixture;
+// A second request for a session would update its pull request, which ignores the defaults of fields.
+export default { requests: { Checkouts: onceIfKept(checkout) } } satisfies Fixture;
