@@ -12,7 +12,7 @@ import { clientsOf } from "./gateway/clients.ts";
 import { connect } from "./gateway/connection.ts";
 import { guardLocalGateway, withLocalGateway } from "./gateway/local-gateway.ts";
 import { clientOptions } from "./gateway/logins.ts";
-import { obeyProxyVariables } from "./gateway/proxy.ts";
+import { prepareNetwork } from "./gateway/proxy.ts";
 import { noteMissingSandbox } from "./options/agent-settings.ts";
 import { defaultAgent } from "./options/default-agent.ts";
 import { readMcpConfig } from "./options/mcp-config.ts";
@@ -34,7 +34,7 @@ async function main(): Promise<number> {
   let client: DiminuendoClient | undefined;
   try {
     checkUrl(options.url);
-    await obeyProxyVariables(options.url);
+    await prepareNetwork(options.url);
     await guardLocalGateway(options.url);
     client = new DiminuendoClient(clientOptions(options));
     const authenticated = new Promise<Identity>((resolve) => client?.on("authenticated", ({ identity }) => resolve(identity)));

@@ -7,7 +7,7 @@ import { UsageError } from "./errors.ts";
 import { EXIT, type ExitCode } from "./exit-codes.ts";
 import type { Clients } from "./gateway/clients.ts";
 import { guardLocalGateway, userDataFolder, withLocalGateway, workingTreeOf } from "./gateway/local-gateway.ts";
-import { obeyProxyVariables } from "./gateway/proxy.ts";
+import { prepareNetwork } from "./gateway/proxy.ts";
 import { helpHint, helpOf, helpOfAll, overview } from "./help.ts";
 import { endAfter, printResult } from "./output.ts";
 import { findSession } from "./session-reference.ts";
@@ -73,7 +73,7 @@ async function run(command: Command, line: CommandLine): Promise<ExitCode> {
   const usesGateway = "url" in command.options;
   if (usesGateway) {
     checkUrl(gateway.url);
-    await obeyProxyVariables(gateway.url);
+    await prepareNetwork(gateway.url);
     await guardLocalGateway(gateway.url);
   }
   try {

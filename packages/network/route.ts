@@ -6,12 +6,16 @@ import { unescape as percentDecoded } from "node:querystring";
 import type { Duplex } from "node:stream";
 import { type Endpoint, endpointOf, formatEndpoint } from "./endpoint.ts";
 import { OperatorProxyError, operatorProxyFor } from "./operator-proxy.ts";
+import { trustSystemCertificates } from "./system-certificates.ts";
 import type { Variables } from "./variables.ts";
 
 /** Maximum time in ms until a connection or a tunnel is established. */
 const CONNECT_MS = 30_000;
 /** Interval in ms between the calls of `Route.isStillPermitted`. */
 const RECHECK_MS = 2000;
+
+// Each of our processes and threads that sends requests loads this module.
+trustSystemCertificates();
 
 /** The way to a destination. */
 export interface Route {

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { UsageError } from "../errors.ts";
 import { guardLocalGateway, withLocalGateway } from "../gateway/local-gateway.ts";
-import { obeyProxyVariables } from "../gateway/proxy.ts";
+import { prepareNetwork } from "../gateway/proxy.ts";
 import { acpAddress, type BridgeSettings, readBridgeSettings } from "./options.ts";
 import { StdioBridge } from "./stdio-bridge.ts";
 
@@ -25,7 +25,7 @@ async function settingsOrUsage(): Promise<(BridgeSettings & { address: ReturnTyp
       return null;
     }
     const address = acpAddress(settings.url);
-    await obeyProxyVariables(settings.url);
+    await prepareNetwork(settings.url);
     await guardLocalGateway(settings.url);
     return { ...settings, address };
   } catch (error) {

@@ -1,10 +1,16 @@
+import { trustSystemCertificates } from "../../../packages/network/system-certificates.ts";
 import { hasProxy } from "../../../packages/network/variables.ts";
 import { UsageError } from "../errors.ts";
 
 let lastFailure: Error | null = null;
 
-/** Lets the requests to a gateway obey the proxy variables. @throws UsageError if they are invalid and concern the gateway */
-export async function obeyProxyVariables(url: string): Promise<void> {
+/**
+ * Lets the requests to a gateway obey the proxy variables, and trust the system's certificates.
+ *
+ * @throws UsageError if the variables are invalid and concern the gateway
+ */
+export async function prepareNetwork(url: string): Promise<void> {
+  trustSystemCertificates();
   if (!hasProxy(process.env)) return;
   const { isLoopbackHost } = await import("../../../packages/network/public-address.ts");
   if (isLoopbackHost(new URL(url).hostname.replace(/^\[|\]$/g, ""))) return;

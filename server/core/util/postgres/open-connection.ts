@@ -1,4 +1,5 @@
 import pg from "pg";
+import { trustSystemCertificates } from "../../../../packages/network/system-certificates.ts";
 import { readPasswordFile, splitPasswordFile, urlParameters, withoutParameters } from "./database-url.ts";
 import { TLS_PARAMETERS, tlsAttempts } from "./ssl-mode.ts";
 
@@ -26,6 +27,7 @@ const NOT_BOUND = "SASL: channel_binding=require needs TLS and a password that t
 
 /** Connects with the current contents of the files that the URL names, and with TLS as its `sslmode` demands. @throws ConnectError */
 export async function openConnection(config: pg.ClientConfig): Promise<pg.Client> {
+  trustSystemCertificates();
   const { url, path } = splitPasswordFile(config.connectionString ?? "");
   const password = path === null ? null : fromSettings(() => readPasswordFile(path), "DATABASE_PASSWORD_FILE: ");
   const enableChannelBinding = urlParameters(url)["channel_binding"] === "require";
