@@ -1,6 +1,6 @@
 import { ClosedError, ConnectionLostError, GatewayError, UnexpectedAnswerError } from "#sdk/shared/errors";
 import { unsentOf } from "#sdk/shared/unsent";
-import { freeBranchOf, replacedCommit } from "../shared/error-details.ts";
+import { freeBranchOf, offeredAccounts, replacedCommit } from "../shared/error-details.ts";
 import { EXIT, type ExitCode } from "./exit-codes.ts";
 import { localGatewayUrl } from "./gateway/local-gateway.ts";
 import { LoginEndedError } from "./gateway/logins.ts";
@@ -57,6 +57,15 @@ export function failureOf(error: unknown, gateway: Gateway): { message: string; 
     if (free !== undefined) {
       const remedy = `Rename it with: diminuendo sessions rename-branch $ID ${free}`;
       return { message: harmless(`${error.message} (${error.code})\n${remedy}`), exitCode: EXIT.failed };
+    }
+    const choices = offeredAccounts(error).map((account) => `  diminuendo repositories update . --account ${account}`);
+    if (choices.length > 0) {
+      const lines = [
+        `${error.message} (${error.code})`,
+        "To use another account of gh, run this in the folder, and try again:",
+        ...choices,
+      ];
+      return { message: harmless(lines.join("\n")), exitCode: EXIT.failed };
     }
     if (error.code === "AGENT_NOT_FOUND") return { message: `${message}\nList the agents with: diminuendo agents`, exitCode: EXIT.failed };
     return { message, exitCode: error.code === "FORBIDDEN" ? EXIT.unauthorized : EXIT.failed };

@@ -1931,6 +1931,8 @@ type SessionPullRequest struct {
 	ChecksProblem *string `json:"checksProblem,omitzero"`
 	// True if it is merged, and the server still has the session's branch `head` at `commit`. Absent otherwise.
 	CanDeleteBranch *bool `json:"canDeleteBranch,omitzero"`
+	// For a folder: the remote to which the session keeps pushing. If it is absent, that is the remote to which git pushes `source.ref`.
+	PushRemote *string `json:"pushRemote,omitzero"`
 	// Absent until it has had a comment or a failed check.
 	Feedback *FeedbackSummary `json:"feedback,omitzero"`
 	// Absent unless it is open, and the gateway has read the conditions for `commit`.
@@ -5349,6 +5351,8 @@ type Repository struct {
 	Credential *string `json:"credential,omitzero"`
 	// Web address of the folder's remote for which the gateway's user has agreed that pull requests use their own login.
 	OwnLogin *string `json:"ownLogin,omitzero"`
+	// Account of `gh` that the user has chosen for `ownLogin`. Absent if the active one is used.
+	OwnLoginAccount *string `json:"ownLoginAccount,omitzero"`
 	// False until somebody agrees that agents and git use the repository's own hooks, MCP servers and similar settings. Meanwhile only an
 	// agent uses them in which the gateway's user has trusted the folder. Absent means true.
 	IsTrusted *bool `json:"isTrusted,omitzero"`
@@ -5445,6 +5449,10 @@ type RepositoryPatch struct {
 	// gateway's user has in `gh`, `glab` or git's credential helper, until the remote or `location` changes. Null withdraws that. The caller
 	// also needs `credential:manage`. Fails with `FORBIDDEN` outside of development mode.
 	OwnLogin Nullable[string] `json:"ownLogin,omitzero"`
+	// Account of `gh` for the folder's pull requests, and for its pushes and fetches over HTTPS, at the host of `ownLogin`. Null selects the
+	// active account. It requires `ownLogin` and the same rights, and ends with it. If the host denies a push or a pull request, the error has
+	// a detail `may be NAME` for `/body/ownLoginAccount` for each other account.
+	OwnLoginAccount Nullable[string] `json:"ownLoginAccount,omitzero"`
 	// New command for new clones, and for sessions in which none has succeeded.
 	SetupCommand Nullable[string] `json:"setupCommand,omitzero"`
 	// New list of ignored files for new clones. It may be empty.

@@ -10,6 +10,14 @@ export function requestedLogin(error: unknown): string | undefined {
   return detailOf(error, "ownLogin", "INVALID_STATE")?.match(/^must be (http\S+)/)?.[1];
 }
 
+/** Returns the other accounts of `gh` that an error offers. Pure. */
+export function offeredAccounts(error: unknown): string[] {
+  const { details = [] } = Object(error) as { details?: readonly ErrorDetail[] };
+  return details.flatMap(({ path, message }) =>
+    path === "/body/ownLoginAccount" ? (/^may be (\w[\w.-]*)$/.exec(message)?.[1] ?? []) : [],
+  );
+}
+
 /** Returns the commit by which an error asks to confirm that a branch is replaced. Pure. */
 export function replacedCommit(error: unknown): string | undefined {
   return detailOf(error, "replaces", "CONFLICT")?.match(/^must be (\w+)/)?.[1];

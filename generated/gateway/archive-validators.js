@@ -97,8 +97,6 @@ const schema_0f50b12d824e = {"type":"object","properties":{"type":{"type":"strin
 
 const schema_0ff525a7a831 = {"type":"object","properties":{"type":{"type":"string","const":"commit.delivered"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]},"branch":{"type":"string"},"userId":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","commit","how","userId"]};
 
-const schema_156fa886599a = {"type":"object","properties":{"number":{"type":"integer","minimum":1},"url":{"type":"string"},"title":{"type":"string"},"state":{"type":"string","enum":["open","closed","merged"]},"draft":{"type":"boolean"},"head":{"type":"string"},"base":{"type":"string"},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"checks":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/PullRequestCheck"}},"checksProblem":{"type":"string"},"canDeleteBranch":{"type":"boolean"},"feedback":{"$ref":"spec://protocol/#/$defs/FeedbackSummary"},"merge":{"$ref":"spec://protocol/#/$defs/MergeStatus"}},"required":["number","url","title","state","draft","head","base","commit","checks"]};
-
 const schema_187f84f70265 = {"type":"object","properties":{"type":{"type":"string","const":"checkpoint.created"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"moment":{"type":"string","enum":["before_turn","after_turn","other"]},"checkpoint":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"tree":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"anyOf":[{"$ref":"spec://protocol/#/$defs/GitObjectId"},{"type":"null"}]},"branch":{"type":"string"},"skipped":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/SkippedPath"}},"changedPaths":{"type":"array","items":{"type":"string"}}},"required":["type","sessionId","seq","ts","moment","checkpoint","tree","head"]};
 
 const schema_21b5d77dd9db = {"type":"object","required":["type"],"properties":{"type":{"enum":["text","diff","terminal"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/TextBlock"},{"$ref":"spec://protocol/#/$defs/DiffBlock"},{"$ref":"spec://protocol/#/$defs/TerminalBlock"}]};
@@ -162,6 +160,8 @@ const schema_ae2666ce0fee = {"type":"string","enum":["comment","review","pullReq
 const schema_b9c66a000f75 = {"type":"string","enum":["reviewing","waiting","testing","ready","fixing","confirming","stopped","failed"]};
 
 const schema_c2780b0cd047 = {"type":"object","properties":{"type":{"type":"string","const":"branch.updated"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["merge","rebase","continue","abort"]},"branch":{"type":"string"},"hasConflicts":{"type":"boolean"},"userId":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","commit","how","hasConflicts","userId"]};
+
+const schema_c4ffc34e39a6 = {"type":"object","properties":{"number":{"type":"integer","minimum":1},"url":{"type":"string"},"title":{"type":"string"},"state":{"type":"string","enum":["open","closed","merged"]},"draft":{"type":"boolean"},"head":{"type":"string"},"base":{"type":"string"},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"checks":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/PullRequestCheck"}},"checksProblem":{"type":"string"},"canDeleteBranch":{"type":"boolean"},"pushRemote":{"type":"string"},"feedback":{"$ref":"spec://protocol/#/$defs/FeedbackSummary"},"merge":{"$ref":"spec://protocol/#/$defs/MergeStatus"}},"required":["number","url","title","state","draft","head","base","commit","checks"]};
 
 const schema_cc41be6417b8 = {"type":"string","enum":["inactive","activating","ready","running","waiting","deactivating","error"]};
 
@@ -16430,7 +16430,7 @@ validate_type_SessionPullRequest.errors = [{instancePath:instancePath+"/state",s
 return false;
 }
 if(!(((data3 === "open") || (data3 === "closed")) || (data3 === "merged"))){
-validate_type_SessionPullRequest.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/enum",keyword:"enum",params:{allowedValues: schema_156fa886599a.properties.state.enum},message:"must be equal to one of the allowed values"}];
+validate_type_SessionPullRequest.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/enum",keyword:"enum",params:{allowedValues: schema_c4ffc34e39a6.properties.state.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs7 === errors;
@@ -16645,11 +16645,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.feedback !== undefined){
+if(data.pushRemote !== undefined){
 const _errs39 = errors;
-if(!(validate_type_FeedbackSummary(data.feedback, {instancePath:instancePath+"/feedback",parentData:data,parentDataProperty:"feedback",rootData}))){
-vErrors = vErrors === null ? validate_type_FeedbackSummary.errors : vErrors.concat(validate_type_FeedbackSummary.errors);
-errors = vErrors.length;
+if(typeof data.pushRemote !== "string"){
+validate_type_SessionPullRequest.errors = [{instancePath:instancePath+"/pushRemote",schemaPath:"#/properties/pushRemote/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
 }
 var valid0 = _errs39 === errors;
 }
@@ -16657,16 +16657,29 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.feedback !== undefined){
+const _errs41 = errors;
+if(!(validate_type_FeedbackSummary(data.feedback, {instancePath:instancePath+"/feedback",parentData:data,parentDataProperty:"feedback",rootData}))){
+vErrors = vErrors === null ? validate_type_FeedbackSummary.errors : vErrors.concat(validate_type_FeedbackSummary.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs41 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.merge !== undefined){
-const _errs40 = errors;
+const _errs42 = errors;
 if(!(validate_type_MergeStatus(data.merge, {instancePath:instancePath+"/merge",parentData:data,parentDataProperty:"merge",rootData}))){
 vErrors = vErrors === null ? validate_type_MergeStatus.errors : vErrors.concat(validate_type_MergeStatus.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs40 === errors;
+var valid0 = _errs42 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

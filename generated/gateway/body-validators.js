@@ -122,6 +122,8 @@ const pattern_0ced3a1b20e4 = new RegExp("^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-
 
 const pattern_104c4714be7b = new RegExp("^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$", "");
 
+const pattern_12c2a0f575a2 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*$", "");
+
 const pattern_159b45b64a56 = new RegExp("^[^@\\s]+@[^@\\s]+$", "");
 
 const pattern_20e55bf89cec = new RegExp("^[0-9a-f]{12}$", "");
@@ -17850,8 +17852,8 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.setupCommand !== undefined){
-let data4 = data.setupCommand;
+if(data.ownLoginAccount !== undefined){
+let data4 = data.ownLoginAccount;
 const _errs20 = errors;
 const _errs21 = errors;
 let valid6 = false;
@@ -17859,8 +17861,8 @@ const _errs22 = errors;
 const _errs23 = errors;
 if(errors === _errs23){
 if(typeof data4 === "string"){
-if(data4.length > 4000 && func_0044e423799d(data4) > 4000){
-const err11 = {instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"};
+if(!pattern_12c2a0f575a2.test(data4)){
+const err11 = {instancePath:instancePath+"/ownLoginAccount",schemaPath:"spec://protocol/#/$defs/GhAccount/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9_][A-Za-z0-9_.-]*$"},message:"must match pattern \""+"^[A-Za-z0-9_][A-Za-z0-9_.-]*$"+"\""};
 if(vErrors === null){
 vErrors = [err11];
 }
@@ -17870,8 +17872,8 @@ vErrors.push(err11);
 errors++;
 }
 else {
-if(data4.length < 1){
-const err12 = {instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
+if(data4.length > 100 && func_0044e423799d(data4) > 100){
+const err12 = {instancePath:instancePath+"/ownLoginAccount",schemaPath:"spec://protocol/#/$defs/GhAccount/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"};
 if(vErrors === null){
 vErrors = [err12];
 }
@@ -17883,7 +17885,7 @@ errors++;
 }
 }
 else {
-const err13 = {instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"};
+const err13 = {instancePath:instancePath+"/ownLoginAccount",schemaPath:"spec://protocol/#/$defs/GhAccount/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err13];
 }
@@ -17898,7 +17900,7 @@ valid6 = valid6 || _valid2;
 if(!valid6){
 const _errs25 = errors;
 if(data4 !== null){
-const err14 = {instancePath:instancePath+"/setupCommand",schemaPath:"#/properties/setupCommand/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+const err14 = {instancePath:instancePath+"/ownLoginAccount",schemaPath:"#/properties/ownLoginAccount/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err14];
 }
@@ -17911,7 +17913,7 @@ var _valid2 = _errs25 === errors;
 valid6 = valid6 || _valid2;
 }
 if(!valid6){
-const err15 = {instancePath:instancePath+"/setupCommand",schemaPath:"#/properties/setupCommand/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+const err15 = {instancePath:instancePath+"/ownLoginAccount",schemaPath:"#/properties/ownLoginAccount/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err15];
 }
@@ -17939,29 +17941,17 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.copyFiles !== undefined){
+if(data.setupCommand !== undefined){
+let data5 = data.setupCommand;
 const _errs27 = errors;
-if(!(validate_type_CopyFiles(data.copyFiles, {instancePath:instancePath+"/copyFiles",parentData:data,parentDataProperty:"copyFiles",rootData}))){
-vErrors = vErrors === null ? validate_type_CopyFiles.errors : vErrors.concat(validate_type_CopyFiles.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs27 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.runCommand !== undefined){
-let data6 = data.runCommand;
 const _errs28 = errors;
-const _errs29 = errors;
 let valid8 = false;
+const _errs29 = errors;
 const _errs30 = errors;
-const _errs31 = errors;
-if(errors === _errs31){
-if(typeof data6 === "string"){
-if(data6.length > 4000 && func_0044e423799d(data6) > 4000){
-const err16 = {instancePath:instancePath+"/runCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"};
+if(errors === _errs30){
+if(typeof data5 === "string"){
+if(data5.length > 4000 && func_0044e423799d(data5) > 4000){
+const err16 = {instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"};
 if(vErrors === null){
 vErrors = [err16];
 }
@@ -17971,8 +17961,8 @@ vErrors.push(err16);
 errors++;
 }
 else {
-if(data6.length < 1){
-const err17 = {instancePath:instancePath+"/runCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
+if(data5.length < 1){
+const err17 = {instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err17];
 }
@@ -17984,7 +17974,7 @@ errors++;
 }
 }
 else {
-const err18 = {instancePath:instancePath+"/runCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"};
+const err18 = {instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err18];
 }
@@ -17994,12 +17984,12 @@ vErrors.push(err18);
 errors++;
 }
 }
-var _valid3 = _errs30 === errors;
+var _valid3 = _errs29 === errors;
 valid8 = valid8 || _valid3;
 if(!valid8){
-const _errs33 = errors;
-if(data6 !== null){
-const err19 = {instancePath:instancePath+"/runCommand",schemaPath:"#/properties/runCommand/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+const _errs32 = errors;
+if(data5 !== null){
+const err19 = {instancePath:instancePath+"/setupCommand",schemaPath:"#/properties/setupCommand/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err19];
 }
@@ -18008,11 +17998,11 @@ vErrors.push(err19);
 }
 errors++;
 }
-var _valid3 = _errs33 === errors;
+var _valid3 = _errs32 === errors;
 valid8 = valid8 || _valid3;
 }
 if(!valid8){
-const err20 = {instancePath:instancePath+"/runCommand",schemaPath:"#/properties/runCommand/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+const err20 = {instancePath:instancePath+"/setupCommand",schemaPath:"#/properties/setupCommand/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err20];
 }
@@ -18024,24 +18014,36 @@ validate_whole_RepositoryPatch.errors = vErrors;
 return false;
 }
 else {
-errors = _errs29;
+errors = _errs28;
 if(vErrors !== null){
-if(_errs29){
-vErrors.length = _errs29;
+if(_errs28){
+vErrors.length = _errs28;
 }
 else {
 vErrors = null;
 }
 }
 }
-var valid0 = _errs28 === errors;
+var valid0 = _errs27 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data.branchPattern !== undefined){
-let data7 = data.branchPattern;
+if(data.copyFiles !== undefined){
+const _errs34 = errors;
+if(!(validate_type_CopyFiles(data.copyFiles, {instancePath:instancePath+"/copyFiles",parentData:data,parentDataProperty:"copyFiles",rootData}))){
+vErrors = vErrors === null ? validate_type_CopyFiles.errors : vErrors.concat(validate_type_CopyFiles.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs34 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.runCommand !== undefined){
+let data7 = data.runCommand;
 const _errs35 = errors;
 const _errs36 = errors;
 let valid10 = false;
@@ -18049,8 +18051,8 @@ const _errs37 = errors;
 const _errs38 = errors;
 if(errors === _errs38){
 if(typeof data7 === "string"){
-if(data7.length > 100 && func_0044e423799d(data7) > 100){
-const err21 = {instancePath:instancePath+"/branchPattern",schemaPath:"spec://protocol/#/$defs/BranchPattern/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"};
+if(data7.length > 4000 && func_0044e423799d(data7) > 4000){
+const err21 = {instancePath:instancePath+"/runCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"};
 if(vErrors === null){
 vErrors = [err21];
 }
@@ -18061,7 +18063,7 @@ errors++;
 }
 else {
 if(data7.length < 1){
-const err22 = {instancePath:instancePath+"/branchPattern",schemaPath:"spec://protocol/#/$defs/BranchPattern/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
+const err22 = {instancePath:instancePath+"/runCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err22];
 }
@@ -18073,7 +18075,7 @@ errors++;
 }
 }
 else {
-const err23 = {instancePath:instancePath+"/branchPattern",schemaPath:"spec://protocol/#/$defs/BranchPattern/type",keyword:"type",params:{type: "string"},message:"must be string"};
+const err23 = {instancePath:instancePath+"/runCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err23];
 }
@@ -18088,7 +18090,7 @@ valid10 = valid10 || _valid4;
 if(!valid10){
 const _errs40 = errors;
 if(data7 !== null){
-const err24 = {instancePath:instancePath+"/branchPattern",schemaPath:"#/properties/branchPattern/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+const err24 = {instancePath:instancePath+"/runCommand",schemaPath:"#/properties/runCommand/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err24];
 }
@@ -18101,7 +18103,7 @@ var _valid4 = _errs40 === errors;
 valid10 = valid10 || _valid4;
 }
 if(!valid10){
-const err25 = {instancePath:instancePath+"/branchPattern",schemaPath:"#/properties/branchPattern/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+const err25 = {instancePath:instancePath+"/runCommand",schemaPath:"#/properties/runCommand/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err25];
 }
@@ -18129,8 +18131,8 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.testCommand !== undefined){
-let data8 = data.testCommand;
+if(data.branchPattern !== undefined){
+let data8 = data.branchPattern;
 const _errs42 = errors;
 const _errs43 = errors;
 let valid12 = false;
@@ -18138,8 +18140,8 @@ const _errs44 = errors;
 const _errs45 = errors;
 if(errors === _errs45){
 if(typeof data8 === "string"){
-if(data8.length > 4000 && func_0044e423799d(data8) > 4000){
-const err26 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"};
+if(data8.length > 100 && func_0044e423799d(data8) > 100){
+const err26 = {instancePath:instancePath+"/branchPattern",schemaPath:"spec://protocol/#/$defs/BranchPattern/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"};
 if(vErrors === null){
 vErrors = [err26];
 }
@@ -18150,7 +18152,7 @@ errors++;
 }
 else {
 if(data8.length < 1){
-const err27 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
+const err27 = {instancePath:instancePath+"/branchPattern",schemaPath:"spec://protocol/#/$defs/BranchPattern/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err27];
 }
@@ -18162,7 +18164,7 @@ errors++;
 }
 }
 else {
-const err28 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"};
+const err28 = {instancePath:instancePath+"/branchPattern",schemaPath:"spec://protocol/#/$defs/BranchPattern/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err28];
 }
@@ -18177,7 +18179,7 @@ valid12 = valid12 || _valid5;
 if(!valid12){
 const _errs47 = errors;
 if(data8 !== null){
-const err29 = {instancePath:instancePath+"/testCommand",schemaPath:"#/properties/testCommand/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+const err29 = {instancePath:instancePath+"/branchPattern",schemaPath:"#/properties/branchPattern/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err29];
 }
@@ -18190,7 +18192,7 @@ var _valid5 = _errs47 === errors;
 valid12 = valid12 || _valid5;
 }
 if(!valid12){
-const err30 = {instancePath:instancePath+"/testCommand",schemaPath:"#/properties/testCommand/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+const err30 = {instancePath:instancePath+"/branchPattern",schemaPath:"#/properties/branchPattern/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err30];
 }
@@ -18218,27 +18220,17 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.testPaths !== undefined){
+if(data.testCommand !== undefined){
+let data9 = data.testCommand;
 const _errs49 = errors;
-if(!(validate_type_TestPaths(data.testPaths, {instancePath:instancePath+"/testPaths",parentData:data,parentDataProperty:"testPaths",rootData}))){
-vErrors = vErrors === null ? validate_type_TestPaths.errors : vErrors.concat(validate_type_TestPaths.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs49 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.testTimeLimitMs !== undefined){
-let data10 = data.testTimeLimitMs;
 const _errs50 = errors;
-const _errs51 = errors;
 let valid14 = false;
+const _errs51 = errors;
 const _errs52 = errors;
-const _errs53 = errors;
-if(!(((typeof data10 == "number") && (!(data10 % 1) && !isNaN(data10))) && (isFinite(data10)))){
-const err31 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+if(errors === _errs52){
+if(typeof data9 === "string"){
+if(data9.length > 4000 && func_0044e423799d(data9) > 4000){
+const err31 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"};
 if(vErrors === null){
 vErrors = [err31];
 }
@@ -18247,10 +18239,9 @@ vErrors.push(err31);
 }
 errors++;
 }
-if(errors === _errs53){
-if((typeof data10 == "number") && (isFinite(data10))){
-if(data10 > 3600000 || isNaN(data10)){
-const err32 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3600000},message:"must be <= 3600000"};
+else {
+if(data9.length < 1){
+const err32 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err32];
 }
@@ -18259,9 +18250,10 @@ vErrors.push(err32);
 }
 errors++;
 }
+}
+}
 else {
-if(data10 < 1000 || isNaN(data10)){
-const err33 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"};
+const err33 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err33];
 }
@@ -18271,14 +18263,12 @@ vErrors.push(err33);
 errors++;
 }
 }
-}
-}
-var _valid6 = _errs52 === errors;
+var _valid6 = _errs51 === errors;
 valid14 = valid14 || _valid6;
 if(!valid14){
-const _errs55 = errors;
-if(data10 !== null){
-const err34 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"#/properties/testTimeLimitMs/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+const _errs54 = errors;
+if(data9 !== null){
+const err34 = {instancePath:instancePath+"/testCommand",schemaPath:"#/properties/testCommand/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err34];
 }
@@ -18287,11 +18277,11 @@ vErrors.push(err34);
 }
 errors++;
 }
-var _valid6 = _errs55 === errors;
+var _valid6 = _errs54 === errors;
 valid14 = valid14 || _valid6;
 }
 if(!valid14){
-const err35 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"#/properties/testTimeLimitMs/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+const err35 = {instancePath:instancePath+"/testCommand",schemaPath:"#/properties/testCommand/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err35];
 }
@@ -18303,38 +18293,43 @@ validate_whole_RepositoryPatch.errors = vErrors;
 return false;
 }
 else {
-errors = _errs51;
+errors = _errs50;
 if(vErrors !== null){
-if(_errs51){
-vErrors.length = _errs51;
+if(_errs50){
+vErrors.length = _errs50;
 }
 else {
 vErrors = null;
 }
 }
 }
-var valid0 = _errs50 === errors;
+var valid0 = _errs49 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data.autoReview !== undefined){
-let data11 = data.autoReview;
+if(data.testPaths !== undefined){
+const _errs56 = errors;
+if(!(validate_type_TestPaths(data.testPaths, {instancePath:instancePath+"/testPaths",parentData:data,parentDataProperty:"testPaths",rootData}))){
+vErrors = vErrors === null ? validate_type_TestPaths.errors : vErrors.concat(validate_type_TestPaths.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs56 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.testTimeLimitMs !== undefined){
+let data11 = data.testTimeLimitMs;
 const _errs57 = errors;
 const _errs58 = errors;
 let valid16 = false;
 const _errs59 = errors;
-if(!(validate_type_AutoReview(data11, {instancePath:instancePath+"/autoReview",parentData:data,parentDataProperty:"autoReview",rootData}))){
-vErrors = vErrors === null ? validate_type_AutoReview.errors : vErrors.concat(validate_type_AutoReview.errors);
-errors = vErrors.length;
-}
-var _valid7 = _errs59 === errors;
-valid16 = valid16 || _valid7;
-if(!valid16){
 const _errs60 = errors;
-if(data11 !== null){
-const err36 = {instancePath:instancePath+"/autoReview",schemaPath:"#/properties/autoReview/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(!(((typeof data11 == "number") && (!(data11 % 1) && !isNaN(data11))) && (isFinite(data11)))){
+const err36 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err36];
 }
@@ -18343,16 +18338,56 @@ vErrors.push(err36);
 }
 errors++;
 }
-var _valid7 = _errs60 === errors;
-valid16 = valid16 || _valid7;
-}
-if(!valid16){
-const err37 = {instancePath:instancePath+"/autoReview",schemaPath:"#/properties/autoReview/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(errors === _errs60){
+if((typeof data11 == "number") && (isFinite(data11))){
+if(data11 > 3600000 || isNaN(data11)){
+const err37 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3600000},message:"must be <= 3600000"};
 if(vErrors === null){
 vErrors = [err37];
 }
 else {
 vErrors.push(err37);
+}
+errors++;
+}
+else {
+if(data11 < 1000 || isNaN(data11)){
+const err38 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"};
+if(vErrors === null){
+vErrors = [err38];
+}
+else {
+vErrors.push(err38);
+}
+errors++;
+}
+}
+}
+}
+var _valid7 = _errs59 === errors;
+valid16 = valid16 || _valid7;
+if(!valid16){
+const _errs62 = errors;
+if(data11 !== null){
+const err39 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"#/properties/testTimeLimitMs/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err39];
+}
+else {
+vErrors.push(err39);
+}
+errors++;
+}
+var _valid7 = _errs62 === errors;
+valid16 = valid16 || _valid7;
+}
+if(!valid16){
+const err40 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"#/properties/testTimeLimitMs/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err40];
+}
+else {
+vErrors.push(err40);
 }
 errors++;
 validate_whole_RepositoryPatch.errors = vErrors;
@@ -18375,25 +18410,81 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.autoReview !== undefined){
+let data12 = data.autoReview;
+const _errs64 = errors;
+const _errs65 = errors;
+let valid18 = false;
+const _errs66 = errors;
+if(!(validate_type_AutoReview(data12, {instancePath:instancePath+"/autoReview",parentData:data,parentDataProperty:"autoReview",rootData}))){
+vErrors = vErrors === null ? validate_type_AutoReview.errors : vErrors.concat(validate_type_AutoReview.errors);
+errors = vErrors.length;
+}
+var _valid8 = _errs66 === errors;
+valid18 = valid18 || _valid8;
+if(!valid18){
+const _errs67 = errors;
+if(data12 !== null){
+const err41 = {instancePath:instancePath+"/autoReview",schemaPath:"#/properties/autoReview/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err41];
+}
+else {
+vErrors.push(err41);
+}
+errors++;
+}
+var _valid8 = _errs67 === errors;
+valid18 = valid18 || _valid8;
+}
+if(!valid18){
+const err42 = {instancePath:instancePath+"/autoReview",schemaPath:"#/properties/autoReview/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err42];
+}
+else {
+vErrors.push(err42);
+}
+errors++;
+validate_whole_RepositoryPatch.errors = vErrors;
+return false;
+}
+else {
+errors = _errs65;
+if(vErrors !== null){
+if(_errs65){
+vErrors.length = _errs65;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs64 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.workerLabels !== undefined){
-const _errs62 = errors;
+const _errs69 = errors;
 if(!(validate_type_WorkerLabels(data.workerLabels, {instancePath:instancePath+"/workerLabels",parentData:data,parentDataProperty:"workerLabels",rootData}))){
 vErrors = vErrors === null ? validate_type_WorkerLabels.errors : vErrors.concat(validate_type_WorkerLabels.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs62 === errors;
+var valid0 = _errs69 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.reviewedSetup !== undefined){
-let data13 = data.reviewedSetup;
-const _errs63 = errors;
-const _errs64 = errors;
-if(errors === _errs64){
-if(typeof data13 === "string"){
-if(!pattern_48c63f0ee138.test(data13)){
+let data14 = data.reviewedSetup;
+const _errs70 = errors;
+const _errs71 = errors;
+if(errors === _errs71){
+if(typeof data14 === "string"){
+if(!pattern_48c63f0ee138.test(data14)){
 validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/reviewedSetup",schemaPath:"spec://protocol/#/$defs/ContentHash/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{64}$"},message:"must match pattern \""+"^[0-9a-f]{64}$"+"\""}];
 return false;
 }
@@ -18403,34 +18494,35 @@ validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/reviewedSe
 return false;
 }
 }
-var valid0 = _errs63 === errors;
+var valid0 = _errs70 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.isTrusted !== undefined){
-const _errs66 = errors;
+const _errs73 = errors;
 if(typeof data.isTrusted !== "boolean"){
 validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/isTrusted",schemaPath:"#/properties/isTrusted/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs66 === errors;
+var valid0 = _errs73 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.acceptedVersions !== undefined){
-const _errs68 = errors;
+const _errs75 = errors;
 if(!(validate_type_AcceptedVersions(data.acceptedVersions, {instancePath:instancePath+"/acceptedVersions",parentData:data,parentDataProperty:"acceptedVersions",rootData}))){
 vErrors = vErrors === null ? validate_type_AcceptedVersions.errors : vErrors.concat(validate_type_AcceptedVersions.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs68 === errors;
+var valid0 = _errs75 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

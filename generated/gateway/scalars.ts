@@ -98,6 +98,8 @@ export const SCALARS = {
   FlagName: { pattern: "^[a-z][a-z0-9._-]{0,63}$" },
   /** ID of a gateway. Each start of its process has a new one. */
   GatewayId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
+  /** User name of an account in `gh`. */
+  GhAccount: { pattern: "^[A-Za-z0-9_][A-Za-z0-9_.-]*$", maxLength: 100 },
   /** Full hash of a commit or tree. */
   GitObjectId: { pattern: "^[0-9a-f]{40}$" },
   /** Name of a branch or tag. */

@@ -878,6 +878,7 @@ export function serializeRepository(value: Repository): string {
   let json = "{\"id\":\"" + value.id + "\",\"name\":" + JSON.stringify(value.name) + ",\"kind\":" + (JSON.stringify(value.kind) ?? "null") + ",\"location\":" + JSON.stringify(value.location) + ",\"state\":\"" + value.state + "\",\"createdBy\":" + JSON.stringify(value.createdBy) + ",\"createdAt\":\"" + value.createdAt + "\"";
   if (value.credential !== undefined) json += ",\"credential\":" + JSON.stringify(value.credential);
   if (value.ownLogin !== undefined) json += ",\"ownLogin\":" + JSON.stringify(value.ownLogin);
+  if (value.ownLoginAccount !== undefined) json += ",\"ownLoginAccount\":" + JSON.stringify(value.ownLoginAccount);
   if (value.isTrusted !== undefined) json += ",\"isTrusted\":" + value.isTrusted;
   if (value.acceptedVersions !== undefined) json += ",\"acceptedVersions\":" + (JSON.stringify(value.acceptedVersions) ?? "null");
   if (value.setupCommand !== undefined) json += ",\"setupCommand\":" + JSON.stringify(value.setupCommand);
@@ -1015,6 +1016,7 @@ export function serializeSessionPullRequest(value: SessionPullRequest): string {
   let json = "{\"number\":" + jsonNumber(value.number) + ",\"url\":" + JSON.stringify(value.url) + ",\"title\":" + JSON.stringify(value.title) + ",\"state\":\"" + value.state + "\",\"draft\":" + value.draft + ",\"head\":" + JSON.stringify(value.head) + ",\"base\":" + JSON.stringify(value.base) + ",\"commit\":" + JSON.stringify(value.commit) + ",\"checks\":" + `[${value.checks.map(serializePullRequestCheck).join(",")}]`;
   if (value.checksProblem !== undefined) json += ",\"checksProblem\":" + JSON.stringify(value.checksProblem);
   if (value.canDeleteBranch !== undefined) json += ",\"canDeleteBranch\":" + value.canDeleteBranch;
+  if (value.pushRemote !== undefined) json += ",\"pushRemote\":" + JSON.stringify(value.pushRemote);
   if (value.feedback !== undefined) json += ",\"feedback\":" + serializeFeedbackSummary(value.feedback);
   if (value.merge !== undefined) json += ",\"merge\":" + serializeMergeStatus(value.merge);
   return json + "}";

@@ -268,6 +268,9 @@ model SessionPullRequest {
   /** True if it is merged, and the server still has the session's branch `head` at `commit`. Absent otherwise. */
   canDeleteBranch?: boolean;
 
+  /** For a folder: the remote to which the session keeps pushing. If it is absent, that is the remote to which git pushes `source.ref`. */
+  pushRemote?: string;
+
   /** Absent until it has had a comment or a failed check. */
   feedback?: FeedbackSummary;
 

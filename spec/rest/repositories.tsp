@@ -10,6 +10,11 @@ namespace Diminuendo;
 @maxLength(4096)
 scalar RemoteAddress extends string;
 
+/** User name of an account in `gh`. */
+@maxLength(100)
+@pattern("^[A-Za-z0-9_][A-Za-z0-9_.-]*$")
+scalar GhAccount extends string;
+
 /** Display name of a repository. */
 @minLength(1)
 @maxLength(200)
@@ -64,6 +69,9 @@ model Repository {
 
   /** Web address of the folder's remote for which the gateway's user has agreed that pull requests use their own login. */
   ownLogin?: RemoteAddress;
+
+  /** Account of `gh` that the user has chosen for `ownLogin`. Absent if the active one is used. */
+  ownLoginAccount?: GhAccount;
 
   /**
    * False until somebody agrees that agents and git use the repository's own hooks, MCP servers and similar settings. Meanwhile only an
@@ -158,6 +166,13 @@ model RepositoryPatch {
    * also needs `credential:manage`. Fails with `FORBIDDEN` outside of development mode.
    */
   ownLogin?: RemoteAddress | null;
+
+  /**
+   * Account of `gh` for the folder's pull requests, and for its pushes and fetches over HTTPS, at the host of `ownLogin`. Null selects the
+   * active account. It requires `ownLogin` and the same rights, and ends with it. If the host denies a push or a pull request, the error has
+   * a detail `may be NAME` for `/body/ownLoginAccount` for each other account.
+   */
+  ownLoginAccount?: GhAccount | null;
 
   /** New command for new clones, and for sessions in which none has succeeded. */
   setupCommand?: SetupCommand | null;

@@ -23,8 +23,13 @@ const NAME = `(?:pass(?:word|wd|phrase)|pwd|secret|token|credentials?|_auth|${KE
 const SEPARATOR = String.raw`[\\"'\x60]{0,4}[ \t]*[:=][:=> \t]*`;
 const QUOTED = String.raw`(\\{0,3}["'\x60])(?:(?!\2)(?:\\.|[^\r\n]))+`;
 const UNQUOTED = String.raw`(?:(?:bearer|basic|token)[ \t]+)?\\{0,3}[^\s\\"'\x60&;:=>][^\s"'\x60&;]*`;
+/** The `token` in GitLab's link for single sign-on only selects the login page, which fails without it. */
+const NOT_SSO_LINK = String.raw`(?<!/-/saml/sso\?(?=token=))`;
 /** `password=…`, `"token": "…"`, `--api-key …`. */
-const PAIR = new RegExp(String.raw`((?:${NAME}${SEPARATOR})+|--(?:\w{1,20}-){0,3}${NAME}[ \t]+)(?:${QUOTED}|${UNQUOTED})`, "gi");
+const PAIR = new RegExp(
+  String.raw`${NOT_SSO_LINK}((?:${NAME}${SEPARATOR})+|--(?:\w{1,20}-){0,3}${NAME}[ \t]+)(?:${QUOTED}|${UNQUOTED})`,
+  "gi",
+);
 /** Headers whose value may contain spaces. The rest of the line is redacted. */
 const HEADER = new RegExp(String.raw`((?:authorization|cookie)${SEPARATOR})(\\{0,3}["'\x60])?\\{0,3}[^\s\\"'\x60:=>][^\r\n"'\x60]*`, "gi");
 

@@ -67,6 +67,17 @@ test("the login of the gateway's user needs development mode and credential:mana
   expect(await outcomeOf(() => send(false, memberWithout("credential:manage"), null))).toBe("passed");
 });
 
+test("choosing an account of gh needs the same rights as the login", async () => {
+  const store = { read: async () => ({ kind: "folder", version: 1, ownLogin: { account: "work" } }), update: pass };
+  const send = (devMode: boolean, membership: Member, ownLoginAccount: string | null) =>
+    outcomeOf(() => new RepositoriesOperations(stub({ store, devMode })).update(stub({ body: { ownLoginAccount } }), stub({ membership })));
+  for (const account of ["home", null]) {
+    expect(await send(false, memberWithout(), account)).toMatch(/^FORBIDDEN/);
+    expect(await send(true, memberWithout("credential:manage"), account)).toMatch(/^FORBIDDEN/);
+  }
+  expect(await send(true, memberWithout(), null)).toBe("passed");
+});
+
 const entries = new Map(["claude-agent-acp", "gemini", "own"].map((command) => [command, { runtime: "acp", command }]));
 const catalogues = { of: async () => ({ entries, settings: pass }) };
 

@@ -6,7 +6,7 @@ import { truncate } from "../../core/security/error-message.ts";
 import { permittedHost } from "../../core/security/restricted-fetch.ts";
 import type { FolderAccess } from "./folders/folder-access.ts";
 import { checkRepositoryFolder } from "./folders/folder-check.ts";
-import { isSameRepository, serverLocation, withoutEnding } from "./remotes/git-address.ts";
+import { isSameRepository, serverLocation, withoutEnding } from "./git-address.ts";
 import type { RepositorySettings, RepositoryStore } from "./remotes/repository-store.ts";
 import { textViolationOf } from "./setup/setup-file.ts";
 

@@ -26,7 +26,7 @@ import { CodeHosts } from "./pull-requests/hosts/code-hosts.ts";
 import { searchJob, type WatchOptions, watchJob } from "./pull-requests/pull-request-watch.ts";
 import { PullRequests } from "./pull-requests/pull-requests.ts";
 import { PullRequestsOperations } from "./pull-requests/pull-requests-operations.ts";
-import { unpushedCommits } from "./pull-requests/push/folder-remote.ts";
+import { unpushedCommits } from "./pull-requests/push/folder-push.ts";
 import { Pusher } from "./pull-requests/push/pusher.ts";
 import type { ProposalParts } from "./pull-requests/unattended-proposals.ts";
 import { Registration, type RepositoryRegistry } from "./registration.ts";

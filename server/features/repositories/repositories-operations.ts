@@ -21,16 +21,18 @@ import { MAX_NAMED_PATHS } from "../../sessions/changes/store-queries.ts";
 import type { OutdateAgents } from "../../sessions/directory/outdate-agents.ts";
 import { GitError } from "../../sessions/git/git.ts";
 import type { Credentials } from "../credentials/credentials.ts";
+import type { OwnLogin } from "./folders/consent.ts";
 import { listUncommitted } from "./folders/folder-git.ts";
 import { folderServers } from "./folders/folder-servers.ts";
 import type { HostGrantStore } from "./host-grants/host-grant-store.ts";
+import { withAccount } from "./pull-requests/hosts/gh-accounts.ts";
 import { ownLoginFor } from "./pull-requests/hosts/own-login.ts";
 import { checkSettings, isAt, newSettings, presentCloneSettings, type Registration, storedCloneSettings } from "./registration.ts";
 import { branchesOf } from "./remotes/mirror-git.ts";
 import type { MirrorRemoval } from "./remotes/mirror-removal.ts";
 import type { MirrorStatus, Mirrors } from "./remotes/mirrors.ts";
 import { WAIT_MS } from "./remotes/mirrors.ts";
-import type { OwnLogin, Remote } from "./remotes/remote.ts";
+import type { Remote } from "./remotes/remote.ts";
 import { committedPaths, workingPaths } from "./remotes/remote-paths.ts";
 import type { Remotes } from "./remotes/remotes.ts";
 import { type RepositoryFields, type RepositoryStore, withReview, withVersions } from "./remotes/repository-store.ts";
@@ -104,7 +106,7 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
       if (body.autoReview) await this.#checkAutoReview(tenantId, body.autoReview);
       const kept = isMoved ? null : old.ownLogin;
       const wanted = { kind: old.kind, location, isTrusted: body.isTrusted ?? old.isTrusted };
-      const ownLogin = body.ownLogin === undefined ? kept : await this.#ownLogin(wanted, body.ownLogin, call);
+      const ownLogin = await this.#ownLogin({ ...wanted, ownLogin: kept }, body, call);
       const reviews = { reviewedSetups: withReview(old, body.reviewedSetup), acceptedVersions: withVersions(old, body) };
       const settings = { name, location, credential, ownLogin, autoReview, ...storedCloneSettings({ ...old, ...body }), ...reviews };
       const repository = { ...old, ...settings, version: old.version + 1 };
@@ -192,18 +194,23 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
 
   /** @throws GatewayError FORBIDDEN, INVALID_MESSAGE */
   async #ownLogin(
-    remote: Pick<RepositoryFields, "kind" | "location" | "isTrusted">,
-    url: string | null,
+    remote: Pick<RepositoryFields, "kind" | "location" | "isTrusted" | "ownLogin">,
+    { ownLogin: url, ownLoginAccount: account }: rest.RepositoriesUpdateInput["body"],
     { membership }: Call,
   ): Promise<OwnLogin | null> {
-    if (url === null) return null;
+    const kept = url === null ? null : remote.ownLogin;
+    const changesAccount = account !== undefined && account !== (kept?.account ?? null);
+    if (!url && !changesAccount) return kept;
     if (!this.#options.devMode) {
       const details = [{ path: "/ownLogin", message: "must be omitted outside of development mode" }];
       throw new GatewayError("FORBIDDEN", "The gateway uses the logins of its own user only in development mode.", { details });
     }
     requirePermission(membership, "credential:manage");
     if (remote.kind !== "folder") throw invalidField("/ownLogin", "must be omitted except for a folder");
-    return reportingGitErrors(() => ownLoginFor({ ...remote, isOwn: true }, url));
+    const agreed = url ? await reportingGitErrors(() => ownLoginFor({ ...remote, isOwn: true }, url)) : kept;
+    // A repeated agreement keeps its account.
+    const ownLogin = agreed && agreed.location === kept?.location ? { ...kept, ...agreed } : agreed;
+    return account === undefined ? ownLogin : withAccount({ ...remote, ownLogin }, account);
   }
 
   async #respondWith(repository: RepositoryFields, { membership }: Call) {
@@ -276,6 +283,7 @@ function toView(repository: RepositoryFields, status: MirrorStatus): Repository 
     location,
     ...(credential !== null && { credential }),
     ...(ownLogin && { ownLogin: ownLogin.location }),
+    ...(ownLogin?.account && { ownLoginAccount: ownLogin.account }),
     ...presentCloneSettings(repository),
     isTrusted: repository.isTrusted,
     ...(repository.acceptedVersions && { acceptedVersions: [...repository.acceptedVersions] }),

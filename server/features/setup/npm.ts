@@ -107,5 +107,5 @@ async function runNpm(args: readonly string[], cwd: string, signal: AbortSignal,
 /** Returns all variables of the gateway's user, because an `.npmrc` can name any of them, for example for its token. */
 function npmEnvironment(): Environment {
   const all = userEnvironment(process.env) ?? minimalEnvironment(process.env, Object.keys(process.env));
-  return withGatewayNetwork({ ...all, PATH: searchPathOf(all["PATH"]), NO_COLOR: "1" }, process.env);
+  return withGatewayNetwork({ NODE_USE_SYSTEM_CA: "1", ...all, PATH: searchPathOf(all["PATH"]), NO_COLOR: "1" }, process.env);
 }

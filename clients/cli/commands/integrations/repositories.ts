@@ -54,6 +54,7 @@ const CHANGES = {
     value: "URL",
     about: "agree that pull requests at this remote of a folder use your login of gh, glab or git",
   },
+  account: { type: "string", value: "NAME", about: "account of gh for --own-login, in place of the active one" },
 } as const;
 
 export const COMMANDS = [
@@ -135,6 +136,7 @@ export const COMMANDS = [
       options: {
         location,
         "own-login": ownLogin,
+        account,
         name,
         credential,
         setup,
@@ -156,6 +158,7 @@ export const COMMANDS = [
         ...(name !== undefined && { name }),
         ...(credential !== undefined && { credential: credential || null }),
         ...(ownLogin !== undefined && { ownLogin: ownLogin || null }),
+        ...(account !== undefined && { ownLoginAccount: account || null }),
         ...(setup !== undefined && { setupCommand: setup || null }),
         ...(copy.length > 0 && { copyFiles: patterns }),
         ...(run !== undefined && { runCommand: run || null }),
@@ -248,6 +251,7 @@ function details(repository: Repository): Result {
     Uncommitted: repository.uncommittedFiles,
     Credential: repository.credential,
     "Own login": repository.ownLogin,
+    Account: repository.ownLoginAccount,
     "Set-up": repository.setupCommand,
     Copies: repository.copyFiles?.join(", "),
     Run: repository.runCommand,

@@ -102,7 +102,11 @@ function Row({ repository, onTask }: { repository: Repository; onTask: (task: Ta
           </p>
         )}
         {autoReview !== undefined && <p class="soft">Automatic reviews {autoReviewText(autoReview, agentTitle(autoReview.agentType))}</p>}
-        {repository.ownLogin !== undefined && <p class="soft">Pull requests use your login at {repository.ownLogin}</p>}
+        {repository.ownLogin !== undefined && (
+          <p class="soft">
+            Pull requests use your login {repository.ownLoginAccount} at {repository.ownLogin}
+          </p>
+        )}
         <MirrorState repository={repository} />
       </div>
       <p class="list-actions">

@@ -3387,6 +3387,9 @@ export interface GetHistory {
   limit?: number;
 }
 
+/** User name of an account in `gh`. */
+export type GhAccount = string;
+
 /** Full hash of a commit or tree. */
 export type GitObjectId = string;
 
@@ -6951,6 +6954,8 @@ export interface Repository {
   credential?: CredentialName;
   /** Web address of the folder's remote for which the gateway's user has agreed that pull requests use their own login. */
   ownLogin?: RemoteAddress;
+  /** Account of `gh` that the user has chosen for `ownLogin`. Absent if the active one is used. */
+  ownLoginAccount?: GhAccount;
   /**
    * False until somebody agrees that agents and git use the repository's own hooks, MCP servers and similar settings. Meanwhile only an
    * agent uses them in which the gateway's user has trusted the folder. Absent means true.
@@ -7051,6 +7056,12 @@ export interface RepositoryPatch {
    * also needs `credential:manage`. Fails with `FORBIDDEN` outside of development mode.
    */
   ownLogin?: RemoteAddress | null;
+  /**
+   * Account of `gh` for the folder's pull requests, and for its pushes and fetches over HTTPS, at the host of `ownLogin`. Null selects the
+   * active account. It requires `ownLogin` and the same rights, and ends with it. If the host denies a push or a pull request, the error has
+   * a detail `may be NAME` for `/body/ownLoginAccount` for each other account.
+   */
+  ownLoginAccount?: GhAccount | null;
   /** New command for new clones, and for sessions in which none has succeeded. */
   setupCommand?: SetupCommand | null;
   /** New list of ignored files for new clones. It may be empty. */
@@ -8391,6 +8402,8 @@ export interface SessionPullRequest {
   checksProblem?: string;
   /** True if it is merged, and the server still has the session's branch `head` at `commit`. Absent otherwise. */
   canDeleteBranch?: boolean;
+  /** For a folder: the remote to which the session keeps pushing. If it is absent, that is the remote to which git pushes `source.ref`. */
+  pushRemote?: string;
   /** Absent until it has had a comment or a failed check. */
   feedback?: FeedbackSummary;
   /** Absent unless it is open, and the gateway has read the conditions for `commit`. */

@@ -8,9 +8,9 @@ import { OBJECT_ID } from "../../../sessions/git/checkpoint.ts";
 import { Git, GitError } from "../../../sessions/git/git.ts";
 import { existingMirror, mirroredRef } from "../../../sessions/git/session-base.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
-import { type FolderServer, folderServers } from "../folders/folder-servers.ts";
+import { type FolderServer, folderServers, pushServer } from "../folders/folder-servers.ts";
 import { folderSettings, isEnabled } from "../folders/user-git.ts";
-import { folderRemoteUrl, upstreamOf } from "../pull-requests/push/folder-remote.ts";
+import { upstreamOf } from "../pull-requests/hosts/upstream.ts";
 import { headOf } from "../remotes/mirror-git.ts";
 import type { Mirrors } from "../remotes/mirrors.ts";
 import type { Remote } from "../remotes/remote.ts";
@@ -154,11 +154,11 @@ async function serversOf(remote: Remote | null, record: SessionRecord): Promise<
   const { source, pullRequest } = record;
   const servers = remote === null ? [] : await folderServers(remote);
   if (remote === null || source === null || servers.length === 0) return {};
-  const url = await folderRemoteUrl(remote.location, source.ref).catch(() => null);
-  const pushed = servers.find(({ pushUrl }) => pushUrl === url);
+  const target = await pushServer(remote.location, record).catch(() => null);
+  const pushed = servers.find(({ name }) => name === target?.name);
   const began = servers.find(({ name }) => name === source.remote);
   const isProposed = pullRequest?.state === "open" && pullRequest.number !== source.pullRequest;
-  if (isProposed) return { pushed, base: (await upstreamOf(remote, url ?? "", record))?.server ?? pushed };
+  if (isProposed) return { pushed, base: (await upstreamOf(remote, target?.pushUrl ?? "", record))?.server ?? pushed };
   return { pushed, base: began ?? servers.find(({ trackedBy }) => trackedBy.includes(source.ref)) ?? pushed };
 }
 

@@ -5,8 +5,8 @@ import { isWithin, withFolder } from "../../../files/workspace/workspace-path.ts
 import { GitError, gitFailure } from "../../../sessions/git/git.ts";
 import { folderGit } from "../folders/folder-git.ts";
 import type { Author } from "../folders/user-git.ts";
+import { urlAtServer } from "../git-address.ts";
 import { configEntries, textOrNull } from "../git-commands.ts";
-import { urlAtServer } from "../remotes/git-address.ts";
 import { type CloneTarget, copyFromFolder, gitIn, isProxied } from "./clone.ts";
 import { addSections } from "./clone-config.ts";
 import { addLargeFiles } from "./large-files.ts";

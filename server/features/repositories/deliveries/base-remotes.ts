@@ -5,7 +5,7 @@ import { folderHooksPath } from "../folders/user-git.ts";
 import type { Mirrors } from "../remotes/mirrors.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 
-type FolderReader = (folder: string, branch: string, store: string, commit: string) => ReturnType<BaseRemotes["unpushed"]>;
+type FolderReader = (folder: string, record: SessionRecord, store: string, commit: string) => ReturnType<BaseRemotes["unpushed"]>;
 
 /** Gives reviews access to the remotes of sessions. @param unpushedIn reads a folder; null if the gateway does not push from folders */
 export function baseRemotes(
@@ -28,7 +28,7 @@ export function baseRemotes(
     async unpushed(tenantId, record, store, commit) {
       if (unpushedIn === null) return null;
       const folder = await folderOf(tenantId, record);
-      return folder === undefined ? null : unpushedIn(folder, record.source?.ref ?? "", store, commit);
+      return folder === undefined ? null : unpushedIn(folder, record, store, commit);
     },
   };
 }

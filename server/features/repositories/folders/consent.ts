@@ -4,11 +4,22 @@ import { recordedTrust } from "../../../agents/user-setup/recorded-trust.ts";
 /** `denied`: the gateway's user has marked the folder as untrusted in the agent, which no acceptance overrides. */
 export type Consent = "given" | "missing" | "denied";
 
+/** The user's agreement that pull requests at a remote of their folder use their own login. */
+export interface OwnLogin {
+  /** Web address that the gateway has derived from the remote. The agreement holds only while it derives the same. */
+  readonly remote: string;
+  /** Web address that the user has confirmed, and that receives the token. */
+  readonly location: string;
+  /** Account of `gh` that the user has chosen in place of the active one. */
+  readonly account?: string;
+}
+
 /** A repository, with the facts that decide on consent. See `Remote`. */
 export interface Folder {
   readonly location: string;
   readonly isOwn?: boolean;
   readonly isTrusted?: boolean;
+  readonly ownLogin?: OwnLogin | null;
 }
 
 /** An entry that may run any known agent. */

@@ -8,7 +8,7 @@ import { remoteOf } from "../clones/testing/clone-records.ts";
 import { startClones } from "../clones/testing/test-clones.ts";
 import { sh } from "../deliveries/testing/test-review.ts";
 import { readToken, webAddress } from "../pull-requests/hosts/own-login.ts";
-import { folderRemote } from "../pull-requests/push/folder-remote.ts";
+import { folderRemote } from "../pull-requests/push/folder-push.ts";
 import { pushBranch } from "../pull-requests/push/remote-branches.ts";
 import { gitNotices } from "../trust/left-out.ts";
 import { checkRepositoryFolder } from "./folder-check.ts";

@@ -2,11 +2,11 @@ import type * as rest from "../../../../generated/gateway/operations.ts";
 import type { DeliveryWays } from "../../../../generated/gateway/types.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import { nullIfUnusable } from "../failures.ts";
+import { pushServer } from "../folders/folder-servers.ts";
 import type { Remote } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 import type { CodeHosts } from "./hosts/code-hosts.ts";
 import { webAddress } from "./hosts/own-login.ts";
-import { folderRemoteUrl } from "./push/folder-remote.ts";
 
 const INTO_FOLDER = ["merge", "branch", "apply"] as const;
 /** A URL or an SSH address, unlike a path. */
@@ -37,8 +37,9 @@ export class DeliveryWaysOperations implements rest.SessionDeliveryWaysOperation
     const remote = record.inPlaceFolder === null ? await remotes.ofSession(membership.tenantId, record).catch(nullIfUnusable) : null;
     if (remote === null) return { ways: [] };
     if (remote.kind !== "folder") return { ways: remote.kind === "git" ? ["push"] : ["pull_request", "push"] };
-    const url = devMode ? await folderRemoteUrl(remote.location, record.source?.ref ?? "").catch(nullIfUnusable) : null;
-    if (url === null) return { ways: [...INTO_FOLDER] };
+    const server = devMode ? await pushServer(remote.location, record).catch(nullIfUnusable) : null;
+    if (server === null) return { ways: [...INTO_FOLDER] };
+    const url = server.pushUrl;
     if (!AT_SERVER.test(url)) return { ways: [...INTO_FOLDER, "push"] };
     const address = await webAddress(remote, url).catch(nullIfUnusable);
     if (address === null || OTHER_SERVICES.test(new URL(address).hostname)) return { ways: ["push", ...INTO_FOLDER] };

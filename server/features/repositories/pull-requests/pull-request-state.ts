@@ -27,7 +27,7 @@ export async function withChecks(
   const keyOf = (check: PullRequestCheck) => `${check.name}\0${check.url ?? ""}`;
   const sorted = checks.map(toCheckView).sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
   const fields = { number, url, title, state, draft, head, base, commit, checks: sorted };
-  return { ...fields, ...keptFor(fields, known), ...omitUndefined({ checksProblem: problem }) };
+  return { ...fields, ...keptFor(fields, known), ...omitUndefined({ checksProblem: problem, pushRemote: known?.pushRemote }) };
 }
 
 function toCheckView({ name, state, url, optional, cancelled, canRerun, rerunKey }: HostedCheck): PullRequestCheck {

@@ -26,7 +26,7 @@ import type { SessionGit } from "../../../sessions/session-git.ts";
 import { isReviewer } from "../../../sessions/session-kinds.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { orElse } from "../failures.ts";
-import { type FolderServer, folderServers } from "../folders/folder-servers.ts";
+import { type FolderServer, folderServers, pushServer } from "../folders/folder-servers.ts";
 import type { ProgramPush } from "../remotes/proxy/folder-relay.ts";
 import { BRANCHES } from "../remotes/proxy/ref-updates.ts";
 import { searchPullRequest } from "../remotes/pull-request-search.ts";
@@ -38,7 +38,9 @@ import { feedbackPrompt } from "./feedback/feedback-prompt.ts";
 import type { FeedbackReader } from "./feedback/feedback-reader.ts";
 import type { CodeHost, HostedPullRequest, PullRequestFields } from "./hosts/code-host.ts";
 import type { CodeHosts } from "./hosts/code-hosts.ts";
+import { isDenial, offeringAccounts } from "./hosts/gh-accounts.ts";
 import { agreementNeeded, webAddress } from "./hosts/own-login.ts";
+import { agreedLocation, upstreamOf } from "./hosts/upstream.ts";
 import { cancelAutoMerge } from "./pull-request-actions.ts";
 import type { Change } from "./pull-request-change.ts";
 import {
@@ -52,7 +54,6 @@ import {
   withDetails,
 } from "./pull-request-state.ts";
 import { watch } from "./pull-request-watch.ts";
-import { folderRemoteUrl, upstreamOf } from "./push/folder-remote.ts";
 import type { Pushed, Pusher, PushRequest } from "./push/pusher.ts";
 
 /** Time after a push in which a host may still report the previous commit, in ms. */
@@ -158,7 +159,7 @@ export class PullRequests {
     const { record } = session;
     return this.#alone(session, async () => {
       const remote = await this.#writableRemote(call);
-      const { host, baseUrl } = await this.#hostOf(remote, record);
+      const { host, baseUrl, pushRemote } = await this.#hostOf(remote, record);
       const known = record.pullRequest;
       const ref = (record.source ?? record.repository)?.ref ?? "";
       const base = proposal.base ?? (known?.state === "open" && checkedOut === undefined ? known.base : ref);
@@ -176,7 +177,7 @@ export class PullRequests {
       };
       reportStep(current === undefined ? "Opening the pull request" : "Updating the pull request");
       const hosted = current === undefined ? await host.create(head, fields) : await updated(host, current, fields);
-      const pullRequest = await withChecks(host, hosted, commit, known);
+      const pullRequest = { ...(await withChecks(host, hosted, commit, known)), ...omitUndefined({ pushRemote }) };
       await this.#store(membership.tenantId, session, pullRequest);
       await this.#watch(membership.tenantId, record, false);
       return { pullRequest, hosted, isNew: current === undefined };
@@ -228,13 +229,13 @@ export class PullRequests {
    * @param branch that the session has pushed
    */
   async find(tenantId: string, record: SessionRecord, branch: string | undefined): Promise<SessionPullRequest | null> {
-    const host = await this.#hostFor(tenantId, record);
+    const { host, pushRemote } = await this.#hostOf(await this.#remoteOf(tenantId, record), record);
     const began = record.pullRequest === null ? record.source?.pullRequest : undefined;
     const ofBranch = branch === undefined ? undefined : await newOfBranch(host, record, branch);
     const found = ofBranch ?? (began === undefined ? undefined : await host.read(began));
     if (found?.commit == null || !OBJECT_ID.test(found.commit)) return null;
     if (ofBranch === undefined && (found.state !== "open" || !isOfSource(found.url, record.source))) return null;
-    return withChecks(host, found, found.commit, record.pullRequest);
+    return { ...(await withChecks(host, found, found.commit, record.pullRequest)), ...omitUndefined({ pushRemote }) };
   }
 
   /** Reads the comments and failed checks of the session's pull request. */
@@ -346,11 +347,16 @@ export class PullRequests {
     return { host, current, revision, author };
   }
 
-  #alone<Result>({ record: { id } }: SessionRuntime, work: () => Promise<Result>): Promise<Result> {
-    return this.#queue.run(id, () => {
-      this.#busy.add(id);
-      return work().finally(() => this.#busy.delete(id));
-    });
+  async #alone<Result>({ record, log }: SessionRuntime, work: () => Promise<Result>): Promise<Result> {
+    try {
+      return await this.#queue.run(record.id, () => {
+        this.#busy.add(record.id);
+        return work().finally(() => this.#busy.delete(record.id));
+      });
+    } catch (error) {
+      if (record.source?.kind !== "folder" || !isDenial(error)) throw error;
+      throw await offeringAccounts(error, await this.#remoteOf(log.tenantId, record));
+    }
   }
 
   /** Pushes, and reports that. */
@@ -463,24 +469,26 @@ export class PullRequests {
     return remote;
   }
 
-  /** Returns the host of a session's pull requests, with the URL of their repository if the session pushes to a fork of that. */
-  async #hostOf(remote: Remote, record: SessionRecord): Promise<{ host: CodeHost; baseUrl?: string }> {
+  /** Returns the host and the `pushRemote` of a session's pull requests, and the URL of their repository if it pushes to a fork of that. */
+  async #hostOf(remote: Remote, record: SessionRecord): Promise<{ host: CodeHost; baseUrl?: string; pushRemote?: string | undefined }> {
     if (remote.kind !== "folder") return { host: await this.#options.hosts.of(remote) };
-    const url = await reportingGitErrors(() => folderRemoteUrl(remote.location, record.source?.ref ?? ""));
+    const { name, pushUrl: url } = await reportingGitErrors(() => pushServer(remote.location, record));
+    const pushRemote = record.pullRequest === null ? name : record.pullRequest.pushRemote;
     const own = await this.#hostAt(remote, url);
     const upstream = await reportingGitErrors(() => upstreamOf(remote, url, record));
     const host = upstream && (await own.upstream(upstream.path));
-    return upstream === null || host === null ? { host: own } : { host, baseUrl: upstream.server.fetchUrl };
+    return upstream === null || host === null ? { host: own, pushRemote } : { host, pushRemote, baseUrl: upstream.url };
   }
 
   /** Returns the host of a folder's remote. @param url as it is configured */
   async #hostAt(folder: Remote, url: string): Promise<CodeHost> {
-    const { tenantId, ownLogin } = folder;
+    const { tenantId } = folder;
     const { hosts, devMode } = this.#options;
     if (!devMode) throw new GatewayError("INVALID_STATE", "The gateway uses the remote of a folder only in development mode.");
     const address = await reportingGitErrors(() => webAddress(folder, url));
     if (address === null) throw new GatewayError("INVALID_STATE", "The folder's remote is not at a server. Push without a pull request.");
-    if (ownLogin?.remote === address) return hosts.ofOwnLogin(tenantId, folder, ownLogin.location, url);
+    const agreed = await reportingGitErrors(() => agreedLocation(folder, address));
+    if (agreed !== null) return hosts.ofOwnLogin(tenantId, folder, agreed, url);
     // A registered server shows the port and the root that an SSH address lacks.
     const host = (/^https?:/i.test(url) ? null : await hosts.ofRemote(tenantId, url)) ?? (await hosts.ofRemote(tenantId, address));
     if (host === null) throw agreementNeeded(address);

@@ -128,7 +128,7 @@ export class BranchNames implements rest.SessionBranchNamesOperations<SessionCal
     const { remotes, gitAccess, branches } = this.#options;
     const remote = await remotes.ofSession(tenantId, record);
     if (remote === null) return;
-    const place = { remote, url: (await folderServers(remote))[0]?.pushUrl };
+    const place = { remote, url: (await folderServers(remote, record))[0]?.pushUrl };
     const refs = await gitAccess.refsAt(place, CHECK_MS).catch(nullIfUnusable);
     const isFree = refs === null ? !clashes(name, takenNames(record, NO_REFS)) : await branches.mayWrite(record, place, refs, name);
     if (!isFree) throw takenError(record, refs ?? NO_REFS, name);

@@ -3,7 +3,7 @@ import type { OpenRequest } from "../../../../packages/network/fetch.ts";
 import { Git, GitError } from "../../../sessions/git/git.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { folderServers, gitForServers, projectServer } from "../folders/folder-servers.ts";
-import { basicAuthorization, gitEnvironment, githubVariables, isSameRepository, withoutEnding } from "./git-address.ts";
+import { basicAuthorization, gitEnvironment, githubVariables, isSameRepository, withoutEnding } from "../git-address.ts";
 import { answerForFolder, answerForServer, type FolderRelayOptions } from "./proxy/folder-relay.ts";
 import { type GitProxy, gitErrorMessage } from "./proxy/git-proxy.ts";
 import { type GitRequest, isPush, Rejection } from "./proxy/git-request.ts";
@@ -55,7 +55,7 @@ export class GitAccess {
     const url = remote.kind === "folder" ? `${FOLDER_SERVER}/${remote.id}.git` : remote.location;
     const { kind, formerLocations = [] } = remote;
     // An agent can work without the remotes, for example if the user's settings of git are damaged.
-    const servers = await folderServers(remote).catch(() => []);
+    const servers = await folderServers(remote, session).catch(() => []);
     const serversPath = `/${remote.id}/`;
     const serve = async (git: GitRequest) => {
       if (kind === "folder" && git.repository.startsWith(serversPath)) {

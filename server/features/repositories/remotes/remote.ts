@@ -1,14 +1,7 @@
 import type { NewRepository } from "../../../../generated/gateway/types.ts";
+import type { OwnLogin } from "../folders/consent.ts";
 import type { FolderServer } from "../folders/folder-servers.ts";
 import type { ProxyAccess } from "./proxy/git-proxy.ts";
-
-/** The user's agreement that pull requests at a remote of their folder use their own login. */
-export interface OwnLogin {
-  /** Web address that the gateway has derived from the remote. The agreement holds only while it derives the same. */
-  readonly remote: string;
-  /** Web address that the user has confirmed, and that receives the token. */
-  readonly location: string;
-}
 
 /** The folder or server that a repository comes from: a registered repository, or one of the tenant's GitHub integration. */
 export interface Remote {

@@ -10,7 +10,7 @@ import type { GithubIntegration } from "../../integrations/github/github-integra
 import type { RejectedGitRequest } from "../../integrations/github/github-login.ts";
 import type { FolderAccess } from "../folders/folder-access.ts";
 import { checkRepositoryFolder } from "../folders/folder-check.ts";
-import { cloneUrl, gitHostOf, repositoryAt } from "./git-address.ts";
+import { cloneUrl, gitHostOf, repositoryAt } from "../git-address.ts";
 import { urlsOf } from "./mirror-git.ts";
 import type { Remote } from "./remote.ts";
 import type { RepositoryFields, RepositoryStore } from "./repository-store.ts";

@@ -4,8 +4,9 @@ import { type Columns, flag, fromRows, json, toSql } from "../../../core/storage
 import { type Actor, type EntryDraft, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
+import type { OwnLogin } from "../folders/consent.ts";
 import { deleteRulesIn } from "../permission-rules/permission-rules.ts";
-import type { OwnLogin, Remote } from "./remote.ts";
+import type { Remote } from "./remote.ts";
 
 /** Fields of a repository that people can change. */
 export interface RepositorySettings {
@@ -176,6 +177,7 @@ function auditedState(repository: RepositoryFields) {
     testTimeLimitMs,
     reviewedSetup,
     ...ownLogin,
+    ...(repository.ownLogin?.account && { ownLoginAccount: repository.ownLogin.account }),
     ...(!repository.isTrusted && { isTrusted: false }),
     ...(repository.acceptedVersions && { acceptedVersions: repository.acceptedVersions }),
     ...(repository.autoReview && { autoReview: repository.autoReview }),

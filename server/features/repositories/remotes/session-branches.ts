@@ -1,13 +1,15 @@
+import { safeMessage } from "../../../core/security/error-message.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { replaceFile } from "../../../core/util/durable-files.ts";
 import { readIfExists } from "../../../core/util/files.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
 import { isAncestor, resolveRevisions } from "../../../sessions/changes/store-queries.ts";
-import { expectSuccess, Git } from "../../../sessions/git/git.ts";
+import { Git, GitError } from "../../../sessions/git/git.ts";
 import { clashes, isBranchNameFor, isReservedFor } from "../../../sessions/git/session-branch.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { folderServers, publicUrl } from "../folders/folder-servers.ts";
-import { addressOf } from "./git-address.ts";
+import { addressOf } from "../git-address.ts";
+import { serverReason } from "../server-reason.ts";
 import type { FetchedRefs, Remote } from "./remote.ts";
 
 /** The fields of a session that decide on its branches. */
@@ -39,9 +41,7 @@ export async function listRefs({ git, url }: { readonly git: Git; readonly url: 
   const { output, exitCode, lines } = await git.run(["ls-remote", "--symref", "--", url, "HEAD", "refs/heads/*", "refs/tags/*"], {
     signal,
   });
-  // Ssh gives its reason without a prefix.
-  const reasons = lines.map((line) => line.replace(/^(?=ssh: |\S+: Permission denied|Host key verification)/, "error: "));
-  expectSuccess({ exitCode, lines: reasons }, "The repository's server cannot be read.");
+  if (exitCode !== 0) throw new GitError(safeMessage(`The repository's server cannot be read. ${serverReason(lines)}`));
   const listing = output.toString();
   const branches = [...listing.matchAll(/^([0-9a-f]{40})\trefs\/heads\/(.+)$/gm)];
   return {

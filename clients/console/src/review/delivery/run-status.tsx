@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { type ChangedFilePage, GatewayError, type Session } from "#sdk";
 import { type Outcome, type Plan, type Remedy, remediesFor } from "../../../../shared/delivery.ts";
-import { replacedCommit } from "../../../../shared/error-details.ts";
+import { offeredAccounts, replacedCommit } from "../../../../shared/error-details.ts";
 import type { Way } from "../../../../shared/next-step.ts";
 import { CodeBlock } from "../../content/code-block.tsx";
 import { client, may } from "../../gateway/client.ts";
@@ -89,6 +89,10 @@ export function Remedies({ session, ways, changes, failure, onRetry, onSwitch, o
     const action = remedy !== "rename" && actions[remedy];
     return action ? [{ remedy, label: action[0], action: action[1] }] : [];
   });
+  const chooseAccount = async (ownLoginAccount: string) => {
+    await rest.repositories.update({ repositoryId: session.source?.repositoryId ?? "", body: { ownLoginAccount } });
+    onRetry();
+  };
   return (
     <div class="delivery-status">
       <Reason error={error} />
@@ -104,6 +108,11 @@ export function Remedies({ session, ways, changes, failure, onRetry, onSwitch, o
             onClick={() => run(async () => void (await action()))}
           >
             {label}
+          </Button>
+        ))}
+        {offeredAccounts(error).map((account) => (
+          <Button key={`account ${account}`} disabled={isBusy} onClick={() => run(() => chooseAccount(account))}>
+            Use the account {account}
           </Button>
         ))}
       </div>

@@ -7,12 +7,12 @@ import { type AskGithub, GithubClient } from "../../../integrations/github/githu
 import type { GithubIntegration } from "../../../integrations/github/github-integration.ts";
 import { orElse } from "../../failures.ts";
 import type { Folder } from "../../folders/consent.ts";
-import { gitHostOf, repositoryAt } from "../../remotes/git-address.ts";
+import { gitHostOf, repositoryAt } from "../../git-address.ts";
 import type { Remote } from "../../remotes/remote.ts";
 import type { CodeHost } from "./code-host.ts";
 import { GithubHost } from "./github-host.ts";
 import { HostApi } from "./host-api.ts";
-import { readToken, type TokenSource } from "./own-login.ts";
+import { readToken, renewGlabToken, type TokenSource } from "./own-login.ts";
 
 /** Number of clients and repositories whose ETags, rate limits and addresses are remembered. */
 const MAX_CACHED = 200;
@@ -50,6 +50,8 @@ interface Access extends Pick<Remote, "tenantId" | "kind" | "location"> {
   readonly secret: string | null;
   /** Set if the token is that of the gateway's user. */
   readonly isOwnLogin?: true;
+  /** Returns a new token in place of an expired one, or null. */
+  readonly renew?: (() => Promise<string | null>) | undefined;
 }
 
 /** A kind of server, and a program that may have a token for it. */
@@ -110,9 +112,11 @@ export class CodeHosts {
   async ofOwnLogin(tenantId: string, folder: Folder, location: string, remote: string): Promise<CodeHost> {
     const { host: name, origin } = new URL(location);
     const [accepted, service] = [this.#accepted.use(location), SERVICES[name]];
-    const logins = LOGINS.filter(({ kind }) => (service ?? kind) === kind).toSorted(
-      (a, b) => Number(b === accepted) - Number(a === accepted),
-    );
+    // No other login replaces an account that the user has chosen.
+    const permitted = LOGINS.filter(({ source }) => source === "gh" || folder.ownLogin?.account === undefined);
+    const logins = permitted
+      .filter(({ kind }) => (service ?? kind) === kind)
+      .toSorted((a, b) => Number(b === accepted) - Number(a === accepted));
     const tokens = new Map<TokenSource, string | null>();
     let failure: GatewayError | undefined;
     for (const login of logins) {
@@ -122,7 +126,8 @@ export class CodeHosts {
       // `glab` can have one token for all hosts.
       if (secret === null || (source === "glab" && service === undefined && login !== accepted && !(await isGitlab(origin)))) continue;
       try {
-        const host = await this.#open({ tenantId, kind, location, secret, isOwnLogin: true });
+        const renew = source === "glab" ? () => renewGlabToken(folder, location) : undefined;
+        const host = await this.#open({ tenantId, kind, location, secret, renew, isOwnLogin: true });
         await host.openFor("diminuendo");
         this.#accepted.set(location, login);
         return host;
@@ -134,9 +139,12 @@ export class CodeHosts {
     const advice = `Log in with gh auth login or glab auth login, or store a token for ${name} in git's credential helper.`;
     if (failure === undefined) throw new GatewayError("INTEGRATION_NOT_CONNECTED", `You have no login for pull requests. ${advice}`);
     if (failure.code === "INTEGRATION_UNAVAILABLE") throw failure;
+    // The advice for a rejected token is meant for the credentials of a tenant.
+    const reason =
+      failure.code === "NOT_FOUND" ? "" : failure.message.replace(/^\w+ rejects the token\. [^.]*\. /, "").replace(/\.?$/, ". ");
     throw new GatewayError(
       "INTEGRATION_REFUSED",
-      safeMessage(`${name} rejects your login, or it has no access to the repository. ${advice}`),
+      safeMessage(`${name} rejects your login, or it has no access to the repository. ${reason}${advice}`),
     );
   }
 
@@ -151,7 +159,7 @@ export class CodeHosts {
     return this.#hosts.cached(cacheKey(tenantId, kind, location, secret, isOwnLogin), () => this.#create(access));
   }
 
-  async #create({ tenantId, kind, location, secret, isOwnLogin }: Access): Promise<CodeHost> {
+  async #create({ tenantId, kind, location, secret, isOwnLogin, renew }: Access): Promise<CodeHost> {
     const { github } = this.#options;
     const networks = isOwnLogin ? ALL_NETWORKS : this.#options.networks;
     const { root, path } = splitLocation(location);
@@ -162,7 +170,9 @@ export class CodeHosts {
     }
     const token = secret.slice(secret.indexOf(":") + 1);
     const key = cacheKey(tenantId, kind, kind === "gitlab" ? new URL(location).origin : root, secret, isOwnLogin);
-    const api = (service: string, authorization: string) => this.#apis.cached(key, () => new HostApi({ service, authorization, networks }));
+    const renewHeader = renew && (() => renew().then((renewed) => renewed && `Bearer ${renewed}`));
+    const api = (service: string, authorization: string) =>
+      this.#apis.cached(key, () => new HostApi({ service, authorization, networks, renew: renewHeader }));
     if (kind === "github") {
       const client = await this.#githubClients.cached(key, () => new GithubClient({ token, apiUrl: githubApiOf(root) }, networks));
       const ask: AskGithub = (request) => client.ask(request);

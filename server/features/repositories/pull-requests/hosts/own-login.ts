@@ -1,11 +1,10 @@
 import { GatewayError, invalidField } from "../../../../core/request/gateway-error.ts";
 import { configVariables, Git, GitError, OUTSIDE } from "../../../../sessions/git/git.ts";
-import type { Folder } from "../../folders/consent.ts";
+import type { Folder, OwnLogin } from "../../folders/consent.ts";
 import { settingsOf } from "../../folders/folder-programs.ts";
 import { withoutFolder } from "../../folders/folder-servers.ts";
 import { asUser, runScript, type Setting, settingValue } from "../../folders/user-git.ts";
-import { isSameRepository, serverLocation, withoutEnding } from "../../remotes/git-address.ts";
-import type { OwnLogin } from "../../remotes/remote.ts";
+import { isSameRepository, serverLocation, withoutEnding } from "../../git-address.ts";
 
 /** Time in which a program has to answer, in ms. */
 const ANSWER_MS = 15_000;
@@ -15,6 +14,7 @@ const UNATTENDED = {
   GIT_ASKPASS: "",
   SSH_ASKPASS_REQUIRE: "never",
   GCM_INTERACTIVE: "never",
+  CLICOLOR_FORCE: "0",
   GH_PROMPT_DISABLED: "1",
   GLAB_NO_PROMPT: "1",
   GLAB_CHECK_UPDATE: "false",
@@ -80,26 +80,38 @@ export async function ownLoginFor(folder: Folder, given: string): Promise<OwnLog
  */
 export async function readToken(source: TokenSource, folder: Folder, location: string, remote: string): Promise<string | null> {
   const { host, origin } = new URL(location);
-  const signal = AbortSignal.timeout(ANSWER_MS);
+  if (source !== "git") {
+    const script = source === "gh" ? `gh auth token --hostname "$1" \${2:+--user "$2"}` : 'glab config get token --host "$1"';
+    const text = await askProgram(script, host, folder.ownLogin?.account ?? "");
+    // Some versions of `glab` print warnings before the token.
+    return /^[!-9;-~]+$/.exec(text.slice(text.lastIndexOf("\n") + 1))?.[0] ?? null;
+  }
   const input = `url=${URL.parse(remote)?.origin === origin ? remote.replace(/\s/g, "") : `${location}.git`}\n\n`;
-  const script = source === "gh" ? 'gh auth token --hostname "$1"' : 'glab config get token --host "$1"';
-  const asking =
-    source === "git"
-      ? gitAsUser(folder).then((git) => git.run(["credential", "fill"], { input, signal }))
-      : runScript(new Git(asUser(OUTSIDE), "/", UNATTENDED), `unset ${foreignVariables(host, process.env).join(" ")}; ${script}`, [host], {
-          signal,
-        });
-  const answer = await asking.catch((error: unknown) => {
-    if (signal.aborted || error instanceof GitError) return null;
-    throw error;
-  });
-  if (answer?.exitCode !== 0) return null;
-  const text = answer.output.toString().trim();
-  // Some versions of `glab` print warnings before the token.
-  if (source !== "git") return /^[!-9;-~]+$/.exec(text.slice(text.lastIndexOf("\n") + 1))?.[0] ?? null;
+  const text = await answerOf(async (signal) => (await gitAsUser(folder)).run(["credential", "fill"], { input, signal }));
   const [user = "", password = ""] = ["username", "password"].map((name) => new RegExp(`^${name}=(.*)$`, "m").exec(text)?.[1]);
   // A token can also be the user name.
   return (password === "" || password === "x-oauth-basic" ? user : `${user}:${password}`) || null;
+}
+
+/** Lets `glab` refresh an expired login, which it does only for a request of its own. Returns the token like `readToken`. */
+export async function renewGlabToken(folder: Folder, location: string): Promise<string | null> {
+  await askProgram('glab auth status --hostname "$1"', new URL(location).host);
+  return readToken("glab", folder, location, location);
+}
+
+/** Runs a script with `gh` or `glab`, whose first argument is a host. Returns its output; empty if it fails or waits for input. */
+export function askProgram(script: string, host: string, ...args: string[]): Promise<string> {
+  const whole = `unset ${foreignVariables(host, process.env).join(" ")}; ${script}`;
+  return answerOf((signal) => runScript(new Git(asUser(OUTSIDE), "/", UNATTENDED), whole, [host, ...args], { signal }));
+}
+
+async function answerOf(run: (signal: AbortSignal) => ReturnType<Git["run"]>): Promise<string> {
+  const signal = AbortSignal.timeout(ANSWER_MS);
+  const answer = await run(signal).catch((error: unknown) => {
+    if (signal.aborted || error instanceof GitError) return null;
+    throw error;
+  });
+  return answer?.exitCode === 0 ? answer.output.toString().trim() : "";
 }
 
 /** Returns the variables whose token `gh` or `glab` would return for a host, although it is meant for another one. Pure. */

@@ -1,4 +1,4 @@
-import { appendFile, mkdir, readFile, writeFile } from "node:fs/promises";
+import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { createLogger } from "../../../../core/observability/logger.ts";
@@ -10,7 +10,6 @@ import { temporaryFolder } from "../../../../test/fixtures/temporary-folder.ts";
 import { sh } from "../../deliveries/testing/test-review.ts";
 import { BranchNames } from "../../remotes/branch-names.ts";
 import { listRefs, SessionBranches } from "../../remotes/session-branches.ts";
-import { folderRemoteUrl, upstreamOf } from "./folder-remote.ts";
 import { Pusher, type PusherOptions } from "./pusher.ts";
 import { divergedBranch, type PushRemote, pushBranch, pushFailure } from "./remote-branches.ts";
 
@@ -199,32 +198,11 @@ test("the answer of a server tells lost commits from other failures, whose reaso
   expect(divergedBranch("own", undefined)).toMatchObject({ code: "CONFLICT", message: expect.stringContaining("was deleted") });
 });
 
-test("the remote of a folder is the one that git push would choose", async () => {
-  const folder = await temporaryFolder();
-  await sh(folder, "git init -q --template=");
-  const config = join(folder, ".git/config");
-  const steps = [
-    ['[remote "one"]\nurl = only', "only"],
-    ['[remote "two"]\nurl = second', "INVALID_STATE"],
-    ['[remote "origin"]\nurl = usual\n[branch "other"]\nremote = two\n[branch "main"]\nremote = .', "usual"],
-    ['[branch "main"]\nremote = one', "only"],
-    ["[remote]\npushDefault = two", "second"],
-    ['[branch "main"]\npushRemote = origin\n[remote "origin"]\npushurl = for-pushes', "for-pushes"],
-  ] as const;
-  for (const [settings, expected] of steps) {
-    await appendFile(config, `${settings}\n`);
-    expect(await folderRemoteUrl(folder, "main").catch((error: { code: string }) => error.code), settings).toBe(expected);
-  }
-});
-
-test("pull requests go to an upstream at the same server, unless they are at the fork or the user has chosen that", async () => {
-  const location = await temporaryFolder();
-  await sh(location, "git init -q --template=; git remote add upstream https://git.example/acme/Shop.git");
-  const pathFor = async (fields: object, url = "https://git.example/ada/shop") =>
-    (await upstreamOf(stub({ location, isOwn: true }), url, { source: null, pullRequest: null, ...fields }))?.path;
-  expect(await pathFor({})).toBe("acme/Shop");
-  expect(await pathFor({}, "https://other.example/ada/shop")).toBeUndefined();
-  expect(await pathFor({ pullRequest: { url: "https://git.example/ada/shop/pulls/1" } })).toBeUndefined();
-  await sh(location, "git config remote.origin.gh-resolved base");
-  expect(await pathFor({})).toBeUndefined();
+test("a push that the server accepts without keeping it is no success, and can be repeated", async () => {
+  const { second, url, push, tracked } = await prepared(SOURCE);
+  await mkdir(join(url, "hooks"));
+  await writeFile(join(url, "hooks/post-receive"), '#!/bin/sh\ngit update-ref -d refs/heads/fix; rm "$0"', { mode: 0o755 });
+  await expect(push({ commit: second })).rejects.toThrow("does not confirm that fix is at");
+  expect(await tracked("fix")).toBeNull();
+  expect(await push({ commit: second })).toMatchObject({ branch: "fix" });
 });

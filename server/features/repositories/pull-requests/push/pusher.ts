@@ -14,15 +14,16 @@ import { isReservedFor } from "../../../../sessions/git/session-branch.ts";
 import type { SessionRuntime } from "../../../../sessions/runtime/session-runtime.ts";
 import type { GitConventions, SessionConventions } from "../../deliveries/git-conventions.ts";
 import { nullIfGitFails } from "../../failures.ts";
+import { pushServer } from "../../folders/folder-servers.ts";
 import { passiveGit } from "../../git-commands.ts";
 import type { BranchNames } from "../../remotes/branch-names.ts";
 import type { GitAccess } from "../../remotes/git-access.ts";
 import type { Remote } from "../../remotes/remote.ts";
 import { type BranchPlace, listRefs, type PlaceRefs, type SessionBranches } from "../../remotes/session-branches.ts";
-import { folderRemote, folderRemoteUrl } from "./folder-remote.ts";
+import { folderRemote } from "./folder-push.ts";
 import { pushLfsContent } from "./lfs-push.ts";
 import { isRebasedIn } from "./rebased-commits.ts";
-import { divergedBranch, type PushRemote, pushBranch, pushFailure } from "./remote-branches.ts";
+import { confirmPush, divergedBranch, type PushRemote, pushBranch, pushFailure } from "./remote-branches.ts";
 import { checkSubmodules } from "./submodule-check.ts";
 
 /** Maximum duration of a push, in ms. */
@@ -97,7 +98,9 @@ export class Pusher {
         if (request.isOfProgram) await conventions?.checkSigned(commit, [...branches.values()]);
         else commit = (await conventions?.signWork(commit, [...branches.values()])) ?? commit;
         const url = remote.kind === "folder" ? access.url : undefined;
-        return { commit, ...(await this.#push({ ...request, ...refs, url, commit, signal, store, access, conventions })) };
+        const { branch, previous } = await this.#push({ ...request, ...refs, url, commit, signal, store, access, conventions });
+        if (previous !== commit) await confirmPush(access, commit, branch, signal);
+        return { commit, branch, previous };
       });
       await this.#track(request, pushed);
       return pushed;
@@ -133,7 +136,7 @@ export class Pusher {
 
   async #withRemote({ remote, session, to }: PushRequest, store: CheckpointStore, work: (access: PushRemote) => Promise<Pushed>) {
     if (remote.kind === "folder") {
-      const url = to?.url ?? (await folderRemoteUrl(remote.location, session.record.source?.ref ?? ""));
+      const url = to?.url ?? (await pushServer(remote.location, session.record)).pushUrl;
       return work(await folderRemote(remote, url, store.path));
     }
     return this.#options.gitAccess.forGateway(remote, ({ url, environment }) =>

@@ -1,6 +1,7 @@
 import { GatewayError } from "../../../../core/request/gateway-error.ts";
 import { safeMessage } from "../../../../core/security/error-message.ts";
 import { type Git, GitError } from "../../../../sessions/git/git.ts";
+import { serverReason } from "../../server-reason.ts";
 
 /** A repository at a server, and the way to it. */
 export interface PushRemote {
@@ -13,9 +14,11 @@ export interface PushRemote {
 
 /** The words of git, curl, ssh and the proxy for a login that fails. Servers also hide a repository from it. */
 const NO_LOGIN =
-  /returned error: 40[134]|Authentication failed|could not read (Username|Password)|Permission .*denied|Host key verification|repository .*not found/i;
+  /returned error: 40[134]|Authentication failed|could not read (Username|Password)|Permission .*denied|Host key verification|repository .*not found|\bSSO\b/i;
 const NO_CONNECTION =
   /returned error: 5\d\d|cannot be reached|Could not resolve|Failed to connect|Connection (refused|reset|closed)|timed out|unreachable|No route to/i;
+const PUSH_OPTIONS = ["--porcelain", "--no-verify", "--no-follow-tags", "--recurse-submodules=no"];
+const UP_TO_DATE = /^=\t/m;
 
 /**
  * Writes one branch, and no tags.
@@ -30,18 +33,28 @@ export async function pushBranch(
   signal: AbortSignal,
 ): Promise<boolean> {
   const ref = `refs/heads/${branch}`;
-  const options = ["--porcelain", "--no-verify", "--no-follow-tags", "--recurse-submodules=no"];
-  if (lease !== undefined) options.push(`--force-with-lease=${ref}:${lease}`);
+  const options = [...PUSH_OPTIONS, ...(lease === undefined ? [] : [`--force-with-lease=${ref}:${lease}`])];
   const { exitCode, output, lines } = await git.run(["push", ...options, "--", url, `${commit}:${ref}`], { signal });
   // Git does not check the lease of a branch that has the commit already.
-  if (exitCode === 0) return lease !== "" || !/^=\t/m.test(output.toString());
+  if (exitCode === 0) return lease !== "" || !UP_TO_DATE.test(output.toString());
   const summary = /^!\t[^\t]*\t(.*)$/m.exec(output.toString())?.[1] ?? "";
   if (/^\[rejected\] \((non-fast-forward|fetch first|stale info)\)/.test(summary)) return false;
-  // The server's own words come first, because the message may be truncated. Lines with the URL would name the proxy.
-  const reasons = lines.filter((line) => !/^(error: failed to push|hint: |To )/.test(line));
-  const text = [...reasons.map((line) => line.replace(/^(remote|fatal|error):\s*/, "").trim()), summary].filter(Boolean).join(" ");
-  const advice = text.includes("returned error: 403") ? "The token may lack write access. " : "";
+  const text = `${serverReason(lines)} ${summary}`.trim();
+  const advice = text.includes("returned error: 403") && !text.includes("SSO") ? "The token may lack write access. " : "";
   throw new GitError(safeMessage(`The branch ${branch} cannot be pushed: ${advice}${text}`));
+}
+
+/**
+ * Reads a pushed branch back, because a hook of the server can accept a push and store it elsewhere. A dry run asks the server that takes
+ * the pushes, whereas a listing may come from a replica that lags behind.
+ *
+ * @throws GitError unless the branch is at the commit
+ */
+export async function confirmPush({ git, url }: PushRemote, commit: string, branch: string, signal: AbortSignal): Promise<void> {
+  const { output, lines } = await git.run(["push", "--dry-run", ...PUSH_OPTIONS, "--", url, `${commit}:refs/heads/${branch}`], { signal });
+  if (UP_TO_DATE.test(output.toString())) return;
+  const summary = `The server has accepted the push, but does not confirm that ${branch} is at ${commit.slice(0, 10)}.`;
+  throw new GitError(safeMessage(`${summary} Check the branch there, or try again. ${serverReason(lines)}`));
 }
 
 /** Returns the error for a push that has failed, with a detail for the kind of its cause if that is known. Pure. */

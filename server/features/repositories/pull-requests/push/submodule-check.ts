@@ -1,8 +1,8 @@
 import { resolveRevisions } from "../../../../sessions/changes/store-queries.ts";
 import { SUBMODULE } from "../../../../sessions/changes/tree-diff.ts";
 import { GitError } from "../../../../sessions/git/git.ts";
+import { urlAtServer } from "../../git-address.ts";
 import { configEntries, withEmptyRepository } from "../../git-commands.ts";
-import { urlAtServer } from "../../remotes/git-address.ts";
 import type { LfsPush } from "./lfs-push.ts";
 import type { PushRemote } from "./remote-branches.ts";
 

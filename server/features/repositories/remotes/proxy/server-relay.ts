@@ -1,6 +1,6 @@
 import type { IncomingMessage } from "node:http";
 import type { OpenRequest } from "../../../../../packages/network/fetch.ts";
-import { withoutEnding } from "../git-address.ts";
+import { withoutEnding } from "../../git-address.ts";
 import { type GitRequest, isPush, Rejection } from "./git-request.ts";
 import { LfsRelay } from "./lfs-relay.ts";
 import { type PushCommands, pushReport, readPush } from "./ref-updates.ts";

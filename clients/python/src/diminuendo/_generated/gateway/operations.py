@@ -152,6 +152,7 @@ from .types import (
     GatewayId,
     GatewayPage,
     GatewayStatus,
+    GhAccount,
     GitObjectId,
     GitReference,
     GithubBranch,
@@ -3318,6 +3319,7 @@ class RepositoriesOperations:
         location: Optional[str] = None,
         credential: Union[Optional[CredentialName], Unset] = UNSET,
         own_login: Union[Optional[RemoteAddress], Unset] = UNSET,
+        own_login_account: Union[Optional[GhAccount], Unset] = UNSET,
         setup_command: Union[Optional[SetupCommand], Unset] = UNSET,
         copy_files: Optional[CopyFiles] = None,
         run_command: Union[Optional[SetupCommand], Unset] = UNSET,
@@ -3347,6 +3349,9 @@ class RepositoriesOperations:
         - own_login: Web address of a remote of the folder, such as `https://github.com/acme/shop`. It agrees that pull requests there use the token that the
           gateway's user has in `gh`, `glab` or git's credential helper, until the remote or `location` changes. Null withdraws that. The caller
           also needs `credential:manage`. Fails with `FORBIDDEN` outside of development mode.
+        - own_login_account: Account of `gh` for the folder's pull requests, and for its pushes and fetches over HTTPS, at the host of `ownLogin`. Null selects the
+          active account. It requires `ownLogin` and the same rights, and ends with it. If the host denies a push or a pull request, the error has
+          a detail `may be NAME` for `/body/ownLoginAccount` for each other account.
         - setup_command: New command for new clones, and for sessions in which none has succeeded.
         - copy_files: New list of ignored files for new clones. It may be empty.
         - run_command: New command that starts the application.
@@ -3388,6 +3393,7 @@ class RepositoriesOperations:
                 {
                     "credential": credential,
                     "ownLogin": own_login,
+                    "ownLoginAccount": own_login_account,
                     "setupCommand": setup_command,
                     "runCommand": run_command,
                     "branchPattern": branch_pattern,

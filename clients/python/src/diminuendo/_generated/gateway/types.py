@@ -558,6 +558,8 @@ class SessionPullRequest(TypedDict):
     """Explanation for people, if the gateway cannot read the checks, so that `checks` may be incomplete or outdated. Absent otherwise."""
     canDeleteBranch: NotRequired[bool]
     """True if it is merged, and the server still has the session's branch `head` at `commit`. Absent otherwise."""
+    pushRemote: NotRequired[str]
+    """For a folder: the remote to which the session keeps pushing. If it is absent, that is the remote to which git pushes `source.ref`."""
     feedback: NotRequired[FeedbackSummary]
     """Absent until it has had a comment or a failed check."""
     merge: NotRequired[MergeStatus]
@@ -6166,6 +6168,10 @@ class GetHistory(TypedDict):
     """Maximum number of messages to return."""
 
 
+GhAccount: TypeAlias = str
+"""User name of an account in `gh`."""
+
+
 class GithubBranch(TypedDict):
     """A branch of a repository."""
 
@@ -8742,6 +8748,8 @@ class Repository(TypedDict):
     """Credential of the tenant with the token for the server."""
     ownLogin: NotRequired[RemoteAddress]
     """Web address of the folder's remote for which the gateway's user has agreed that pull requests use their own login."""
+    ownLoginAccount: NotRequired[GhAccount]
+    """Account of `gh` that the user has chosen for `ownLogin`. Absent if the active one is used."""
     isTrusted: NotRequired[bool]
     """False until somebody agrees that agents and git use the repository's own hooks, MCP servers and similar settings. Meanwhile only an
     agent uses them in which the gateway's user has trusted the folder. Absent means true.
@@ -8824,6 +8832,11 @@ class RepositoryPatch(TypedDict):
     """Web address of a remote of the folder, such as `https://github.com/acme/shop`. It agrees that pull requests there use the token that the
     gateway's user has in `gh`, `glab` or git's credential helper, until the remote or `location` changes. Null withdraws that. The caller
     also needs `credential:manage`. Fails with `FORBIDDEN` outside of development mode.
+    """
+    ownLoginAccount: NotRequired[Optional[GhAccount]]
+    """Account of `gh` for the folder's pull requests, and for its pushes and fetches over HTTPS, at the host of `ownLogin`. Null selects the
+    active account. It requires `ownLogin` and the same rights, and ends with it. If the host denies a push or a pull request, the error has
+    a detail `may be NAME` for `/body/ownLoginAccount` for each other account.
     """
     setupCommand: NotRequired[Optional[SetupCommand]]
     """New command for new clones, and for sessions in which none has succeeded."""

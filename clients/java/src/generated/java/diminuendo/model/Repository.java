@@ -19,6 +19,7 @@ import java.util.List;
  * @param location Real path of the folder, or URL of the repository.
  * @param credential Credential of the tenant with the token for the server. Optional.
  * @param ownLogin Web address of the folder's remote for which the gateway's user has agreed that pull requests use their own login. Optional.
+ * @param ownLoginAccount Account of {@code gh} that the user has chosen for {@code ownLogin}. Absent if the active one is used. Optional.
  * @param isTrusted False until somebody agrees that agents and git use the repository's own hooks, MCP servers and similar settings. Meanwhile only an
  * agent uses them in which the gateway's user has trusted the folder. Absent means true. Optional.
  * @param acceptedVersions Versions of pull requests that people have accepted, newest first. Optional.
@@ -47,6 +48,7 @@ public record Repository(
     String location,
     String credential,
     String ownLogin,
+    String ownLoginAccount,
     Boolean isTrusted,
     List<String> acceptedVersions,
     String setupCommand,

@@ -14,6 +14,9 @@ import java.util.List;
  * @param ownLogin Web address of a remote of the folder, such as {@code https://github.com/acme/shop}. It agrees that pull requests there use the token that the
  * gateway's user has in {@code gh}, {@code glab} or git's credential helper, until the remote or {@code location} changes. Null withdraws that. The caller
  * also needs {@code credential:manage}. Fails with {@code FORBIDDEN} outside of development mode. Optional.
+ * @param ownLoginAccount Account of {@code gh} for the folder's pull requests, and for its pushes and fetches over HTTPS, at the host of {@code ownLogin}. Null selects the
+ * active account. It requires {@code ownLogin} and the same rights, and ends with it. If the host denies a push or a pull request, the error has
+ * a detail {@code may be NAME} for {@code /body/ownLoginAccount} for each other account. Optional.
  * @param setupCommand New command for new clones, and for sessions in which none has succeeded. Optional.
  * @param copyFiles New list of ignored files for new clones. It may be empty. Optional.
  * @param runCommand New command that starts the application. Optional.
@@ -32,6 +35,7 @@ public record RepositoryPatch(
     String location,
     OrNull<String> credential,
     OrNull<String> ownLogin,
+    OrNull<String> ownLoginAccount,
     OrNull<String> setupCommand,
     List<String> copyFiles,
     OrNull<String> runCommand,
@@ -51,6 +55,7 @@ public record RepositoryPatch(
     private String location;
     private OrNull<String> credential;
     private OrNull<String> ownLogin;
+    private OrNull<String> ownLoginAccount;
     private OrNull<String> setupCommand;
     private List<String> copyFiles;
     private OrNull<String> runCommand;
@@ -85,6 +90,14 @@ public record RepositoryPatch(
     public Builder ownLogin(String value) { this.ownLogin = OrNull.unlessAbsent(value); return this; }
     /** Sends null as {@code ownLogin}. */
     public Builder ownLoginAsNull() { this.ownLogin = new OrNull<>(null); return this; }
+    /**
+     * Account of {@code gh} for the folder's pull requests, and for its pushes and fetches over HTTPS, at the host of {@code ownLogin}. Null selects the
+     * active account. It requires {@code ownLogin} and the same rights, and ends with it. If the host denies a push or a pull request, the error has
+     * a detail {@code may be NAME} for {@code /body/ownLoginAccount} for each other account. Optional.
+     */
+    public Builder ownLoginAccount(String value) { this.ownLoginAccount = OrNull.unlessAbsent(value); return this; }
+    /** Sends null as {@code ownLoginAccount}. */
+    public Builder ownLoginAccountAsNull() { this.ownLoginAccount = new OrNull<>(null); return this; }
     /** New command for new clones, and for sessions in which none has succeeded. Optional. */
     public Builder setupCommand(String value) { this.setupCommand = OrNull.unlessAbsent(value); return this; }
     /** Sends null as {@code setupCommand}. */
@@ -122,6 +135,6 @@ public record RepositoryPatch(
     /** Versions from a {@code TrustRequest} that a person has accepted. They are added, and the repository keeps the newest 100. Optional. */
     public Builder acceptedVersions(List<String> value) { this.acceptedVersions = value; return this; }
 
-    public RepositoryPatch build() { return new RepositoryPatch(name, location, credential, ownLogin, setupCommand, copyFiles, runCommand, branchPattern, testCommand, testPaths, testTimeLimitMs, autoReview, workerLabels, reviewedSetup, isTrusted, acceptedVersions); }
+    public RepositoryPatch build() { return new RepositoryPatch(name, location, credential, ownLogin, ownLoginAccount, setupCommand, copyFiles, runCommand, branchPattern, testCommand, testPaths, testTimeLimitMs, autoReview, workerLabels, reviewedSetup, isTrusted, acceptedVersions); }
   }
 }

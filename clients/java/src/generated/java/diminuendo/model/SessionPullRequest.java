@@ -17,6 +17,7 @@ import java.util.List;
  * @param checks Checks of that commit.
  * @param checksProblem Explanation for people, if the gateway cannot read the checks, so that {@code checks} may be incomplete or outdated. Absent otherwise. Optional.
  * @param canDeleteBranch True if it is merged, and the server still has the session's branch {@code head} at {@code commit}. Absent otherwise. Optional.
+ * @param pushRemote For a folder: the remote to which the session keeps pushing. If it is absent, that is the remote to which git pushes {@code source.ref}. Optional.
  * @param feedback Absent until it has had a comment or a failed check. Optional.
  * @param merge Absent unless it is open, and the gateway has read the conditions for {@code commit}. Optional.
  */
@@ -32,5 +33,6 @@ public record SessionPullRequest(
     List<PullRequestCheck> checks,
     String checksProblem,
     Boolean canDeleteBranch,
+    String pushRemote,
     FeedbackSummary feedback,
     MergeStatus merge) {}

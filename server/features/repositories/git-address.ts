@@ -1,8 +1,7 @@
-import type { NewRepository } from "../../../../generated/gateway/types.ts";
-import { invalidField } from "../../../core/request/gateway-error.ts";
-import { configVariables } from "../../../sessions/git/git.ts";
-import type { Repository } from "../../integrations/github/github-login.ts";
-import type { ProxyAccess } from "./proxy/git-proxy.ts";
+import type { NewRepository } from "../../../generated/gateway/types.ts";
+import { invalidField } from "../../core/request/gateway-error.ts";
+import { configVariables } from "../../sessions/git/git.ts";
+import type { Repository } from "../integrations/github/github-login.ts";
 
 const SSH = /^(?:(?:git\+)?ssh:\/\/(?:[^@/]+@)?([\w.-]+)(?::\d+)?\/|[\w.-]+@([\w.-]+):\/?)([\w./~-]+)$/;
 /** Numbers of the parts of a repository's path. GitLab has sub-groups, and servers other than GitHub may be below a path. */
@@ -83,7 +82,7 @@ export function basicAuthorization(kind: NewRepository["kind"], token: string): 
  * @param others URLs in any form of further repositories, with their paths at the proxy
  */
 export function gitEnvironment(
-  { url: proxyUrl, header }: Pick<ProxyAccess, "url" | "header">,
+  { url: proxyUrl, header }: { readonly url: string; readonly header: string },
   location: string,
   formerLocations: readonly string[] = [],
   others: readonly (readonly [url: string, path: string])[] = [],

@@ -1,9 +1,9 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
-import { stub } from "../../../core/request/testing/access-checks.ts";
-import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
-import { publicUrl } from "../folders/folder-servers.ts";
+import { stub } from "../../core/request/testing/access-checks.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { publicUrl } from "./folders/folder-servers.ts";
 import {
   basicAuthorization,
   gitEnvironment,
@@ -14,7 +14,7 @@ import {
   serverLocation,
   urlAtServer,
 } from "./git-address.ts";
-import { readOnlyGit } from "./proxy/push-guard.ts";
+import { readOnlyGit } from "./remotes/proxy/push-guard.ts";
 
 const PROXY = "http://127.0.0.1:4000/git/-";
 const ACCESS = { url: PROXY, header: "key: secret" };
