@@ -9104,11 +9104,15 @@ type Integration struct {
 	// Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,
 	// such people are rejected.
 	Strangers *string `json:"strangers,omitzero"`
+	// If true, the gateway commits and pushes the changes of these sessions after each finished turn, and opens a pull request. It acts for
+	// the member who has sent the last prompt. Sessions of direct messages are excluded. By default, only people open pull requests.
+	PullRequests *bool `json:"pullRequests,omitzero"`
 	// Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user.
 	Label *string `json:"label,omitzero"`
 	// State in Linear to which an issue moves when the agent begins to work. By default it stays.
 	WorkingState *string `json:"workingState,omitzero"`
-	// State in Linear to which an issue moves when the agent has answered. By default it stays.
+	// State in Linear to which an issue moves when the agent has answered. A session with a repository must also have an open pull request.
+	// By default the issue stays.
 	DoneState *string `json:"doneState,omitzero"`
 }
 
@@ -9141,11 +9145,15 @@ type NewIntegration struct {
 	// Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,
 	// such people are rejected.
 	Strangers *string `json:"strangers,omitzero"`
+	// If true, the gateway commits and pushes the changes of these sessions after each finished turn, and opens a pull request. It acts for
+	// the member who has sent the last prompt. Sessions of direct messages are excluded. By default, only people open pull requests.
+	PullRequests *bool `json:"pullRequests,omitzero"`
 	// Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user.
 	Label *string `json:"label,omitzero"`
 	// State in Linear to which an issue moves when the agent begins to work. By default it stays.
 	WorkingState *string `json:"workingState,omitzero"`
-	// State in Linear to which an issue moves when the agent has answered. By default it stays.
+	// State in Linear to which an issue moves when the agent has answered. A session with a repository must also have an open pull request.
+	// By default the issue stays.
 	DoneState *string `json:"doneState,omitzero"`
 }
 

@@ -1494,6 +1494,7 @@ export function serializeIntegration(value: Integration): string {
   if (value.agentType !== undefined) json += ",\"agentType\":" + JSON.stringify(value.agentType);
   if (value.projectId !== undefined) json += ",\"projectId\":\"" + value.projectId + "\"";
   if (value.strangers !== undefined) json += ",\"strangers\":" + JSON.stringify(value.strangers);
+  if (value.pullRequests !== undefined) json += ",\"pullRequests\":" + value.pullRequests;
   if (value.label !== undefined) json += ",\"label\":" + JSON.stringify(value.label);
   if (value.workingState !== undefined) json += ",\"workingState\":" + JSON.stringify(value.workingState);
   if (value.doneState !== undefined) json += ",\"doneState\":" + JSON.stringify(value.doneState);

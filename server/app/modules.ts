@@ -128,7 +128,7 @@ export async function createModules(core: Core, port: number, connections: () =>
   const integrations = integrationsModule(contextOf("integrations"));
   const credentials = credentialsModule(contextOf("credentials"), { parts, people, settings });
   // Before skills and credentials, whose launch settings add to the files of the repository.
-  const repositories = repositoriesModule(contextOf("repositories"), { parts, integrations, credentials, hooks });
+  const repositories = repositoriesModule(contextOf("repositories"), { people, parts, integrations, credentials, hooks });
   const skills = skillsModule(contextOf("skills"), { parts, settings });
   parts.launchSettings.add(credentials.provide);
   const agents = agentsModule(contextOf("agents"), { parts, credentials, billing });
@@ -173,7 +173,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     credentials,
     integrations,
     repositories,
-    conversations: conversationsModule(contextOf("conversations"), { sessions, people, settings, integrations }),
+    conversations: conversationsModule(contextOf("conversations"), { sessions, people, settings, integrations, repositories }),
     billing,
     skills,
     audit,

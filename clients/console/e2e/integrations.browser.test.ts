@@ -32,7 +32,7 @@ test("an owner connects Slack, sees the account, and disconnects it", async () =
   // Settings that somebody has made elsewhere stay when the dialog saves.
   const project = await gateway.request("POST", "/api/v1/projects", { body: { name: "Support" } });
   const { id: projectId } = (await project.json()) as { id: string };
-  const settings = { url: slack.url, agentType: "echo", projectId, strangers: "dev-user-001" };
+  const settings = { url: slack.url, agentType: "echo", projectId, strangers: "dev-user-001", pullRequests: true };
   expect((await gateway.request("PUT", "/api/v1/integrations/slack", { body: settings })).status).toBe(200);
   await page.reload();
   await page.getByRole("button", { name: "Actions for Slack" }).click();

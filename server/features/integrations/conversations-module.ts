@@ -5,6 +5,7 @@ import type { Sessions } from "../../sessions/sessions-module.ts";
 import type { Settings } from "../settings/settings-module.ts";
 import { isInSharedThread } from "./conversations/conversation-store.ts";
 import { SettingsCheck } from "./conversations/settings-check.ts";
+import type { Proposals } from "./conversations/thread-delivery.ts";
 import type { Integrations } from "./integrations-module.ts";
 import { LinearIntegration } from "./linear/linear-integration.ts";
 import { SlackIntegration } from "./slack/slack-integration.ts";
@@ -14,6 +15,7 @@ interface Needs {
   readonly people: People;
   readonly settings: Settings;
   readonly integrations: Integrations;
+  readonly repositories: { readonly proposals: Proposals };
 }
 
 /** Adds the services in which people talk to agents. */
@@ -22,8 +24,9 @@ export function conversationsModule({ storage, platform, config, logger, now }: 
   const { members } = needs.people;
   const { configStore } = needs.settings;
   const { service: integrations } = needs.integrations;
+  const { proposals } = needs.repositories;
   const { publicUrl, integrationNetworks } = config;
-  const parts = { ...needs.sessions, configStore, storage, members, integrations, publicUrl, logger, now };
+  const parts = { ...needs.sessions, configStore, storage, members, integrations, proposals, publicUrl, logger, now };
   const check = new SettingsCheck({ catalogues, members, platform, storage });
   integrations.add(new SlackIntegration(parts, check, integrationNetworks));
   integrations.add(new LinearIntegration(parts, check, integrationNetworks));

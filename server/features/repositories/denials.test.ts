@@ -49,6 +49,7 @@ test("an automation proposes work only for a member, and none of a private sessi
     return unattendedProposals(stub(parts))[name](stub({ commit: "commit", body: "" }));
   };
   await expectNeedsMember((current) => run("propose", "tenant", current));
+  await expectNeeds(["session:write"], (member) => run("propose", "tenant", async () => member));
   for (const name of ["commit", "propose"] as const) {
     expect(await outcomeOf(() => run(name, "private", async () => memberWithout()))).toMatch(/private/);
     expect(await outcomeOf(() => run(name, "tenant", async () => memberWithout()))).toBe("passed");

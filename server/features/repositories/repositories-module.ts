@@ -1,6 +1,8 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import type { People } from "../../identity/people/people-module.ts";
 import { SideQuestions } from "../../sessions/api/background/side-questions.ts";
 import { createChanges } from "../../sessions/changes/create-changes.ts";
+import type { Diffs } from "../../sessions/changes/diffs.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { SessionRepositories } from "../../sessions/session-repositories.ts";
 import type { Credentials } from "../credentials/credentials.ts";
@@ -28,7 +30,7 @@ import { PullRequests } from "./pull-requests/pull-requests.ts";
 import { PullRequestsOperations } from "./pull-requests/pull-requests-operations.ts";
 import { unpushedCommits } from "./pull-requests/push/folder-push.ts";
 import { Pusher } from "./pull-requests/push/pusher.ts";
-import type { ProposalParts } from "./pull-requests/unattended-proposals.ts";
+import { type UnattendedProposals, unattendedProposals } from "./pull-requests/unattended-proposals.ts";
 import { Registration, type RepositoryRegistry } from "./registration.ts";
 import type { GitAccessOptions } from "./remotes/git-access.ts";
 import { BRANCHES } from "./remotes/proxy/ref-updates.ts";
@@ -40,6 +42,7 @@ import { RepositoryTrust } from "./trust/repository-trust.ts";
 
 interface Needs {
   readonly parts: SessionParts;
+  readonly people: People;
   readonly integrations: Integrations;
   readonly credentials: { readonly store: Credentials };
   readonly hooks: DraftHooks;
@@ -97,7 +100,8 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     preparedClones: new PreparedClones({ ...basics, clones: clones.service, queue: clones.queue }),
     filler: clones.filler,
     registry: { store, registration },
-    proposalParts: { owners, diffs: changes.diffs, commits, pullRequests },
+    diffs: changes.diffs,
+    proposals: unattendedProposals({ ...services, commits, pullRequests, members: needs.people.members }),
     operations: {
       repositories: new RepositoriesOperations(services),
       repositorySetups: new SetupOperations(services),
@@ -140,6 +144,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     registry: RepositoryRegistry;
     repositories: SessionRepositories;
     preparedClones: PreparedClones;
-    proposalParts: ProposalParts;
+    diffs: Diffs;
+    proposals: UnattendedProposals;
   };
 }

@@ -27,7 +27,7 @@ export function reviewsModule(context: ModuleContext, { sessions, people, reposi
     apiKeys: people.apiKeys,
     store: new ReviewStore(context),
     checkpoints: new CheckpointHistory(context.storage),
-    diffs: repositories.proposalParts.diffs,
+    diffs: repositories.diffs,
     repositories: repositories.registry.store,
     agents: sessions.operations.agents,
     terms: comparisons.terms,

@@ -52,13 +52,14 @@ export const COMMANDS = [
       agent: { type: "string", value: "TYPE", about: "agent of the sessions that people start at the service" },
       project: { type: "string", value: "ID", about: "project of these sessions" },
       strangers: { type: "string", value: "USER", about: "member with whose permissions others act (default: they are rejected)" },
+      "pull-requests": { type: "boolean", about: "push the finished work of these sessions, and open pull requests" },
       label: { type: "string", value: "NAME", about: "label of Linear that gives an issue to the agent" },
       "working-state": { type: "string", value: "NAME", about: "state of an issue in Linear while the agent works" },
-      "done-state": { type: "string", value: "NAME", about: "state of an issue in Linear when the agent has answered" },
+      "done-state": { type: "string", value: "NAME", about: "state of an issue in Linear when the work is ready for review" },
       ...COMMON,
     },
     async run({ args: [integration], options, rest }) {
-      const request: NewIntegration = {};
+      const request: NewIntegration = options["pull-requests"] ? { pullRequests: true } : {};
       for (const [option, field] of SECRETS) {
         const file = options[option];
         if (file !== undefined) request[field] = readSecretFile(option, file);

@@ -50,8 +50,8 @@ export function LinearDialog(properties: IntegrationDialogProps): JSX.Element {
         <SettingField
           integration={integration}
           name="doneState"
-          label="State when the agent has answered"
-          hint="Empty: the issue stays where it is."
+          label="State when the work is ready for review"
+          hint="Work in a repository needs an open pull request. Empty: the issue stays where it is."
         />
         <SettingField integration={integration} name="url" label="URL of the API" hint="Only for an installation of your own." />
       </details>

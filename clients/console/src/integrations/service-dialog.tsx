@@ -30,9 +30,10 @@ interface ServiceDialogProps extends IntegrationDialogProps {
 /** Connects a service, or changes its connection. */
 export function ServiceDialog({ integration, steps, children, onDone, onClose }: ServiceDialogProps): JSX.Element {
   const { name, connected } = integration;
-  const submit = async (values: Readonly<Record<string, string>>) => {
+  const submit = async ({ pullRequests, ...values }: Readonly<Record<string, string>>) => {
     const given = Object.entries(values).map(([field, value]) => [field, value.trim()] as const);
     const body = Object.fromEntries(given.filter(([, value]) => value !== "")) as NewIntegration;
+    if (pullRequests) body.pullRequests = true;
     await requested(() => rest.integrations.write({ integration: name, body }));
     onDone();
   };
@@ -113,6 +114,15 @@ export function ConversationFields({ integration }: { readonly integration: Inte
         name="projectId"
         value={integration.projectId ?? ""}
         choices={[["", "None"], ...projects.map(({ id, name }) => [id, name] as const)]}
+      />
+      <SelectField
+        label="Finished changes"
+        name="pullRequests"
+        value={integration.pullRequests ? "on" : ""}
+        choices={[
+          ["", "Stay in the session until somebody pushes them"],
+          ["on", "Are pushed, and become a pull request"],
+        ]}
       />
       <SelectField
         key={`members ${members.length}`}

@@ -3942,11 +3942,19 @@ export interface Integration {
    * such people are rejected.
    */
   strangers?: UserId;
+  /**
+   * If true, the gateway commits and pushes the changes of these sessions after each finished turn, and opens a pull request. It acts for
+   * the member who has sent the last prompt. Sessions of direct messages are excluded. By default, only people open pull requests.
+   */
+  pullRequests?: boolean;
   /** Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user. */
   label?: LinearName;
   /** State in Linear to which an issue moves when the agent begins to work. By default it stays. */
   workingState?: LinearName;
-  /** State in Linear to which an issue moves when the agent has answered. By default it stays. */
+  /**
+   * State in Linear to which an issue moves when the agent has answered. A session with a repository must also have an open pull request.
+   * By default the issue stays.
+   */
   doneState?: LinearName;
 }
 
@@ -5737,11 +5745,19 @@ export interface NewIntegration {
    * such people are rejected.
    */
   strangers?: UserId;
+  /**
+   * If true, the gateway commits and pushes the changes of these sessions after each finished turn, and opens a pull request. It acts for
+   * the member who has sent the last prompt. Sessions of direct messages are excluded. By default, only people open pull requests.
+   */
+  pullRequests?: boolean;
   /** Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user. */
   label?: LinearName;
   /** State in Linear to which an issue moves when the agent begins to work. By default it stays. */
   workingState?: LinearName;
-  /** State in Linear to which an issue moves when the agent has answered. By default it stays. */
+  /**
+   * State in Linear to which an issue moves when the agent has answered. A session with a repository must also have an open pull request.
+   * By default the issue stays.
+   */
   doneState?: LinearName;
 }
 

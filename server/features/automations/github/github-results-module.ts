@@ -3,7 +3,7 @@ import { runJobNow } from "../../../core/jobs/add-job.ts";
 import type { Module, ModuleContext } from "../../../core/modules/module.ts";
 import type { People } from "../../../identity/people/people-module.ts";
 import type { Integrations } from "../../integrations/integrations-module.ts";
-import { type ProposalParts, unattendedProposals } from "../../repositories/pull-requests/unattended-proposals.ts";
+import type { UnattendedProposals } from "../../repositories/pull-requests/unattended-proposals.ts";
 import type { Automations } from "../automations.ts";
 import { catchesUp, REDELIVER_JOB, watchDeliveries } from "./missed-deliveries.ts";
 import { postJob } from "./post-job.ts";
@@ -13,14 +13,14 @@ interface Needs {
   readonly people: People;
   readonly integrations: Integrations;
   readonly automations: { readonly automations: Automations };
-  readonly repositories: { readonly proposalParts: ProposalParts };
+  readonly repositories: { readonly proposals: UnattendedProposals };
 }
 
 /** Posts the results of automations at GitHub, and fetches the webhooks that they have missed. */
-export function githubResultsModule({ storage, logger, now }: ModuleContext, { people, integrations, automations, repositories }: Needs) {
+export function githubResultsModule({ storage, now }: ModuleContext, { people, integrations, automations, repositories }: Needs) {
   const { members } = people;
   const options = { ...automations.automations.stores, storage, github: integrations.github, members, now };
-  const proposals = unattendedProposals({ ...repositories.proposalParts, storage, members, logger });
+  const { proposals } = repositories;
   return {
     jobs: [postJob({ ...options, proposals }), redeliverJob(options)],
     tenantsToStart: () => options.automations.tenantsWithGithub(),

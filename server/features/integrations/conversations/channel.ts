@@ -99,8 +99,8 @@ export interface Channel<Content = unknown> {
   notify(thread: string, personId: string, text: string, hasSession: boolean): Promise<void>;
   /** @param isFirst whether the message is the first one of its session */
   threadHistory(message: IncomingMessage, isFirst: boolean): Promise<ThreadHistory>;
-  /** Returns the content of an attached file. Channels without files have no such method. */
-  read?(file: IncomingFile): Promise<ReadFile>;
+  /** Returns the content of an attached file. */
+  read(file: IncomingFile): Promise<ReadFile>;
   /** Shows how the agent gets on, where the service has a place for it. @param url see `PostContext` */
   show?(thread: string, progress: Progress, url: string | null): Promise<void>;
 }

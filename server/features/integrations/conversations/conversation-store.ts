@@ -10,6 +10,21 @@ export interface Conversation {
   readonly shownSeq: number;
 }
 
+/** State of the delivery of a conversation's work, as of `shownSeq`. */
+export interface DeliveryState {
+  /** Member who has sent the last prompt. */
+  readonly userId?: string;
+  /** Last commit that the gateway has delivered. */
+  readonly commit?: string;
+  /** Last pull request that the thread links to. */
+  readonly url?: string;
+}
+
+/** Key of the row of `conversation_posts` that has the `DeliveryState` in place of an ID. The keys of posts contain a slash. */
+const DELIVERY = "delivery";
+const WRITE_POST = `INSERT INTO conversation_posts (session_id, key, post_id)
+  SELECT session_id, ?, ? FROM conversations WHERE session_id = ?
+  ON CONFLICT (session_id, key) DO UPDATE SET post_id = excluded.post_id`;
 /** Time for which messages are remembered after they were handled, in ms. Services deliver them again for some hours. */
 const REMEMBERED_MS = 30 * 24 * 60 * 60 * 1000;
 const SELECT = 'SELECT thread, session_id AS "sessionId", shown_seq AS "shownSeq" FROM conversations';
@@ -72,14 +87,19 @@ export class ConversationStore {
   }
 
   /** Records that a thread shows everything up to an event. */
-  async shown(sessionId: string, seq: number): Promise<void> {
+  async shown(sessionId: string, seq: number, delivery: DeliveryState): Promise<void> {
     await this.#transact([
       { sql: "UPDATE conversations SET shown_seq = ? WHERE session_id = ?", params: [seq, sessionId] },
       { sql: "DELETE FROM conversation_posts WHERE session_id = ?", params: [sessionId] },
+      { sql: WRITE_POST, params: [DELIVERY, JSON.stringify(delivery), sessionId] },
     ]);
   }
 
-  /** Returns the IDs of the posts that were sent since then, by key. An ID is null if it is not known whether the post was sent. */
+  async deliveryState(sessionId: string): Promise<DeliveryState> {
+    return JSON.parse((await this.posts(sessionId)).get(DELIVERY) ?? "{}") as DeliveryState;
+  }
+
+  /** Returns the IDs of the posts that were sent since `shown`, by key. An ID is null if it is not known whether the post was sent. */
   async posts(sessionId: string): Promise<Map<string, string | null>> {
     const sql = "SELECT key, post_id AS id FROM conversation_posts WHERE session_id = ?";
     return new Map((await this.#query<{ key: string; id: string | null }>(sql, [sessionId])).map(({ key, id }) => [key, id]));
@@ -87,10 +107,7 @@ export class ConversationStore {
 
   /** Records a post: without ID before it is sent, with its ID afterwards. Does nothing if the session was deleted. */
   async writePost(sessionId: string, key: string, id: string | null): Promise<void> {
-    const sql = `INSERT INTO conversation_posts (session_id, key, post_id)
-      SELECT session_id, ?, ? FROM conversations WHERE session_id = ?
-      ON CONFLICT (session_id, key) DO UPDATE SET post_id = excluded.post_id`;
-    await this.#transact([{ sql, params: [key, id, sessionId] }]);
+    await this.#transact([{ sql: WRITE_POST, params: [key, id, sessionId] }]);
   }
 
   /** Stores messages until they are handled. Returns those that have not been received before. */

@@ -15,7 +15,7 @@ import type { SessionsService } from "../../../sessions/api/sessions-service.ts"
 import type { Subscriber } from "../../../sessions/log/broadcaster.ts";
 import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
 import { DEFAULT_NAME } from "../../../sessions/session-naming.ts";
-import { type Channel, type IncomingFile, type IncomingMessage, type Person, RejectedError, type ThreadHistory } from "./channel.ts";
+import type { Channel, IncomingFile, IncomingMessage, Person, ThreadHistory } from "./channel.ts";
 import type { Conversation, ConversationStore } from "./conversation-store.ts";
 import { MessageInbox } from "./message-inbox.ts";
 import type { Participants } from "./participants.ts";
@@ -213,7 +213,6 @@ export class Conversations {
     let note = "";
     for (const file of files.slice(0, ATTACHMENTS)) {
       try {
-        if (channel.read === undefined) throw new RejectedError("The service has no files.");
         const { name, mimeType, content } = await channel.read(file);
         attachments.push({ name: name.slice(0, 255), mimeType: mimeType.slice(0, 127), data: content.toString("base64") });
       } catch (error) {

@@ -14,6 +14,7 @@ import { type Channel, RejectedError } from "./channel.ts";
 import { ConversationStore } from "./conversation-store.ts";
 import { Conversations } from "./conversations.ts";
 import { Participants } from "./participants.ts";
+import type { Proposals } from "./thread-delivery.ts";
 import { ThreadFollowers } from "./thread-followers.ts";
 
 /** Parts of the gateway that conversations use. */
@@ -23,6 +24,7 @@ export interface ConversationParts extends Pick<ModuleContext, "storage" | "logg
   readonly broadcaster: Broadcaster;
   readonly sessions: SessionsService;
   readonly background: BackgroundSessions;
+  readonly proposals: Proposals;
   readonly catalogues: Catalogues;
   readonly configStore: ConfigStore;
   /** Learns whether connections work. */
@@ -47,6 +49,7 @@ export function openConversations(
     participants,
     owners,
     background,
+    proposals: settings.pullRequests ? parts.proposals : null,
     broadcaster,
     events: storage.sessionEvents,
     publicUrl,

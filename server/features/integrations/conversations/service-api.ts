@@ -1,7 +1,8 @@
 import { setTimeout as delay } from "node:timers/promises";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
-import { HostNotPermittedError } from "../../../core/security/restricted-fetch.ts";
+import { HostNotPermittedError, restrictedFetch } from "../../../core/security/restricted-fetch.ts";
 import { parsedJson } from "../../../core/util/json.ts";
 import { RateError } from "./channel.ts";
 
@@ -23,6 +24,7 @@ export interface ServiceApiOptions {
 
 /** Longest wait that a service can ask for, in ms. */
 const MAX_WAIT_MS = 60 * 60_000;
+const DOWNLOAD_TIMEOUT_MS = 30_000;
 
 /** Sends JSON to the API of a service, and waits as long as the service asks for if there are too many requests. */
 export class ServiceApi {
@@ -64,6 +66,11 @@ export class ServiceApi {
     this.#freeAt = performance.now() + waitMs;
     throw new RateError(waitMs);
   }
+}
+
+/** Returns a `fetch` for attached files. @param networks private networks in which the service may be */
+export function fileFetch(networks: readonly string[]): typeof fetch {
+  return restrictedFetch(networks, undefined, { timeoutMs: DOWNLOAD_TIMEOUT_MS, maxBytes: LIMITS.fileBytes });
 }
 
 /** Returns the wait that a response with status 429 asks for, in ms; null for other responses. */

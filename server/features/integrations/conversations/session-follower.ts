@@ -4,6 +4,7 @@ import { type EventSource, Replay, type ReplayedLog, type ReplaySink } from "../
 import { payloads } from "../../../../packages/event-log/text-frame.ts";
 import type { Broadcaster, Subscriber } from "../../../sessions/log/broadcaster.ts";
 import type { Conversation, ConversationStore } from "./conversation-store.ts";
+import type { ThreadDelivery } from "./thread-delivery.ts";
 import type { ThreadPosts } from "./thread-posts.ts";
 import type { ThreadWriter } from "./thread-writer.ts";
 
@@ -13,6 +14,7 @@ export interface SessionFollowerOptions {
   readonly store: Pick<ConversationStore, "shown">;
   readonly posts: ThreadPosts;
   readonly writer: ThreadWriter;
+  readonly delivery: ThreadDelivery;
   readonly signal: AbortSignal;
 }
 
@@ -91,9 +93,13 @@ export class SessionFollower implements Subscriber, ReplaySink {
 
   /** Sends what is new. Returns whether the thread shows the whole log; otherwise waits for the next change. */
   async #isShown(log: ReplayedLog): Promise<boolean> {
-    const { posts, writer, store } = this.#options;
+    const { posts, writer, delivery, store } = this.#options;
     const changed = this.#change.promise;
-    const waitMs = await writer.write();
+    let waitMs = await writer.write();
+    if (waitMs === null && posts.isSettled) {
+      await delivery.settle();
+      waitMs = await writer.write();
+    }
     if (waitMs !== null) {
       const timer = setTimeout(() => this.#wake(), waitMs);
       await changed;
@@ -104,7 +110,7 @@ export class SessionFollower implements Subscriber, ReplaySink {
       const seq = this.#position;
       posts.clear();
       writer.clear();
-      await store.shown(log.id, seq);
+      await store.shown(log.id, seq, delivery.state);
       // No event can be committed between this check and the end of the subscription.
       if (this.#position === seq && log.committedSeq <= seq) return true;
     }

@@ -10,6 +10,7 @@ import type { Conversation, ConversationStore } from "./conversation-store.ts";
 import type { Participants } from "./participants.ts";
 import type { Post } from "./post.ts";
 import { SessionFollower } from "./session-follower.ts";
+import { type Proposals, ThreadDelivery } from "./thread-delivery.ts";
 import { ThreadPosts } from "./thread-posts.ts";
 import { ThreadWriter } from "./thread-writer.ts";
 
@@ -20,6 +21,8 @@ export interface ThreadFollowersOptions {
   readonly participants: Pick<Participants, "nameOf" | "mayShowTo">;
   readonly owners: Pick<OwnerCalls, "reach" | "isCluster">;
   readonly background: Pick<BackgroundSessions, "summary" | "awaitEvents">;
+  /** Null unless the integration permits pull requests. */
+  readonly proposals: Proposals | null;
   readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog">;
   readonly events: EventSource;
   /** URL of the gateway; null if it is not known. */
@@ -103,7 +106,7 @@ export class ThreadFollowers {
   }
 
   async #follow(thread: string): Promise<void> {
-    const { channel, store, events, publicUrl, isFromThread, onCall } = this.#options;
+    const { tenantId, channel, store, events, background, publicUrl, isFromThread, onCall, logger } = this.#options;
     const { signal } = this.#closing;
     // Nobody else changes it meanwhile.
     const conversation = await store.ofThread(thread);
@@ -116,7 +119,11 @@ export class ThreadFollowers {
     const recipient = await store.recipientOf(sessionId);
     const mayShow = () => this.#options.participants.mayShowTo(recipient);
     const writer = new ThreadWriter({ channel, store, thread, sessionId, posts, mayShow, contextOf, url, onCall, signal });
-    await new SessionFollower({ broadcaster, events, store, posts, writer, signal }).follow(log, conversation);
+    // A direct message is private, and so is its work.
+    const proposals = recipient === null ? this.#options.proposals : null;
+    const key = { tenantId, sessionId };
+    const delivery = new ThreadDelivery({ key, posts, background, proposals, logger, signal }, await store.deliveryState(sessionId));
+    await new SessionFollower({ broadcaster, events, store, posts, writer, delivery, signal }).follow(log, conversation);
   }
 
   #logOf(sessionId: string): Promise<FollowedLog> {

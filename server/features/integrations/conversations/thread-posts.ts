@@ -1,10 +1,14 @@
-import type { DurableEvent, TurnError } from "../../../../generated/gateway/types.ts";
+import type { DurableEvent, TurnComplete, TurnError } from "../../../../generated/gateway/types.ts";
 import { paragraphBreak } from "../../../../generated/runtime/paragraph-break.ts";
+import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
 import type { Post, RequestPost } from "./post.ts";
 import { requestPost } from "./request-post.ts";
 
-/** Progress of the conversation, for services that show a state. */
-export type Progress = "idle" | "working" | "waiting" | "paused" | "done" | "failed";
+/** Progress of the conversation, for services that show a state. `ready`: people can review the result. */
+export type Progress = "idle" | "working" | "waiting" | "paused" | "done" | "failed" | "ready";
+
+/** A turn with which the agent has completed its work. */
+export type FinishedTurn = Pick<TurnComplete, "turnId" | "finalText">;
 
 interface OpenTurn {
   readonly turnId: string;
@@ -33,6 +37,8 @@ export class ThreadPosts {
   readonly #requests = new Map<string, string>();
   #turn: OpenTurn | null = null;
   #progress: Progress = "idle";
+  #finished: FinishedTurn | null = null;
+  #userId: string | null = null;
   /** ID of the turn that will continue the work after a pause. */
   #continuation: string | undefined;
 
@@ -55,6 +61,26 @@ export class ThreadPosts {
     return this.#turn === null;
   }
 
+  /** The last turn; null if it runs, has failed, was stopped, or has left work in the background. */
+  get finished(): FinishedTurn | null {
+    return this.#finished;
+  }
+
+  /** Member who has sent the last prompt; null if the events had none. */
+  get userId(): string | null {
+    return this.#userId;
+  }
+
+  /** Adds a post that stands for no event. */
+  add(key: string, post: Post): void {
+    this.#posts.set(key, post);
+  }
+
+  /** Sets the progress to `ready`, unless the work continues. */
+  markReady(): void {
+    if (["idle", "done", "failed"].includes(this.#progress)) this.#progress = "ready";
+  }
+
   /** Drops all posts. Call it when they are delivered and no turn is open. */
   clear(): void {
     this.#posts.clear();
@@ -68,6 +94,8 @@ export class ThreadPosts {
         const { turnId, text, userId, startedBy, writtenBy, clientTurnId } = event;
         this.#turn = { turnId, part: 0, isAfterTool: false, subagentCalls: new Set() };
         this.#progress = "working";
+        this.#finished = null;
+        if (userId !== BY_GATEWAY.actor) this.#userId = userId;
         if (turnId === this.#continuation) this.#continuation = undefined;
         if (startedBy !== "agent" && !this.#isFromThread(clientTurnId))
           this.#posts.set(`${turnId}/prompt`, { kind: "prompt", userId, text, ...(writtenBy && { writtenBy }) });
@@ -100,6 +128,7 @@ export class ThreadPosts {
         const { turnId, stopReason, emptyReason, background } = event;
         if (emptyReason !== undefined) this.#end(turnId, emptyReason, "failed");
         else this.#end(turnId, STOP_NOTES[stopReason] ?? null, stopReason !== "end_turn" ? "failed" : background ? "working" : "done");
+        if (this.#progress === "done") this.#finished = event;
         return;
       }
       case "turn_stopped":

@@ -29,15 +29,23 @@ export class LinearApi {
     this.#key = key;
   }
 
-  /** Sends a query or a mutation. @throws RejectedError, LinearError; Error if Linear does not answer */
+  /** Sends a query. @throws RejectedError, LinearError; Error if Linear does not answer */
   async ask(query: string, variables: Readonly<Record<string, unknown>> = {}): Promise<LinearData> {
     const headers = { authorization: this.#key, "content-type": "application/json" };
     const { status, body } = await this.#api.post(this.#url, headers, { query, variables });
     const [error] = errorsIn(body);
-    if (error === undefined && status === 200 && isRecord(body)) return body["data"];
-    const { type, message } = error ?? { type: "unknown", message: `status ${status}` };
+    const data = isRecord(body) ? body["data"] : null;
+    if (error === undefined && status === 200 && isRecord(data) && Object.keys(data).length > 0) return data;
+    const { type, message } = error ?? { type: "unknown", message: `unexpected response with status ${status}` };
     if (status >= 500 || PASSING.has(type)) throw new LinearError(`Linear cannot handle a request now: ${message}`);
     throw new RejectedError(`Linear rejects a request: ${message}`);
+  }
+
+  /** Sends a mutation that selects `success`. Throws like `ask`, also if Linear does not confirm it. */
+  async change(mutation: string, variables: Readonly<Record<string, unknown>>): Promise<void> {
+    for (const [name, result] of Object.entries(await this.ask(mutation, variables))) {
+      if (!isRecord(result) || result["success"] !== true) throw new LinearError(`Linear has not confirmed ${name.slice(0, 100)}.`);
+    }
   }
 }
 

@@ -6,9 +6,10 @@ import type { Post } from "../conversations/post.ts";
 import type { Progress } from "../conversations/thread-posts.ts";
 import type { IntegrationSettings } from "../integration.ts";
 import type { LinearApi } from "./linear-api.ts";
+import type { LinearFiles } from "./linear-files.ts";
 import { isClosed, NOBODY } from "./linear-issue.ts";
 
-const SHOWN: Readonly<Record<Progress, string>> = {
+const SHOWN: Readonly<Record<Exclude<Progress, "ready">, string>> = {
   idle: "Idle",
   working: "The agent is working",
   waiting: "The agent waits for an answer",
@@ -27,11 +28,13 @@ export class LinearChannel implements Channel<string> {
   /** People get no notification of changes of a comment. */
   readonly growth = null;
   readonly render: Channel<string>["render"] = (post, context) => toComments(this.#tenantId, post, context);
+  readonly read: Channel["read"];
   readonly #tenantId: string;
   readonly #api: LinearApi;
   readonly #settings: Pick<IntegrationSettings, "workingState" | "doneState">;
 
-  constructor(tenantId: string, api: LinearApi, settings: Pick<IntegrationSettings, "workingState" | "doneState">) {
+  constructor(tenantId: string, api: LinearApi, files: LinearFiles, settings: Pick<IntegrationSettings, "workingState" | "doneState">) {
+    this.read = (file) => files.read(file);
     this.#tenantId = tenantId;
     this.#api = api;
     this.#settings = settings;
@@ -40,13 +43,13 @@ export class LinearChannel implements Channel<string> {
   /** Linear lets callers choose the ID of a comment, so that none is made twice. */
   async send(issueId: string, key: string, body: string): Promise<string> {
     const input = { id: derivedUuid(key), issueId, body };
-    await this.#api.ask("mutation ($input: CommentCreateInput!) { commentCreate(input: $input) { success } }", { input });
+    await this.#api.change("mutation ($input: CommentCreateInput!) { commentCreate(input: $input) { success } }", { input });
     return input.id;
   }
 
   async edit(_issueId: string, id: string, body: string): Promise<void> {
     const mutation = "mutation ($id: String!, $input: CommentUpdateInput!) { commentUpdate(id: $id, input: $input) { success } }";
-    await this.#api.ask(mutation, { id, input: { body } });
+    await this.#api.change(mutation, { id, input: { body } });
   }
 
   async find(_issueId: string, key: string): Promise<string | null> {
@@ -77,13 +80,13 @@ export class LinearChannel implements Channel<string> {
   }
 
   async show(issueId: string, progress: Progress, url: string | null): Promise<void> {
-    if (url !== null) {
+    if (url !== null && progress !== "ready") {
       // Linear has one link for each URL of an issue, and changes it.
       const input = { issueId, url, title: "Diminuendo session", subtitle: SHOWN[progress] };
-      await this.#api.ask("mutation ($input: AttachmentCreateInput!) { attachmentCreate(input: $input) { success } }", { input });
+      await this.#api.change("mutation ($input: AttachmentCreateInput!) { attachmentCreate(input: $input) { success } }", { input });
     }
     const { workingState, doneState } = this.#settings;
-    const state = progress === "working" ? workingState : progress === "done" ? doneState : undefined;
+    const state = progress === "working" ? workingState : progress === "ready" ? doneState : undefined;
     if (state !== undefined) await this.#move(issueId, state);
   }
 
@@ -95,7 +98,7 @@ export class LinearChannel implements Channel<string> {
     const stateId = states.find((state) => state.name.toLowerCase() === name.toLowerCase())?.id;
     if (stateId === undefined || stateId === issue.state.id || isClosed(issue.state)) return;
     const mutation = "mutation ($id: String!, $input: IssueUpdateInput!) { issueUpdate(id: $id, input: $input) { success } }";
-    await this.#api.ask(mutation, { id: issueId, input: { stateId } });
+    await this.#api.change(mutation, { id: issueId, input: { stateId } });
   }
 }
 

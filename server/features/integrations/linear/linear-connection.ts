@@ -7,6 +7,7 @@ import { type ConversationParts, openConversations, reportCall } from "../conver
 import type { Connection } from "../integration.ts";
 import { LinearApi, type LinearData } from "./linear-api.ts";
 import { LinearChannel } from "./linear-channel.ts";
+import { LinearFiles } from "./linear-files.ts";
 import { ISSUE_FIELDS, type LinearIssue, messagesOf } from "./linear-issue.ts";
 
 export const LINEAR = "linear";
@@ -18,6 +19,8 @@ export interface LinearConnectionOptions {
   readonly tenantId: string;
   readonly connection: Connection;
   readonly fetch: typeof fetch;
+  /** Like `fetch`, with the limits for files. */
+  readonly download: typeof fetch;
 }
 
 /** Intervals at which Linear is asked for changes, in ms: without webhooks, and with them, in case that one was lost. */
@@ -44,6 +47,7 @@ export class LinearConnection {
   readonly #options: LinearConnectionOptions;
   readonly #closing = new AbortController();
   readonly #api: LinearApi;
+  readonly #files: LinearFiles;
   readonly #conversations: Conversations;
   readonly #store: ConversationStore;
   /** Reads an issue once at a time, so that each of its comments becomes one message. */
@@ -53,15 +57,16 @@ export class LinearConnection {
 
   constructor(options: LinearConnectionOptions) {
     this.#options = options;
-    const { parts, tenantId, connection, fetch } = options;
+    const { parts, tenantId, connection, fetch, download } = options;
     const { settings, secrets } = connection;
     this.#api = new LinearApi(settings.url ?? LINEAR_URL, secrets.token ?? "", { fetch, signal: this.#closing.signal }, parts.now);
+    this.#files = new LinearFiles(settings.url ?? LINEAR_URL, secrets.token ?? "", download);
     this.#store = new ConversationStore(parts.storage, tenantId, LINEAR);
     this.#conversations = openConversations(parts, {
       tenantId,
       name: LINEAR,
       settings,
-      channel: new LinearChannel(tenantId, this.#api, settings),
+      channel: new LinearChannel(tenantId, this.#api, this.#files, settings),
     });
     this.#over = this.#run().catch((error: unknown) => {
       if (!this.#closing.signal.aborted) parts.logger.error({ tenantId, error }, "the connection to Linear has ended");
@@ -83,7 +88,7 @@ export class LinearConnection {
         const { issue } = (await this.#api.ask(query, { id: issueId })) as { issue: LinearIssue };
         const trigger = { userId, label: connection.settings.label };
         const messages = messagesOf(issue, trigger, await this.#conversations.has(issueId), parts.now() - 2 * MAX_GAP_MS);
-        await this.#conversations.receive(messages);
+        await this.#conversations.receive(messages.map((message) => ({ ...message, files: this.#files.linkedIn(message.text) })));
       } catch (error) {
         // Somebody may have deleted the issue.
         if (!(error instanceof RejectedError)) throw error;

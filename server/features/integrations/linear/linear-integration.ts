@@ -6,7 +6,7 @@ import { parsedJson } from "../../../core/util/json.ts";
 import { isRecord } from "../../../core/util/objects.ts";
 import { RejectedError } from "../conversations/channel.ts";
 import type { ConversationParts } from "../conversations/open-conversations.ts";
-import { unansweredCheck } from "../conversations/service-api.ts";
+import { fileFetch, unansweredCheck } from "../conversations/service-api.ts";
 import type { SettingsCheck } from "../conversations/settings-check.ts";
 import { TenantConnections } from "../conversations/tenant-connections.ts";
 import type { Connection, Integration, ReceivedRequest } from "../integration.ts";
@@ -22,10 +22,11 @@ const MAX_AGE_MS = 5 * 60_000;
 export class LinearIntegration implements Integration {
   readonly name = LINEAR;
   readonly secrets = ["token", "signingSecret"] as const;
-  readonly settings = ["url", "agentType", "projectId", "strangers", "label", "workingState", "doneState"] as const;
+  readonly settings = ["url", "agentType", "projectId", "strangers", "pullRequests", "label", "workingState", "doneState"] as const;
   readonly #parts: ConversationParts;
   readonly #check: SettingsCheck;
   readonly #fetch: typeof fetch;
+  readonly #download: typeof fetch;
   readonly #connections = new TenantConnections<LinearConnection>();
   readonly #forget: () => void;
 
@@ -34,6 +35,7 @@ export class LinearIntegration implements Integration {
     this.#parts = parts;
     this.#check = check;
     this.#fetch = restrictedFetch(networks);
+    this.#download = fileFetch(networks);
     this.#forget = parts.storage.onEntries((tenantId) => this.#connections.get(tenantId)?.refresh());
   }
 
@@ -56,8 +58,8 @@ export class LinearIntegration implements Integration {
   }
 
   changed(tenantId: string, connection: Connection | null): Promise<void> {
-    const open = () => new LinearConnection({ parts: this.#parts, tenantId, connection: connection as Connection, fetch: this.#fetch });
-    return this.#connections.replace(tenantId, connection === null ? null : open);
+    const shared = { parts: this.#parts, tenantId, fetch: this.#fetch, download: this.#download };
+    return this.#connections.replace(tenantId, connection === null ? null : () => new LinearConnection({ ...shared, connection }));
   }
 
   /** Handles a webhook. It only shows which issue has changed, so a repeated or late one does no harm. */

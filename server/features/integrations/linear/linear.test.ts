@@ -6,7 +6,7 @@ import type { Config } from "../../../core/config/environment.ts";
 import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import type { TestGateway, TestGatewayOptions } from "../../../test/fixtures/test-gateway.ts";
 import { EXPLAINED, LARGEST } from "../conversations/testing/questions.ts";
-import { BOT, MockLinear } from "./testing/mock-linear.ts";
+import { BOT, KEY, MockLinear } from "./testing/mock-linear.ts";
 
 const ADA = "acme~ada";
 const SECRET = "linear-secret";
@@ -30,7 +30,7 @@ async function start(
 }
 
 function connect(gateway: TestGateway, linear: MockLinear, body: object = {}): Promise<Response> {
-  const settings = { token: "lin_api_1", signingSecret: SECRET, agentType: "echo", url: linear.url, ...body };
+  const settings = { token: KEY, signingSecret: SECRET, agentType: "echo", url: linear.url, ...body };
   return gateway.request("PUT", "/api/v1/integrations/linear", { token: ADA, body: settings });
 }
 
@@ -63,6 +63,19 @@ test("an assigned issue starts a session, whose state and answers follow into it
   await report(gateway, "Comment", { id: comment.id, issueId: issue.id });
   await linear.changes.until(() => linear.answersIn(issue).some((answer) => answer.includes("And the window")));
   expect(linear.answersIn(issue)).toHaveLength(2);
+});
+
+test("a screenshot is attached to the prompt, which names a file that cannot be read", async () => {
+  const [linear, agents] = [await MockLinear.start(), new ScriptedAgents()];
+  linear.addPerson("ada", "ada@example.com");
+  const url = linear.upload(Buffer.from("pixels"));
+  linear.assign("ada", linear.create("ada", "Cart", { description: `![cart.png](${url}) ![gone.png](${url}0)` }));
+  const gateway = await useGateway({ withTokens: true, catalogue: agents.catalogue, config: { integrationNetworks: ["127.0.0.1"] } });
+  await connect(gateway, linear, { agentType: "scripted" });
+  const { input } = await agents.next();
+  expect(input.attachments).toMatchObject([{ name: "cart.png", mimeType: "image/png" }]);
+  expect(input.text).toContain("gone.png could not be read");
+  expect(JSON.stringify(input)).not.toContain(KEY);
 });
 
 test("an issue with the label is found without webhooks, others are not", async () => {

@@ -1,8 +1,6 @@
-import { LIMITS } from "../../../../generated/gateway/limits.ts";
-import { restrictedFetch } from "../../../core/security/restricted-fetch.ts";
 import { isRecord } from "../../../core/util/objects.ts";
 import { FormatError, type IncomingFile, RejectedError } from "../conversations/channel.ts";
-import { retryAfterOf, ServiceApi, type ServiceApiOptions } from "../conversations/service-api.ts";
+import { fileFetch, retryAfterOf, ServiceApi, type ServiceApiOptions } from "../conversations/service-api.ts";
 
 /** Errors after which the same call may succeed later, also with another token. Slack never accepts a call after any other one. */
 const PASSING = new Set([
@@ -13,7 +11,15 @@ const PASSING = new Set([
 /** Errors about the blocks or the length of a message. */
 const FORMAT = /blocks|^msg_too_long$|^invalid_arguments$/;
 
-const DOWNLOAD_TIMEOUT_MS = 30_000;
+/** Checks of the results that the gateway uses, by method. */
+const IS_COMPLETE: Readonly<Record<string, (result: Fields) => boolean>> = {
+  "apps.connections.open": ({ url }) => typeof url === "string",
+  "auth.test": ({ user_id: userId, team_id: teamId }) => typeof userId === "string" && typeof teamId === "string",
+  "chat.postMessage": ({ ts }) => typeof ts === "string",
+  "conversations.replies": ({ messages }) => Array.isArray(messages),
+  "users.info": ({ user }) => isRecord(user),
+};
+
 /** Hosts that get the token of the bot. Files that people only link to are elsewhere. */
 const SLACK_HOST = /(^|\.)slack\.com$/;
 
@@ -61,8 +67,9 @@ export class SlackApi {
     const headers = { authorization: `Bearer ${this.#token}`, "content-type": "application/x-www-form-urlencoded;charset=utf-8" };
     const { status, body } = await api.post(`${this.#url}/${method}`, headers, form.toString(), timeoutMs);
     if (!isRecord(body) || status !== 200) throw new SlackError(method, `status ${status}`);
-    if (body["ok"] === true) return body;
-    const code = String(body["error"]).slice(0, 100);
+    if (body["ok"] === true && (IS_COMPLETE[method]?.(body) ?? true)) return body;
+    if (body["ok"] !== false || typeof body["error"] !== "string") throw new SlackError(method, "unexpected response");
+    const code = body["error"].slice(0, 100);
     if (PASSING.has(code)) throw new SlackError(method, code);
     throw new (FORMAT.test(code) ? FormatError : RejectedError)(`Slack rejects ${method}: ${code}.`);
   }
@@ -71,20 +78,21 @@ export class SlackApi {
 /** Downloads files that people attach to messages. */
 export class SlackFiles {
   readonly #fetch: typeof fetch;
-  readonly #host: string;
+  readonly #origin: string;
   readonly #token: string;
 
   /** @param url URL of the API @param networks private networks in which Slack may be */
   constructor(url: string, token: string, networks: readonly string[]) {
-    this.#fetch = restrictedFetch(networks, undefined, { timeoutMs: DOWNLOAD_TIMEOUT_MS, maxBytes: LIMITS.fileBytes });
-    this.#host = new URL(url).host;
+    this.#fetch = fileFetch(networks);
+    this.#origin = new URL(url).origin;
     this.#token = token;
   }
 
   /** Returns the content of a file. @throws RejectedError if Slack does not give it; Error if it does not answer, or if the file is too large */
   async read({ url, mimeType }: IncomingFile): Promise<Buffer> {
-    const { host, hostname, protocol } = URL.canParse(url) ? new URL(url) : { host: "", hostname: "", protocol: "" };
-    if (host !== this.#host && !(protocol === "https:" && SLACK_HOST.test(hostname))) throw new RejectedError("The file is not in Slack.");
+    const { origin, hostname, protocol } = URL.canParse(url) ? new URL(url) : { origin: "", hostname: "", protocol: "" };
+    if (origin !== this.#origin && !(protocol === "https:" && SLACK_HOST.test(hostname)))
+      throw new RejectedError("The file is not in Slack.");
     const response = await this.#fetch(url, { headers: { authorization: `Bearer ${this.#token}` } });
     // Without the permission to read files, Slack answers with its sign-in page.
     const isPage = response.headers.get("content-type")?.startsWith("text/html") === true && mimeType !== "text/html";

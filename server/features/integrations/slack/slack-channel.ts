@@ -132,7 +132,7 @@ export class SlackChannel implements Channel<SlackMessage> {
     do {
       const page = { channel, ts, limit: THREAD_MESSAGES, include_all_metadata: true, ...(cursor === "" ? {} : { cursor }) };
       const { messages, response_metadata: next } = await this.#api.call("conversations.replies", page, timeoutMs);
-      for (const message of Array.isArray(messages) ? (messages as SlackText[]) : []) found.set(message.ts, message);
+      for (const message of messages as SlackText[]) found.set(message.ts, message);
       cursor = isRecord(next) && typeof next["next_cursor"] === "string" ? next["next_cursor"] : "";
     } while (cursor !== "");
     return [...found.values()].sort((left, right) => (left.ts < right.ts ? -1 : 1));

@@ -20,7 +20,7 @@ const CHECK_MS = 15_000;
 export class SlackIntegration implements Integration {
   readonly name = SLACK;
   readonly secrets = ["token", "appToken", "signingSecret"] as const;
-  readonly settings = ["url", "agentType", "projectId", "strangers"] as const;
+  readonly settings = ["url", "agentType", "projectId", "strangers", "pullRequests"] as const;
   readonly #parts: ConversationParts;
   readonly #check: SettingsCheck;
   readonly #networks: readonly string[];

@@ -1,5 +1,6 @@
 import { withoutLoopbackLinks } from "../../../core/markdown/loopback-links.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
+import { requirePermission } from "../../../core/request/authorize.ts";
 import { Call } from "../../../core/request/call.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
@@ -17,15 +18,11 @@ import { abbreviatedPaths } from "../git-commands.ts";
 import type { PullRequests } from "./pull-requests.ts";
 import { recordProposal } from "./pull-requests-operations.ts";
 
-/** Parts from the module of repositories. */
-export interface ProposalParts {
+interface Options extends Pick<ModuleContext, "storage" | "logger"> {
   readonly owners: Pick<OwnerCalls, "define">;
   readonly diffs: Pick<Diffs, "ofBranch" | "personalFiles">;
   readonly commits: Pick<CommitsOperations, "create">;
-  readonly pullRequests: Pick<PullRequests, "propose">;
-}
-
-interface Options extends ProposalParts, Pick<ModuleContext, "storage" | "logger"> {
+  readonly pullRequests: Pick<PullRequests, "propose" | "refresh">;
   readonly members: Pick<MemberDirectory, "current">;
 }
 
@@ -45,8 +42,8 @@ export interface UnattendedProposals {
    * `INVALID_STATE` if a push would publish a user's own work, because nobody reviews it.
    */
   readonly commit: SessionOperation<Work, string | null>;
-  /** Pushes a commit. Returns the URL of its pull request. */
-  readonly propose: SessionOperation<Work & { readonly commit: string; readonly body: string }, string>;
+  /** Pushes a commit. Returns the URL of its pull request. With `keepsText`, an open one keeps its title and description. */
+  readonly propose: SessionOperation<Work & { readonly commit: string; readonly body: string; readonly keepsText?: boolean }, string>;
 }
 
 function needsReview(cause: string): GatewayError {
@@ -56,6 +53,7 @@ function needsReview(cause: string): GatewayError {
 export function unattendedProposals({ owners, diffs, commits, pullRequests, storage, members, logger }: Options): UnattendedProposals {
   async function callFor(session: SessionRuntime, { tenantId, userId, correlationId }: SessionKey & Work): Promise<SessionCall> {
     const membership = await requireMember(members, { tenantId, userId });
+    requirePermission(membership, "session:write");
     return Call.forMember({ membership, session, correlationId, logger: () => logger });
   }
   return {
@@ -90,7 +88,9 @@ export function unattendedProposals({ owners, diffs, commits, pullRequests, stor
       if (session.record.visibility === "private") throw sessionMadePrivate();
       await session.workspace.restoreFolder();
       const call = await callFor(session, work);
-      const proposed = await pullRequests.propose({ commit, title, body: withoutLoopbackLinks(body) }, call);
+      const current = work.keepsText && known?.state === "open" ? await pullRequests.refresh(work.tenantId, session) : null;
+      const text = current?.state === "open" ? { title: current.title } : { title, body: withoutLoopbackLinks(body) };
+      const proposed = await pullRequests.propose({ commit, ...text }, call);
       await recordProposal(storage, call, proposed);
       return proposed.pullRequest.url;
     }),

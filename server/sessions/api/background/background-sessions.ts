@@ -30,6 +30,9 @@ export interface SessionSummary {
   readonly createdBy: string;
   /** Absent if a gateway of an earlier version owns the session. */
   readonly readers?: Readers;
+  /** Whether it works in a clone. Absent like `readers`. */
+  readonly hasRepository?: boolean;
+  readonly openPullRequest?: { readonly number: number; readonly url: string };
   readonly isArchived: boolean;
   /** Whether it has subscribers. */
   readonly isWatched: boolean;
@@ -100,6 +103,8 @@ export function backgroundSessions(options: BackgroundSessionsOptions): Backgrou
       name: record.name,
       createdBy: record.createdBy,
       readers: readersOf(record),
+      hasRepository: (record.source ?? record.repository) !== null,
+      ...(record.pullRequest?.state === "open" && { openPullRequest: { number: record.pullRequest.number, url: record.pullRequest.url } }),
       isArchived: record.archived,
       isWatched: broadcaster.participants(record.id).size > 0,
       lastSeq,

@@ -1,9 +1,12 @@
 import { randomUUID } from "node:crypto";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
-import { onTestFinished } from "vitest";
+import { text } from "node:stream/consumers";
+import { GraphQLError, graphqlSync } from "graphql";
+import { expect, onTestFinished } from "vitest";
 import { Changes } from "../../conversations/testing/changes.ts";
 import type { LinearIssue } from "../linear-issue.ts";
+import { LINEAR_SCHEMA } from "./linear-schema.ts";
 
 interface MockComment {
   id: string;
@@ -30,16 +33,24 @@ interface MockIssue {
   attachments: { url: string; title: string; subtitle: string }[];
 }
 
-type Variables = Record<string, string> & { input: Record<string, string> };
+interface Arguments {
+  id: string;
+  filter: unknown;
+  input: Record<"id" | "issueId" | "stateId" | "body" | "url" | "title" | "subtitle", string>;
+}
 
 /** Response of the mock to one request, in place of the usual one. */
 export interface MockRefusal {
+  /** Field that the request must have. By default any request gets the response. */
+  field?: string;
   status: number;
   headers?: Record<string, string>;
   body: unknown;
 }
 
 export const BOT = "bot";
+export const KEY = "lin_api_1";
+const UUID_V4 = /^[\da-f]{8}-[\da-f]{4}-4[\da-f]{3}-[89ab][\da-f]{3}-[\da-f]{12}$/;
 const STATES = Object.entries({
   Todo: "unstarted",
   "In Progress": "started",
@@ -58,6 +69,8 @@ export class MockLinear {
   /** Number of requests. */
   requests = 0;
   readonly #people = new Map<string, { name: string; email: string; active: boolean; app: boolean }>();
+  readonly #images = new Map<string, Buffer>();
+  readonly #violations: string[] = [];
   readonly #server: Server;
   /** Time of the latest change, in Unix milliseconds. */
   #time = 0;
@@ -72,6 +85,7 @@ export class MockLinear {
     onTestFinished(async () => {
       mock.#server.closeAllConnections();
       await new Promise((resolve) => mock.#server.close(resolve));
+      expect(mock.#violations).toEqual([]);
     });
     return mock;
   }
@@ -82,6 +96,13 @@ export class MockLinear {
 
   addPerson(id: string, email: string): void {
     this.#people.set(id, { name: id, email, active: true, app: false });
+  }
+
+  /** Somebody uploads a PNG image. Returns its URL, which needs the key. */
+  upload(image: Buffer): string {
+    const path = `/uploads/org-1/${randomUUID()}`;
+    this.#images.set(path, image);
+    return new URL(path, this.url).href;
   }
 
   /** Somebody creates an issue. */
@@ -151,54 +172,65 @@ export class MockLinear {
   }
 
   async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const chunks: Buffer[] = [];
-    for await (const chunk of request) chunks.push(chunk as Buffer);
-    this.requests++;
-    const { query, variables } = JSON.parse(Buffer.concat(chunks).toString("utf8")) as { query: string; variables: Variables };
-    const refusal = this.refusals.shift();
-    const isWrong = request.headers.authorization?.includes("wrong") ?? false;
-    const refused = isWrong ? errorOf("authentication error", "AUTHENTICATION_ERROR") : refusal;
-    response.writeHead(refused?.status ?? 200, { "content-type": "application/json", ...refused?.headers });
-    response.end(JSON.stringify(refused?.body ?? this.#result(query, variables)));
+    if (request.method === "GET") {
+      const image = this.#images.get(request.url ?? "");
+      if (request.headers.authorization !== KEY) response.writeHead(401).end();
+      else response.writeHead(image === undefined ? 404 : 200, { "content-type": "image/png" }).end(image);
+      return;
+    }
+    const { status, headers, body } = this.#result(request, await text(request));
+    response.writeHead(status, { "content-type": "application/json", ...headers }).end(JSON.stringify(body));
     this.changes.happened();
   }
 
-  #result(query: string, { id, filter, input }: Variables): unknown {
-    const data = (value: unknown) => ({ data: value });
-    const issue = this.issues.find((one) => one.id === (input?.["issueId"] ?? id));
-    const page = (nodes: unknown[]) => data({ found: { nodes, pageInfo: { hasNextPage: false, endCursor: null } } });
-    if (query.includes("viewer")) return data({ viewer: { id: BOT, name: "Agent", organization: { id: "org-1", name: "Acme" } } });
-    if (query.includes("issues(")) return page(this.issues.filter((one) => this.#matches(one, JSON.stringify(filter))));
-    if (query.includes("comments(filter"))
-      return page(this.issues.filter(({ comments }) => comments.nodes.length > 0).map((one) => ({ issue: { id: one.id } })));
-    if (query.includes("user(id")) return data({ user: this.#people.get(id ?? "") });
-    if (query.includes("comment(id")) {
-      const found = this.issues.flatMap(({ comments }) => comments.nodes).find((comment) => comment.id === id);
-      return found === undefined ? errorOf("invalid input", "INPUT_ERROR").body : data({ comment: found });
-    }
-    if (query.includes("commentCreate")) {
-      const known = issue?.comments.nodes.some((comment) => comment.id === input?.["id"]);
-      if (issue === undefined || known === true) return errorOf("invalid input", "INPUT_ERROR").body;
-      const user = { id: BOT, name: "Agent" };
-      issue.comments.nodes.push({ id: input["id"] ?? "", body: input["body"] ?? "", createdAt: this.#instant(), user });
-      return data({ commentCreate: { success: true } });
-    }
-    if (query.includes("commentUpdate")) {
-      const comment = this.issues.flatMap(({ comments }) => comments.nodes).find((one) => one.id === id);
-      if (comment !== undefined) comment.body = input["body"] ?? "";
-      return data({ commentUpdate: { success: true } });
-    }
-    if (issue === undefined) return errorOf("invalid input", "INPUT_ERROR").body;
-    if (query.includes("attachmentCreate")) {
-      const { url = "", title = "", subtitle = "" } = input;
-      issue.attachments = [...issue.attachments.filter((one) => one.url !== url), { url, title, subtitle }];
-      return data({ attachmentCreate: { success: true } });
-    }
-    if (query.includes("issueUpdate")) {
-      this.move(issue, input["stateId"]);
-      return data({ issueUpdate: { success: true } });
-    }
-    return data({ issue: { ...issue, team: { states: { nodes: STATES } } } });
+  #result({ headers }: IncomingMessage, json: string): MockRefusal {
+    this.requests++;
+    if (headers.authorization !== KEY) return errorOf("authentication error", "AUTHENTICATION_ERROR");
+    if (headers["content-type"] !== "application/json") return errorOf("graphql error", "BAD_REQUEST");
+    const { query, variables } = JSON.parse(json) as { query: string; variables: Record<string, unknown> };
+    const refusal = query.includes(this.refusals[0]?.field ?? "") ? this.refusals.shift() : undefined;
+    if (refusal !== undefined) return refusal;
+    const body = graphqlSync({ schema: LINEAR_SCHEMA, source: query, variableValues: variables, rootValue: this.#resolvers() });
+    // Errors of a valid request have status 200.
+    if ("data" in body) return { status: 200, body };
+    this.#violations.push(String(body.errors));
+    return errorOf("graphql error", "GRAPHQL_VALIDATION_FAILED");
+  }
+
+  #resolvers(): Record<string, (given: Arguments) => unknown> {
+    const comments = this.issues.flatMap((issue) => issue.comments.nodes);
+    const issueOf = (id: string) => this.issues.find((one) => one.id === id) ?? invalid("Entity not found: Issue");
+    const commentOf = (id: string) => comments.find((one) => one.id === id) ?? invalid("Entity not found: Comment");
+    const page = (nodes: unknown[]) => ({ nodes, pageInfo: { hasNextPage: false, endCursor: null } });
+    const matching = (filter: unknown) => this.issues.filter((one) => this.#matches(one, JSON.stringify(filter)));
+    return {
+      viewer: () => ({ id: BOT, name: "Agent", organization: { id: "org-1", name: "Acme" } }),
+      user: ({ id }) => this.#people.get(id) ?? invalid("Entity not found: User"),
+      issue: ({ id }) => ({ ...issueOf(id), team: { states: { nodes: STATES } } }),
+      issues: ({ filter }) => page(matching(filter)),
+      comment: ({ id }) => commentOf(id),
+      comments: ({ filter }) => page(matching(filter).flatMap((issue) => issue.comments.nodes.map((one) => ({ ...one, issue })))),
+      commentCreate: ({ input: { id, issueId, body } }) => {
+        if (!UUID_V4.test(id) || comments.some((one) => one.id === id)) invalid("id must be a new UUID");
+        issueOf(issueId).comments.nodes.push({ id, body, createdAt: this.#instant(), user: { id: BOT, name: "Agent" } });
+        return { success: true };
+      },
+      commentUpdate: ({ id, input }) => {
+        if (commentOf(id).user?.id !== BOT) invalid("The comment is that of another user");
+        commentOf(id).body = input.body;
+        return { success: true };
+      },
+      attachmentCreate: ({ input: { issueId, url, title, subtitle } }) => {
+        const issue = issueOf(issueId);
+        issue.attachments = [...issue.attachments.filter((one) => one.url !== url), { url, title, subtitle }];
+        return { success: true };
+      },
+      issueUpdate: ({ id, input: { stateId } }) => {
+        if (!STATES.some((state) => state.id === stateId)) invalid("Entity not found: WorkflowState");
+        this.move(issueOf(id), stateId);
+        return { success: true };
+      },
+    };
   }
 
   #matches({ assignee, labels }: MockIssue, filter: string): boolean {
@@ -208,4 +240,8 @@ export class MockLinear {
 
 function errorOf(type: string, code: string): MockRefusal {
   return { status: 400, body: { errors: [{ message: type, extensions: { type, code } }] } };
+}
+
+function invalid(message: string): never {
+  throw new GraphQLError(message, { extensions: { type: "invalid input", code: "INPUT_ERROR" } });
 }

@@ -177,8 +177,9 @@ export class MockSlack {
     }
     const form = new URLSearchParams(await textOf(request));
     this.calls.push(method);
-    if (request.headers.authorization?.includes("wrong")) {
-      response.end(JSON.stringify({ ok: false, error: "invalid_auth" }));
+    const error = headerError(method, request);
+    if (error !== null) {
+      response.end(JSON.stringify({ ok: false, error }));
       return;
     }
     const failure = this.#failures.get(method)?.shift();
@@ -192,6 +193,8 @@ export class MockSlack {
 
   #call(method: string, form: URLSearchParams): Record<string, unknown> {
     const field = (name: string) => form.get(name) ?? "";
+    const channel = field("channel");
+    const inChannel = this.messages.filter((message) => message.channel === channel);
     if (method.startsWith("chat.")) {
       const error = this.rejectedBlocks?.test(field("blocks")) ? "invalid_blocks" : messageError(method, form);
       if (error !== null) {
@@ -214,24 +217,27 @@ export class MockSlack {
         const { text, blocks } = contentOf(form);
         const metadata: unknown = JSON.parse(field("metadata"));
         this.messages.push({ channel: field("channel"), ts, thread_ts: field("thread_ts"), user: BOT, text, blocks, metadata, edits: 0 });
-        return { ts };
+        return { channel, ts };
       }
       case "chat.update": {
-        const message = this.messages.find(({ ts }) => ts === field("ts"));
+        const message = inChannel.find(({ ts }) => ts === field("ts"));
         if (message === undefined) return { ok: false, error: "message_not_found" };
         if (message.user !== BOT) return { ok: false, error: "cant_update_message" };
-        Object.assign(message, contentOf(form), form.has("blocks") ? {} : { blocks: message.blocks }, { edits: message.edits + 1 });
-        return {};
+        Object.assign(message, contentOf(form), form.has("blocks") || form.has("text") ? {} : { blocks: message.blocks }, {
+          edits: message.edits + 1,
+        });
+        return { channel, ts: message.ts, text: message.text };
       }
       case "chat.postEphemeral":
         this.notices.push({ channel: field("channel"), user: field("user"), text: field("text") });
-        return {};
+        return { message_ts: this.#nextTs() };
       case "conversations.replies": {
-        const [first, ...replies] = this.messages.filter(({ ts, thread_ts: threadTs }) => ts === field("ts") || threadTs === field("ts"));
+        const [first, ...replies] = inChannel.filter(({ ts, thread_ts: threadTs }) => ts === field("ts") || threadTs === field("ts"));
         if (first === undefined) return { ok: false, error: "thread_not_found" };
         const end = Number(field("cursor")) + PAGE;
         const next = end < replies.length ? { has_more: true, response_metadata: { next_cursor: String(end) } } : {};
-        return { messages: [first, ...replies.slice(end - PAGE, end)], ...next };
+        const hidden = field("include_all_metadata") === "true" ? {} : { metadata: undefined };
+        return { messages: [first, ...replies.slice(end - PAGE, end)].map((message) => ({ ...message, ...hidden })), ...next };
       }
       default:
         return { ok: false, error: "unknown_method" };
@@ -241,6 +247,14 @@ export class MockSlack {
   #nextTs(): string {
     return `${++this.#time}.000100`;
   }
+}
+
+/** Returns the error for the token or the content type of a call; null if Slack accepts them. */
+function headerError(method: string, { headers: { authorization = "", "content-type": type } }: IncomingMessage): string | null {
+  if (!authorization.startsWith("Bearer ")) return "not_authed";
+  if (authorization.includes("wrong")) return "invalid_auth";
+  if (authorization.startsWith("Bearer xapp-") !== (method === "apps.connections.open")) return "not_allowed_token_type";
+  return type?.startsWith("application/x-www-form-urlencoded") ? null : "invalid_post_type";
 }
 
 interface MockButton {

@@ -11238,6 +11238,7 @@ class IntegrationsOperations:
         agent_type: Optional[AgentType] = None,
         project_id: Optional[ProjectId] = None,
         strangers: Optional[UserId] = None,
+        pull_requests: Optional[bool] = None,
         label: Optional[LinearName] = None,
         working_state: Optional[LinearName] = None,
         done_state: Optional[LinearName] = None,
@@ -11261,9 +11262,12 @@ class IntegrationsOperations:
         - project_id: Project of these sessions.
         - strangers: Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,
           such people are rejected.
+        - pull_requests: If true, the gateway commits and pushes the changes of these sessions after each finished turn, and opens a pull request. It acts for
+          the member who has sent the last prompt. Sessions of direct messages are excluded. By default, only people open pull requests.
         - label: Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user.
         - working_state: State in Linear to which an issue moves when the agent begins to work. By default it stays.
-        - done_state: State in Linear to which an issue moves when the agent has answered. By default it stays.
+        - done_state: State in Linear to which an issue moves when the agent has answered. A session with a repository must also have an open pull request.
+          By default the issue stays.
         """
         request = Request(
             "PUT",
@@ -11290,6 +11294,7 @@ class IntegrationsOperations:
                     "agentType": agent_type,
                     "projectId": project_id,
                     "strangers": strangers,
+                    "pullRequests": pull_requests,
                     "label": label,
                     "workingState": working_state,
                     "doneState": done_state,

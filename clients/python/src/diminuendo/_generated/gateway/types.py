@@ -6695,12 +6695,18 @@ class Integration(TypedDict):
     """Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,
     such people are rejected.
     """
+    pullRequests: NotRequired[bool]
+    """If true, the gateway commits and pushes the changes of these sessions after each finished turn, and opens a pull request. It acts for
+    the member who has sent the last prompt. Sessions of direct messages are excluded. By default, only people open pull requests.
+    """
     label: NotRequired[LinearName]
     """Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user."""
     workingState: NotRequired[LinearName]
     """State in Linear to which an issue moves when the agent begins to work. By default it stays."""
     doneState: NotRequired[LinearName]
-    """State in Linear to which an issue moves when the agent has answered. By default it stays."""
+    """State in Linear to which an issue moves when the agent has answered. A session with a repository must also have an open pull request.
+    By default the issue stays.
+    """
 
 
 class IntegrationPage(TypedDict):
@@ -7643,12 +7649,18 @@ class NewIntegration(TypedDict):
     """Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,
     such people are rejected.
     """
+    pullRequests: NotRequired[bool]
+    """If true, the gateway commits and pushes the changes of these sessions after each finished turn, and opens a pull request. It acts for
+    the member who has sent the last prompt. Sessions of direct messages are excluded. By default, only people open pull requests.
+    """
     label: NotRequired[LinearName]
     """Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user."""
     workingState: NotRequired[LinearName]
     """State in Linear to which an issue moves when the agent begins to work. By default it stays."""
     doneState: NotRequired[LinearName]
-    """State in Linear to which an issue moves when the agent has answered. By default it stays."""
+    """State in Linear to which an issue moves when the agent has answered. A session with a repository must also have an open pull request.
+    By default the issue stays.
+    """
 
 
 class NewInvitation(TypedDict):

@@ -14,9 +14,12 @@ package diminuendo.model;
  * @param projectId Project of these sessions. Optional.
  * @param strangers Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,
  * such people are rejected. Optional.
+ * @param pullRequests If true, the gateway commits and pushes the changes of these sessions after each finished turn, and opens a pull request. It acts for
+ * the member who has sent the last prompt. Sessions of direct messages are excluded. By default, only people open pull requests. Optional.
  * @param label Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user. Optional.
  * @param workingState State in Linear to which an issue moves when the agent begins to work. By default it stays. Optional.
- * @param doneState State in Linear to which an issue moves when the agent has answered. By default it stays. Optional.
+ * @param doneState State in Linear to which an issue moves when the agent has answered. A session with a repository must also have an open pull request.
+ * By default the issue stays. Optional.
  */
 public record NewIntegration(
     String token,
@@ -28,6 +31,7 @@ public record NewIntegration(
     String agentType,
     String projectId,
     String strangers,
+    Boolean pullRequests,
     String label,
     String workingState,
     String doneState) {
@@ -43,6 +47,7 @@ public record NewIntegration(
     private String agentType;
     private String projectId;
     private String strangers;
+    private Boolean pullRequests;
     private String label;
     private String workingState;
     private String doneState;
@@ -70,13 +75,21 @@ public record NewIntegration(
      * such people are rejected. Optional.
      */
     public Builder strangers(String value) { this.strangers = value; return this; }
+    /**
+     * If true, the gateway commits and pushes the changes of these sessions after each finished turn, and opens a pull request. It acts for
+     * the member who has sent the last prompt. Sessions of direct messages are excluded. By default, only people open pull requests. Optional.
+     */
+    public Builder pullRequests(boolean value) { this.pullRequests = value; return this; }
     /** Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user. Optional. */
     public Builder label(String value) { this.label = value; return this; }
     /** State in Linear to which an issue moves when the agent begins to work. By default it stays. Optional. */
     public Builder workingState(String value) { this.workingState = value; return this; }
-    /** State in Linear to which an issue moves when the agent has answered. By default it stays. Optional. */
+    /**
+     * State in Linear to which an issue moves when the agent has answered. A session with a repository must also have an open pull request.
+     * By default the issue stays. Optional.
+     */
     public Builder doneState(String value) { this.doneState = value; return this; }
 
-    public NewIntegration build() { return new NewIntegration(token, privateKey, appToken, signingSecret, url, appId, agentType, projectId, strangers, label, workingState, doneState); }
+    public NewIntegration build() { return new NewIntegration(token, privateKey, appToken, signingSecret, url, appId, agentType, projectId, strangers, pullRequests, label, workingState, doneState); }
   }
 }
