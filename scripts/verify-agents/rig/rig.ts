@@ -73,6 +73,7 @@ export class Rig {
     const env = {
       ...KEYS,
       ...(isSandboxed ? SANDBOXED : { SANDBOX: "off" }),
+      INTEGRATION_NETWORKS: "127.0.0.1",
       SHELL: "/bin/bash",
       HOME: join(folder, "home"),
       TMPDIR: join(folder, "tmp"),
