@@ -30,6 +30,7 @@ const REMEDIES: Readonly<Record<string, string>> = {
   "/body/connection": "Check the connection to the server, and try again.",
   "/body/login": "Check that the repository's token, or your git login, may push.",
   "/body/serverRules": "The server's rules reject this push.",
+  "/body/threadId": "The command sessions feedback shows the current IDs of the threads.",
 };
 
 /** Returns the message and exit code for an error of a command. @param gateway the URL and token that the command has used */

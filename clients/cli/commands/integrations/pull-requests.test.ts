@@ -41,7 +41,7 @@ test("a push publishes the user's own files that the agent has committed only wi
 
 /** Runs `sessions merge --archive --delete-branch` against a server that leaves the pull request with these fields. */
 async function merge(fields: object, deleteBranch = vi.fn(async () => ({ body: {} }))) {
-  const archive = vi.fn();
+  const archive = vi.fn(async () => ({}));
   const rest = {
     sessions: { read: async () => ({ body: {} }), archive },
     sessionChanges: { list: async () => ({ body: { head: commit, commits: [] } }) },
@@ -60,12 +60,12 @@ test.each([
   expect(await merge({ state: "open", merge: status })).toMatchObject({ note, archived: 0, deleted: 0 });
 });
 
-test("a merge is reported also if its branch cannot be deleted", async () => {
+test("a merge is reported and archived also if its branch cannot be deleted", async () => {
   expect(await merge({ state: "merged" })).toMatchObject({ archived: 1, deleted: 1 });
   expect(await merge({ state: "merged" }, vi.fn().mockRejectedValue(new Error("Protected.")))).toMatchObject({
-    note: "Merged #1 into main.",
-    warning: "Protected. The session is not archived.",
+    note: expect.stringMatching(/^Merged #1 into main\. Archived the session/),
+    warning: "The branch is not deleted. Protected.",
     exitCode: 1,
-    archived: 0,
+    archived: 1,
   });
 });

@@ -209,18 +209,25 @@ export const COMMANDS = [
         return { ...result, note: harmless([`#${merged.number} is not merged yet.`, ...waitingNotes(merged), ...kept].join(" ")) };
       }
       const done = [`Merged #${merged.number} into ${harmless(merged.base)}.`];
-      try {
-        if (deletes) {
-          result.json = (await rest.sessionPullRequests.deleteBranch({ sessionId })).body;
-          done.push("The branch is deleted.");
-        }
-        if (archive) {
-          await rest.sessions.archive({ sessionId });
-          done.push(`Archived the session. Undo that with: diminuendo sessions archive ${sessionId} --undo`);
-        }
-      } catch (error) {
-        const warning = [result.warning, harmless((error as Error).message), archive && "The session is not archived."];
-        return { ...result, note: done.join(" "), warning: warning.filter(Boolean).join(" "), exitCode: EXIT.failed };
+      const failures: string[] = [];
+      if (deletes) {
+        await rest.sessionPullRequests.deleteBranch({ sessionId }).then(
+          ({ body: json }) => {
+            result.json = json;
+            done.push("The branch is deleted.");
+          },
+          (error: Error) => failures.push(`The branch is not deleted. ${harmless(error.message)}`),
+        );
+      }
+      if (archive) {
+        await rest.sessions.archive({ sessionId }).then(
+          () => done.push(`Archived the session. Undo that with: diminuendo sessions archive ${sessionId} --undo`),
+          (error: Error) => failures.push(`The session is not archived. ${harmless(error.message)}`),
+        );
+      }
+      if (failures.length > 0) {
+        const warning = [result.warning, ...failures].filter(Boolean).join("\n");
+        return { ...result, note: done.join(" "), warning, exitCode: EXIT.failed };
       }
       return { ...result, note: [done.join(" "), ...stepLines(sessionId, result.json)].join("\n") };
     },

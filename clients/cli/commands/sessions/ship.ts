@@ -121,7 +121,7 @@ function undelivered(step: Step | undefined, { id, pullRequest }: Session): Resu
   const state = pullRequest === undefined ? [] : [[`Pull request #${pullRequest.number} is ${pullRequest.state}.`, ...waiting].join(" ")];
   const next = harmless([...state, ...stepLines(id, pullRequest, step)].join("\n")) || "No step is left for now.";
   if (step === "resolve") return { json, warning: `Nothing was delivered, because of conflicts. ${next}`, exitCode: EXIT.failed };
-  return { json, note: `Nothing was delivered. ${next}` };
+  return { json, note: `There is no new work to deliver. ${next}` };
 }
 
 /** Names the user's unpushed commits. @throws CommandError if a push would publish files that they have not chosen */
