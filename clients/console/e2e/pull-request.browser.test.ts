@@ -1,7 +1,10 @@
-import { expect, test } from "vitest";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, test, vi } from "vitest";
 import type { Session } from "#sdk";
 import { git, registerRepository, runShell, shellAgents } from "../../../server/test/fixtures/git-repository.ts";
 import { startGithub } from "../../../server/test/fixtures/mock-github-host.ts";
+import { temporaryFolder } from "../../../server/test/fixtures/temporary-folder.ts";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { openConsole } from "./console-page.ts";
@@ -54,4 +57,39 @@ test("a pull request is created from the review, shows its feedback, is replaced
   await dialog.getByRole("button", { name: "Merge" }).click();
   await expect.poll(() => call("GET", `/sessions/${id}`)).toMatchObject({ archived: true, pullRequest: { state: "merged" } });
   expect(complaints).toEqual([expect.stringContaining("409")]);
+});
+
+test("another account of gh is offered after a denial, and used once it is chosen", async () => {
+  const host = await startGithub();
+  const [folder, programs] = [await temporaryFolder(), await temporaryFolder()];
+  const gh = `#!/bin/sh
+    case "$2 $6" in
+      "token work") echo ${host.token};;
+      "token ") echo of-home;;
+      *) printf 'Logged in to host account %s (keyring)\\n- Active account: %s\\n' home true work false;;
+    esac`;
+  await writeFile(join(programs, "gh"), gh, { mode: 0o755 });
+  vi.stubEnv("PATH", `${programs}:${process.env["PATH"]}`);
+  await git(folder, "clone", "-q", host.pushUrl, ".");
+  await git(folder, "remote", "set-url", "origin", host.location);
+  const gateway = await startTestGateway({ catalogue: shellAgents() });
+  const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: folder });
+  await gateway.request("PATCH", `/api/v1/repositories/${repositoryId}`, { body: { ownLogin: host.location.replace(/\.git$/, "") } });
+  const created = await gateway.request("POST", "/api/v1/sessions", { body: { agentType: "shell", source: { repositoryId } } });
+  const { id } = (await created.json()) as Session;
+  const client = await gateway.connect();
+  await client.join(id);
+  await runShell(client, id, "echo login > login.js && git add . && git commit -qm Login");
+
+  const { page } = await openConsole(await useBrowser(), `${gateway.url}/s/${id}/changes`);
+  const dialog = page.getByRole("dialog");
+  await page.getByRole("button", { name: "Create pull request" }).click();
+  await dialog.getByLabel("Title").fill("Log in");
+  await dialog.getByRole("button", { name: "Create pull request" }).click();
+  const offer = dialog.getByRole("button", { name: "Use the account work" });
+  await offer.waitFor();
+  expect(host.repository.pulls).toEqual([]);
+  await offer.click();
+  await dialog.waitFor({ state: "detached" });
+  expect(host.repository.pulls).toMatchObject([{ title: "Log in" }]);
 });
