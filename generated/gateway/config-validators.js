@@ -81,6 +81,8 @@ const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
 
 const schema_3ee2a09774ee = {"type":"string","enum":["stdio","http","sse"]};
 
+const schema_497bc9de3d35 = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.conversation_started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.changes_discarded":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.changes_restored":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.files_lost":{"type":"object","properties":{"afterSeq":{"$ref":"spec://protocol/#/$defs/Count"},"lostEvents":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterSeq"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"isEmpty":{"type":"boolean"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"},"continues":{"type":"boolean"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"},"pause":{"type":"string","enum":["timed","held"]}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"host_grant.created":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"host_grant.deleted":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"pull_request.merged":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"},"isQueued":{"type":"boolean"}},"required":["number","commit","base","method","isQueued"]},"pull_request.auto_merge_enabled":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"}},"required":["number","commit","base","method"]},"pull_request.auto_merge_cancelled":{"type":"object","properties":{"number":{"type":"integer","minimum":1}},"required":["number"]},"pull_request.found":{"type":"object","properties":{"number":{"type":"integer","minimum":1}},"required":["number"]},"pull_request.replied":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"threadId":{"$ref":"spec://protocol/#/$defs/FeedbackId"}},"required":["number","threadId"]},"pull_request.thread_resolved":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"threadId":{"$ref":"spec://protocol/#/$defs/FeedbackId"}},"required":["number","threadId"]},"pull_request.review_requested":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"reviewers":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ReviewerName"}}},"required":["number","reviewers"]},"pull_request.checks_restarted":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"names":{"type":"array","items":{"type":"string"}}},"required":["number","commit","names"]},"pull_request.branch_deleted":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["number","commit","head"]},"branch.renamed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["name"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"review.created":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.ready":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.failed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.changed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.sent":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.retested":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.stopped":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.started":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.created":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"visitor.revoked":{"$ref":"spec://protocol/#/$defs/RoomTokenRevocation"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"storage.freed":{"type":"object","properties":{"freedBytes":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["freedBytes"]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.conversation_started","session.file_restored","session.file_saved","session.changes_discarded","session.changes_restored","session.files_lost","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","host_grant.created","host_grant.deleted","pull_request.proposed","pull_request.merged","pull_request.auto_merge_enabled","pull_request.auto_merge_cancelled","pull_request.found","pull_request.replied","pull_request.thread_resolved","pull_request.review_requested","pull_request.checks_restarted","pull_request.branch_deleted","branch.renamed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","review.created","review.ready","review.failed","review.changed","review.sent","review.retested","review.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","mcp_connection.started","mcp_connection.created","mcp_connection.deleted","member.erased","room.changed","room.deleted","visitor.revoked","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","storage.freed","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
+
 const schema_5696378187a1 = {"type":"string","enum":["INVALID_JSON","INVALID_MESSAGE","INVALID_REQUEST","METHOD_NOT_FOUND","REQUEST_CANCELLED","MESSAGE_TOO_LARGE","UNAUTHENTICATED","AUTH_FAILED","AUTH_TIMEOUT","AUTH_RATE_LIMITED","FORBIDDEN","STEP_UP_REQUIRED","RATE_LIMITED","PROTOCOL_VERSION_MISMATCH","SESSION_NOT_FOUND","SESSION_ARCHIVED","INVALID_STATE","TURN_IN_PROGRESS","NO_ACTIVE_TURN","QUESTION_NOT_FOUND","FILE_NOT_FOUND","ITERATION_NOT_FOUND","PATH_OUTSIDE_WORKSPACE","FILE_TOO_LARGE","RANGE_NOT_SATISFIABLE","QUOTA_EXCEEDED","UNSUPPORTED_MEDIA_TYPE","OBJECTS_UNAVAILABLE","QUEUE_FULL","TURN_NOT_QUEUED","TURN_STOPPED","TURN_TIMED_OUT","OUTPUT_INVALID","AGENT_NOT_FOUND","AGENT_UNAVAILABLE","AGENT_FAILED","UPSTREAM_TIMEOUT","GATEWAY_RESTARTED","INSUFFICIENT_CREDITS","BUDGET_EXCEEDED","ROOM_NOT_FOUND","ROOM_EXISTS","ROOM_FULL","JOIN_DENIED","EVENT_NOT_ALLOWED","VALIDATION_FAILED","MEMBER_NOT_FOUND","LAST_OWNER","TENANT_SUSPENDED","TENANT_ARCHIVED","NOT_FOUND","CONFLICT","VERSION_CONFLICT","PRECONDITION_FAILED","INTEGRATION_NOT_CONNECTED","INTEGRATION_REFUSED","INTEGRATION_UNAVAILABLE","CONFIG_UNAVAILABLE","COMPACTED","SLOW_CONSUMER","SHUTTING_DOWN","OWNER_UNAVAILABLE","OUTCOME_UNKNOWN","INTERNAL"]};
 
 const schema_7fd352cde3b9 = {"type":"object","properties":{"findings":{"type":"array","items":{"type":"object","properties":{"path":{"type":"string","minLength":1,"maxLength":1000},"line":{"type":"integer","minimum":1,"maximum":2147483647},"severity":{"type":"string","enum":["high","medium","low"]},"claim":{"type":"string","minLength":1,"maxLength":2000},"testPath":{"type":"string","minLength":1,"maxLength":1000}},"required":["path","severity","claim"]},"maxItems":20}},"required":["findings"]};
@@ -94,8 +96,6 @@ const schema_8a67a9fc4e37 = {"type":"string","enum":["tenant","sessions","sessio
 const schema_8fa8a6399e2a = {"type":"object","required":["type"],"properties":{"type":{"enum":["hello","input","call","abort","result","warn","health","processes","screen","process_result"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/HostHello"},{"$ref":"spec://protocol/#/$defs/HostInput"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostAbort"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostWarning"},{"$ref":"spec://protocol/#/$defs/HostHealth"},{"$ref":"spec://protocol/#/$defs/HostedProcesses"},{"$ref":"spec://protocol/#/$defs/HostedScreen"},{"$ref":"spec://protocol/#/$defs/HostProcessResult"}]};
 
 const schema_a1c15f938a10 = {"type":"string","enum":["merge","squash","rebase","fastForward"]};
-
-const schema_abf39ba766f8 = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.conversation_started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.changes_discarded":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.changes_restored":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.files_lost":{"type":"object","properties":{"afterSeq":{"$ref":"spec://protocol/#/$defs/Count"},"lostEvents":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterSeq"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"isEmpty":{"type":"boolean"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"},"continues":{"type":"boolean"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"},"pause":{"type":"string","enum":["timed","held"]}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"host_grant.created":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"host_grant.deleted":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"pull_request.merged":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"},"isQueued":{"type":"boolean"}},"required":["number","commit","base","method","isQueued"]},"pull_request.auto_merge_enabled":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"}},"required":["number","commit","base","method"]},"pull_request.auto_merge_cancelled":{"type":"object","properties":{"number":{"type":"integer","minimum":1}},"required":["number"]},"pull_request.replied":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"threadId":{"$ref":"spec://protocol/#/$defs/FeedbackId"}},"required":["number","threadId"]},"pull_request.thread_resolved":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"threadId":{"$ref":"spec://protocol/#/$defs/FeedbackId"}},"required":["number","threadId"]},"pull_request.review_requested":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"reviewers":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ReviewerName"}}},"required":["number","reviewers"]},"pull_request.checks_restarted":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"names":{"type":"array","items":{"type":"string"}}},"required":["number","commit","names"]},"pull_request.branch_deleted":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["number","commit","head"]},"branch.renamed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["name"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"review.created":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.ready":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.failed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.changed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.sent":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.retested":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.stopped":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.started":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.created":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"visitor.revoked":{"$ref":"spec://protocol/#/$defs/RoomTokenRevocation"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"storage.freed":{"type":"object","properties":{"freedBytes":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["freedBytes"]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.conversation_started","session.file_restored","session.file_saved","session.changes_discarded","session.changes_restored","session.files_lost","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","host_grant.created","host_grant.deleted","pull_request.proposed","pull_request.merged","pull_request.auto_merge_enabled","pull_request.auto_merge_cancelled","pull_request.replied","pull_request.thread_resolved","pull_request.review_requested","pull_request.checks_restarted","pull_request.branch_deleted","branch.renamed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","review.created","review.ready","review.failed","review.changed","review.sent","review.retested","review.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","mcp_connection.started","mcp_connection.created","mcp_connection.deleted","member.erased","room.changed","room.deleted","visitor.revoked","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","storage.freed","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
 
 const schema_b56c8e2457bd = {"type":"object","properties":{"runtime":{"type":"string","const":"demo"},"title":{"$ref":"spec://protocol/#/$defs/AgentTitle"},"description":{"type":"string","maxLength":1000},"startMs":{"type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"},"default":{"type":"boolean","default":false},"sandbox":{"anyOf":[{"$ref":"spec://protocol/#/$defs/AgentSandboxSettings"},{"type":"boolean"}]},"script":{"type":"string","enum":["echo","coding-agent"]}},"required":["runtime","script"]};
 
@@ -10102,7 +10102,7 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.access_changed"] === undefined) && (missing0 = "session.access_changed"))) || ((data["session.opened"] === undefined) && (missing0 = "session.opened"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.conversation_started"] === undefined) && (missing0 = "session.conversation_started"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.file_saved"] === undefined) && (missing0 = "session.file_saved"))) || ((data["session.changes_discarded"] === undefined) && (missing0 = "session.changes_discarded"))) || ((data["session.changes_restored"] === undefined) && (missing0 = "session.changes_restored"))) || ((data["session.files_lost"] === undefined) && (missing0 = "session.files_lost"))) || ((data["session.committed"] === undefined) && (missing0 = "session.committed"))) || ((data["session.branch_updated"] === undefined) && (missing0 = "session.branch_updated"))) || ((data["session.delivered"] === undefined) && (missing0 = "session.delivered"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["session.process_started"] === undefined) && (missing0 = "session.process_started"))) || ((data["session.process_removed"] === undefined) && (missing0 = "session.process_removed"))) || ((data["repository.created"] === undefined) && (missing0 = "repository.created"))) || ((data["repository.changed"] === undefined) && (missing0 = "repository.changed"))) || ((data["repository.deleted"] === undefined) && (missing0 = "repository.deleted"))) || ((data["permission_rule.created"] === undefined) && (missing0 = "permission_rule.created"))) || ((data["permission_rule.applied"] === undefined) && (missing0 = "permission_rule.applied"))) || ((data["permission_rule.deleted"] === undefined) && (missing0 = "permission_rule.deleted"))) || ((data["host_grant.created"] === undefined) && (missing0 = "host_grant.created"))) || ((data["host_grant.deleted"] === undefined) && (missing0 = "host_grant.deleted"))) || ((data["pull_request.proposed"] === undefined) && (missing0 = "pull_request.proposed"))) || ((data["pull_request.merged"] === undefined) && (missing0 = "pull_request.merged"))) || ((data["pull_request.auto_merge_enabled"] === undefined) && (missing0 = "pull_request.auto_merge_enabled"))) || ((data["pull_request.auto_merge_cancelled"] === undefined) && (missing0 = "pull_request.auto_merge_cancelled"))) || ((data["pull_request.replied"] === undefined) && (missing0 = "pull_request.replied"))) || ((data["pull_request.thread_resolved"] === undefined) && (missing0 = "pull_request.thread_resolved"))) || ((data["pull_request.review_requested"] === undefined) && (missing0 = "pull_request.review_requested"))) || ((data["pull_request.checks_restarted"] === undefined) && (missing0 = "pull_request.checks_restarted"))) || ((data["pull_request.branch_deleted"] === undefined) && (missing0 = "pull_request.branch_deleted"))) || ((data["branch.renamed"] === undefined) && (missing0 = "branch.renamed"))) || ((data["comparison.created"] === undefined) && (missing0 = "comparison.created"))) || ((data["comparison.ready"] === undefined) && (missing0 = "comparison.ready"))) || ((data["comparison.feedback_sent"] === undefined) && (missing0 = "comparison.feedback_sent"))) || ((data["comparison.retested"] === undefined) && (missing0 = "comparison.retested"))) || ((data["comparison.kept"] === undefined) && (missing0 = "comparison.kept"))) || ((data["comparison.stopped"] === undefined) && (missing0 = "comparison.stopped"))) || ((data["review.created"] === undefined) && (missing0 = "review.created"))) || ((data["review.ready"] === undefined) && (missing0 = "review.ready"))) || ((data["review.failed"] === undefined) && (missing0 = "review.failed"))) || ((data["review.changed"] === undefined) && (missing0 = "review.changed"))) || ((data["review.sent"] === undefined) && (missing0 = "review.sent"))) || ((data["review.retested"] === undefined) && (missing0 = "review.retested"))) || ((data["review.stopped"] === undefined) && (missing0 = "review.stopped"))) || ((data["agent.changed"] === undefined) && (missing0 = "agent.changed"))) || ((data["agent.deleted"] === undefined) && (missing0 = "agent.deleted"))) || ((data["mcp_server.changed"] === undefined) && (missing0 = "mcp_server.changed"))) || ((data["mcp_server.deleted"] === undefined) && (missing0 = "mcp_server.deleted"))) || ((data["mcp_connection.started"] === undefined) && (missing0 = "mcp_connection.started"))) || ((data["mcp_connection.created"] === undefined) && (missing0 = "mcp_connection.created"))) || ((data["mcp_connection.deleted"] === undefined) && (missing0 = "mcp_connection.deleted"))) || ((data["member.erased"] === undefined) && (missing0 = "member.erased"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["visitor.revoked"] === undefined) && (missing0 = "visitor.revoked"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["directory_user.created"] === undefined) && (missing0 = "directory_user.created"))) || ((data["directory_user.changed"] === undefined) && (missing0 = "directory_user.changed"))) || ((data["directory_user.deleted"] === undefined) && (missing0 = "directory_user.deleted"))) || ((data["directory_group.created"] === undefined) && (missing0 = "directory_group.created"))) || ((data["directory_group.changed"] === undefined) && (missing0 = "directory_group.changed"))) || ((data["directory_group.deleted"] === undefined) && (missing0 = "directory_group.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["personal_credential.changed"] === undefined) && (missing0 = "personal_credential.changed"))) || ((data["personal_credential.deleted"] === undefined) && (missing0 = "personal_credential.deleted"))) || ((data["personal_sign_in.started"] === undefined) && (missing0 = "personal_sign_in.started"))) || ((data["personal_sign_in.created"] === undefined) && (missing0 = "personal_sign_in.created"))) || ((data["personal_sign_in.deleted"] === undefined) && (missing0 = "personal_sign_in.deleted"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["storage.freed"] === undefined) && (missing0 = "storage.freed"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.held"] === undefined) && (missing0 = "automation_run.held"))) || ((data["automation_run.released"] === undefined) && (missing0 = "automation_run.released"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.posted"] === undefined) && (missing0 = "automation_run.posted"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
+if((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.access_changed"] === undefined) && (missing0 = "session.access_changed"))) || ((data["session.opened"] === undefined) && (missing0 = "session.opened"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.conversation_started"] === undefined) && (missing0 = "session.conversation_started"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.file_saved"] === undefined) && (missing0 = "session.file_saved"))) || ((data["session.changes_discarded"] === undefined) && (missing0 = "session.changes_discarded"))) || ((data["session.changes_restored"] === undefined) && (missing0 = "session.changes_restored"))) || ((data["session.files_lost"] === undefined) && (missing0 = "session.files_lost"))) || ((data["session.committed"] === undefined) && (missing0 = "session.committed"))) || ((data["session.branch_updated"] === undefined) && (missing0 = "session.branch_updated"))) || ((data["session.delivered"] === undefined) && (missing0 = "session.delivered"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["session.process_started"] === undefined) && (missing0 = "session.process_started"))) || ((data["session.process_removed"] === undefined) && (missing0 = "session.process_removed"))) || ((data["repository.created"] === undefined) && (missing0 = "repository.created"))) || ((data["repository.changed"] === undefined) && (missing0 = "repository.changed"))) || ((data["repository.deleted"] === undefined) && (missing0 = "repository.deleted"))) || ((data["permission_rule.created"] === undefined) && (missing0 = "permission_rule.created"))) || ((data["permission_rule.applied"] === undefined) && (missing0 = "permission_rule.applied"))) || ((data["permission_rule.deleted"] === undefined) && (missing0 = "permission_rule.deleted"))) || ((data["host_grant.created"] === undefined) && (missing0 = "host_grant.created"))) || ((data["host_grant.deleted"] === undefined) && (missing0 = "host_grant.deleted"))) || ((data["pull_request.proposed"] === undefined) && (missing0 = "pull_request.proposed"))) || ((data["pull_request.merged"] === undefined) && (missing0 = "pull_request.merged"))) || ((data["pull_request.auto_merge_enabled"] === undefined) && (missing0 = "pull_request.auto_merge_enabled"))) || ((data["pull_request.auto_merge_cancelled"] === undefined) && (missing0 = "pull_request.auto_merge_cancelled"))) || ((data["pull_request.found"] === undefined) && (missing0 = "pull_request.found"))) || ((data["pull_request.replied"] === undefined) && (missing0 = "pull_request.replied"))) || ((data["pull_request.thread_resolved"] === undefined) && (missing0 = "pull_request.thread_resolved"))) || ((data["pull_request.review_requested"] === undefined) && (missing0 = "pull_request.review_requested"))) || ((data["pull_request.checks_restarted"] === undefined) && (missing0 = "pull_request.checks_restarted"))) || ((data["pull_request.branch_deleted"] === undefined) && (missing0 = "pull_request.branch_deleted"))) || ((data["branch.renamed"] === undefined) && (missing0 = "branch.renamed"))) || ((data["comparison.created"] === undefined) && (missing0 = "comparison.created"))) || ((data["comparison.ready"] === undefined) && (missing0 = "comparison.ready"))) || ((data["comparison.feedback_sent"] === undefined) && (missing0 = "comparison.feedback_sent"))) || ((data["comparison.retested"] === undefined) && (missing0 = "comparison.retested"))) || ((data["comparison.kept"] === undefined) && (missing0 = "comparison.kept"))) || ((data["comparison.stopped"] === undefined) && (missing0 = "comparison.stopped"))) || ((data["review.created"] === undefined) && (missing0 = "review.created"))) || ((data["review.ready"] === undefined) && (missing0 = "review.ready"))) || ((data["review.failed"] === undefined) && (missing0 = "review.failed"))) || ((data["review.changed"] === undefined) && (missing0 = "review.changed"))) || ((data["review.sent"] === undefined) && (missing0 = "review.sent"))) || ((data["review.retested"] === undefined) && (missing0 = "review.retested"))) || ((data["review.stopped"] === undefined) && (missing0 = "review.stopped"))) || ((data["agent.changed"] === undefined) && (missing0 = "agent.changed"))) || ((data["agent.deleted"] === undefined) && (missing0 = "agent.deleted"))) || ((data["mcp_server.changed"] === undefined) && (missing0 = "mcp_server.changed"))) || ((data["mcp_server.deleted"] === undefined) && (missing0 = "mcp_server.deleted"))) || ((data["mcp_connection.started"] === undefined) && (missing0 = "mcp_connection.started"))) || ((data["mcp_connection.created"] === undefined) && (missing0 = "mcp_connection.created"))) || ((data["mcp_connection.deleted"] === undefined) && (missing0 = "mcp_connection.deleted"))) || ((data["member.erased"] === undefined) && (missing0 = "member.erased"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["visitor.revoked"] === undefined) && (missing0 = "visitor.revoked"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["directory_user.created"] === undefined) && (missing0 = "directory_user.created"))) || ((data["directory_user.changed"] === undefined) && (missing0 = "directory_user.changed"))) || ((data["directory_user.deleted"] === undefined) && (missing0 = "directory_user.deleted"))) || ((data["directory_group.created"] === undefined) && (missing0 = "directory_group.created"))) || ((data["directory_group.changed"] === undefined) && (missing0 = "directory_group.changed"))) || ((data["directory_group.deleted"] === undefined) && (missing0 = "directory_group.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["personal_credential.changed"] === undefined) && (missing0 = "personal_credential.changed"))) || ((data["personal_credential.deleted"] === undefined) && (missing0 = "personal_credential.deleted"))) || ((data["personal_sign_in.started"] === undefined) && (missing0 = "personal_sign_in.started"))) || ((data["personal_sign_in.created"] === undefined) && (missing0 = "personal_sign_in.created"))) || ((data["personal_sign_in.deleted"] === undefined) && (missing0 = "personal_sign_in.deleted"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["storage.freed"] === undefined) && (missing0 = "storage.freed"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.held"] === undefined) && (missing0 = "automation_run.held"))) || ((data["automation_run.released"] === undefined) && (missing0 = "automation_run.released"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.posted"] === undefined) && (missing0 = "automation_run.posted"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
 validate_whole_JournalData.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -10864,7 +10864,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delive
 return false;
 }
 if(!((((data35 === "branch") || (data35 === "merge")) || (data35 === "apply")) || (data35 === "push"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_abf39ba766f8.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_497bc9de3d35.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid30 = _errs88 === errors;
@@ -11151,7 +11151,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed
 return false;
 }
 if(!((((data48 === "end_turn") || (data48 === "max_tokens")) || (data48 === "max_turn_requests")) || (data48 === "refusal"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_abf39ba766f8.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_497bc9de3d35.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid41 = _errs121 === errors;
@@ -11377,7 +11377,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/pa
 return false;
 }
 if(!((data60 === "timed") || (data60 === "held"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/pause",schemaPath:"#/properties/turn.failed/properties/pause/enum",keyword:"enum",params:{allowedValues: schema_abf39ba766f8.properties["turn.failed"].properties.pause.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/pause",schemaPath:"#/properties/turn.failed/properties/pause/enum",keyword:"enum",params:{allowedValues: schema_497bc9de3d35.properties["turn.failed"].properties.pause.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid47 = _errs147 === errors;
@@ -13370,14 +13370,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["pull_request.replied"] !== undefined){
-let data164 = data["pull_request.replied"];
+if(data["pull_request.found"] !== undefined){
+let data164 = data["pull_request.found"];
 const _errs367 = errors;
 if(errors === _errs367){
 if(data164 && typeof data164 == "object" && !Array.isArray(data164)){
 let missing42;
-if(((data164.number === undefined) && (missing42 = "number")) || ((data164.threadId === undefined) && (missing42 = "threadId"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.replied",schemaPath:"#/properties/pull_request.replied/required",keyword:"required",params:{missingProperty: missing42},message:"must have required property '"+missing42+"'"}];
+if((data164.number === undefined) && (missing42 = "number")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.found",schemaPath:"#/properties/pull_request.found/required",keyword:"required",params:{missingProperty: missing42},message:"must have required property '"+missing42+"'"}];
 return false;
 }
 else {
@@ -13385,49 +13385,22 @@ if(data164.number !== undefined){
 let data165 = data164.number;
 const _errs369 = errors;
 if(!(((typeof data165 == "number") && (!(data165 % 1) && !isNaN(data165))) && (isFinite(data165)))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.replied/number",schemaPath:"#/properties/pull_request.replied/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.found/number",schemaPath:"#/properties/pull_request.found/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs369){
 if((typeof data165 == "number") && (isFinite(data165))){
 if(data165 < 1 || isNaN(data165)){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.replied/number",schemaPath:"#/properties/pull_request.replied/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.found/number",schemaPath:"#/properties/pull_request.found/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-var valid103 = _errs369 === errors;
-}
-else {
-var valid103 = true;
-}
-if(valid103){
-if(data164.threadId !== undefined){
-let data166 = data164.threadId;
-const _errs371 = errors;
-const _errs372 = errors;
-if(errors === _errs372){
-if(typeof data166 === "string"){
-if(!pattern_33e7e49a4ba8.test(data166)){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.replied/threadId",schemaPath:"spec://protocol/#/$defs/FeedbackId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{12}$\""}];
-return false;
-}
-}
-else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.replied/threadId",schemaPath:"spec://protocol/#/$defs/FeedbackId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid103 = _errs371 === errors;
-}
-else {
-var valid103 = true;
-}
 }
 }
 }
 else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.replied",schemaPath:"#/properties/pull_request.replied/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.found",schemaPath:"#/properties/pull_request.found/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13437,45 +13410,112 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["pull_request.thread_resolved"] !== undefined){
-let data167 = data["pull_request.thread_resolved"];
-const _errs374 = errors;
-if(errors === _errs374){
-if(data167 && typeof data167 == "object" && !Array.isArray(data167)){
+if(data["pull_request.replied"] !== undefined){
+let data166 = data["pull_request.replied"];
+const _errs371 = errors;
+if(errors === _errs371){
+if(data166 && typeof data166 == "object" && !Array.isArray(data166)){
 let missing43;
-if(((data167.number === undefined) && (missing43 = "number")) || ((data167.threadId === undefined) && (missing43 = "threadId"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.thread_resolved",schemaPath:"#/properties/pull_request.thread_resolved/required",keyword:"required",params:{missingProperty: missing43},message:"must have required property '"+missing43+"'"}];
+if(((data166.number === undefined) && (missing43 = "number")) || ((data166.threadId === undefined) && (missing43 = "threadId"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.replied",schemaPath:"#/properties/pull_request.replied/required",keyword:"required",params:{missingProperty: missing43},message:"must have required property '"+missing43+"'"}];
 return false;
 }
 else {
-if(data167.number !== undefined){
-let data168 = data167.number;
+if(data166.number !== undefined){
+let data167 = data166.number;
+const _errs373 = errors;
+if(!(((typeof data167 == "number") && (!(data167 % 1) && !isNaN(data167))) && (isFinite(data167)))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.replied/number",schemaPath:"#/properties/pull_request.replied/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs373){
+if((typeof data167 == "number") && (isFinite(data167))){
+if(data167 < 1 || isNaN(data167)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.replied/number",schemaPath:"#/properties/pull_request.replied/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+var valid104 = _errs373 === errors;
+}
+else {
+var valid104 = true;
+}
+if(valid104){
+if(data166.threadId !== undefined){
+let data168 = data166.threadId;
+const _errs375 = errors;
 const _errs376 = errors;
-if(!(((typeof data168 == "number") && (!(data168 % 1) && !isNaN(data168))) && (isFinite(data168)))){
+if(errors === _errs376){
+if(typeof data168 === "string"){
+if(!pattern_33e7e49a4ba8.test(data168)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.replied/threadId",schemaPath:"spec://protocol/#/$defs/FeedbackId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{12}$\""}];
+return false;
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.replied/threadId",schemaPath:"spec://protocol/#/$defs/FeedbackId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid104 = _errs375 === errors;
+}
+else {
+var valid104 = true;
+}
+}
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.replied",schemaPath:"#/properties/pull_request.replied/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs371 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["pull_request.thread_resolved"] !== undefined){
+let data169 = data["pull_request.thread_resolved"];
+const _errs378 = errors;
+if(errors === _errs378){
+if(data169 && typeof data169 == "object" && !Array.isArray(data169)){
+let missing44;
+if(((data169.number === undefined) && (missing44 = "number")) || ((data169.threadId === undefined) && (missing44 = "threadId"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.thread_resolved",schemaPath:"#/properties/pull_request.thread_resolved/required",keyword:"required",params:{missingProperty: missing44},message:"must have required property '"+missing44+"'"}];
+return false;
+}
+else {
+if(data169.number !== undefined){
+let data170 = data169.number;
+const _errs380 = errors;
+if(!(((typeof data170 == "number") && (!(data170 % 1) && !isNaN(data170))) && (isFinite(data170)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.thread_resolved/number",schemaPath:"#/properties/pull_request.thread_resolved/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs376){
-if((typeof data168 == "number") && (isFinite(data168))){
-if(data168 < 1 || isNaN(data168)){
+if(errors === _errs380){
+if((typeof data170 == "number") && (isFinite(data170))){
+if(data170 < 1 || isNaN(data170)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.thread_resolved/number",schemaPath:"#/properties/pull_request.thread_resolved/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-var valid105 = _errs376 === errors;
+var valid106 = _errs380 === errors;
 }
 else {
-var valid105 = true;
+var valid106 = true;
 }
-if(valid105){
-if(data167.threadId !== undefined){
-let data169 = data167.threadId;
-const _errs378 = errors;
-const _errs379 = errors;
-if(errors === _errs379){
-if(typeof data169 === "string"){
-if(!pattern_33e7e49a4ba8.test(data169)){
+if(valid106){
+if(data169.threadId !== undefined){
+let data171 = data169.threadId;
+const _errs382 = errors;
+const _errs383 = errors;
+if(errors === _errs383){
+if(typeof data171 === "string"){
+if(!pattern_33e7e49a4ba8.test(data171)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.thread_resolved/threadId",schemaPath:"spec://protocol/#/$defs/FeedbackId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{12}$\""}];
 return false;
 }
@@ -13485,10 +13525,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.t
 return false;
 }
 }
-var valid105 = _errs378 === errors;
+var valid106 = _errs382 === errors;
 }
 else {
-var valid105 = true;
+var valid106 = true;
 }
 }
 }
@@ -13498,63 +13538,63 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.t
 return false;
 }
 }
-var valid0 = _errs374 === errors;
+var valid0 = _errs378 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["pull_request.review_requested"] !== undefined){
-let data170 = data["pull_request.review_requested"];
-const _errs381 = errors;
-if(errors === _errs381){
-if(data170 && typeof data170 == "object" && !Array.isArray(data170)){
-let missing44;
-if(((data170.number === undefined) && (missing44 = "number")) || ((data170.reviewers === undefined) && (missing44 = "reviewers"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.review_requested",schemaPath:"#/properties/pull_request.review_requested/required",keyword:"required",params:{missingProperty: missing44},message:"must have required property '"+missing44+"'"}];
+let data172 = data["pull_request.review_requested"];
+const _errs385 = errors;
+if(errors === _errs385){
+if(data172 && typeof data172 == "object" && !Array.isArray(data172)){
+let missing45;
+if(((data172.number === undefined) && (missing45 = "number")) || ((data172.reviewers === undefined) && (missing45 = "reviewers"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.review_requested",schemaPath:"#/properties/pull_request.review_requested/required",keyword:"required",params:{missingProperty: missing45},message:"must have required property '"+missing45+"'"}];
 return false;
 }
 else {
-if(data170.number !== undefined){
-let data171 = data170.number;
-const _errs383 = errors;
-if(!(((typeof data171 == "number") && (!(data171 % 1) && !isNaN(data171))) && (isFinite(data171)))){
+if(data172.number !== undefined){
+let data173 = data172.number;
+const _errs387 = errors;
+if(!(((typeof data173 == "number") && (!(data173 % 1) && !isNaN(data173))) && (isFinite(data173)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.review_requested/number",schemaPath:"#/properties/pull_request.review_requested/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs383){
-if((typeof data171 == "number") && (isFinite(data171))){
-if(data171 < 1 || isNaN(data171)){
+if(errors === _errs387){
+if((typeof data173 == "number") && (isFinite(data173))){
+if(data173 < 1 || isNaN(data173)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.review_requested/number",schemaPath:"#/properties/pull_request.review_requested/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-var valid107 = _errs383 === errors;
+var valid108 = _errs387 === errors;
 }
 else {
-var valid107 = true;
-}
-if(valid107){
-if(data170.reviewers !== undefined){
-let data172 = data170.reviewers;
-const _errs385 = errors;
-if(errors === _errs385){
-if(Array.isArray(data172)){
 var valid108 = true;
-const len0 = data172.length;
+}
+if(valid108){
+if(data172.reviewers !== undefined){
+let data174 = data172.reviewers;
+const _errs389 = errors;
+if(errors === _errs389){
+if(Array.isArray(data174)){
+var valid109 = true;
+const len0 = data174.length;
 for(let i0=0; i0<len0; i0++){
-let data173 = data172[i0];
-const _errs387 = errors;
-const _errs388 = errors;
-if(errors === _errs388){
-if(typeof data173 === "string"){
-if(data173.length > 255 && func_0044e423799d(data173) > 255){
+let data175 = data174[i0];
+const _errs391 = errors;
+const _errs392 = errors;
+if(errors === _errs392){
+if(typeof data175 === "string"){
+if(data175.length > 255 && func_0044e423799d(data175) > 255){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.review_requested/reviewers/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(!pattern_687decad65c9.test(data173)){
+if(!pattern_687decad65c9.test(data175)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.review_requested/reviewers/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[^\\s/]+(/[^\\s/]+)?$\""}];
 return false;
 }
@@ -13565,8 +13605,8 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.r
 return false;
 }
 }
-var valid108 = _errs387 === errors;
-if(!valid108){
+var valid109 = _errs391 === errors;
+if(!valid109){
 break;
 }
 }
@@ -13576,10 +13616,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.r
 return false;
 }
 }
-var valid107 = _errs385 === errors;
+var valid108 = _errs389 === errors;
 }
 else {
-var valid107 = true;
+var valid108 = true;
 }
 }
 }
@@ -13589,51 +13629,51 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.r
 return false;
 }
 }
-var valid0 = _errs381 === errors;
+var valid0 = _errs385 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["pull_request.checks_restarted"] !== undefined){
-let data174 = data["pull_request.checks_restarted"];
-const _errs390 = errors;
-if(errors === _errs390){
-if(data174 && typeof data174 == "object" && !Array.isArray(data174)){
-let missing45;
-if((((data174.number === undefined) && (missing45 = "number")) || ((data174.commit === undefined) && (missing45 = "commit"))) || ((data174.names === undefined) && (missing45 = "names"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.checks_restarted",schemaPath:"#/properties/pull_request.checks_restarted/required",keyword:"required",params:{missingProperty: missing45},message:"must have required property '"+missing45+"'"}];
+let data176 = data["pull_request.checks_restarted"];
+const _errs394 = errors;
+if(errors === _errs394){
+if(data176 && typeof data176 == "object" && !Array.isArray(data176)){
+let missing46;
+if((((data176.number === undefined) && (missing46 = "number")) || ((data176.commit === undefined) && (missing46 = "commit"))) || ((data176.names === undefined) && (missing46 = "names"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.checks_restarted",schemaPath:"#/properties/pull_request.checks_restarted/required",keyword:"required",params:{missingProperty: missing46},message:"must have required property '"+missing46+"'"}];
 return false;
 }
 else {
-if(data174.number !== undefined){
-let data175 = data174.number;
-const _errs392 = errors;
-if(!(((typeof data175 == "number") && (!(data175 % 1) && !isNaN(data175))) && (isFinite(data175)))){
+if(data176.number !== undefined){
+let data177 = data176.number;
+const _errs396 = errors;
+if(!(((typeof data177 == "number") && (!(data177 % 1) && !isNaN(data177))) && (isFinite(data177)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.checks_restarted/number",schemaPath:"#/properties/pull_request.checks_restarted/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs392){
-if((typeof data175 == "number") && (isFinite(data175))){
-if(data175 < 1 || isNaN(data175)){
+if(errors === _errs396){
+if((typeof data177 == "number") && (isFinite(data177))){
+if(data177 < 1 || isNaN(data177)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.checks_restarted/number",schemaPath:"#/properties/pull_request.checks_restarted/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-var valid110 = _errs392 === errors;
+var valid111 = _errs396 === errors;
 }
 else {
-var valid110 = true;
+var valid111 = true;
 }
-if(valid110){
-if(data174.commit !== undefined){
-let data176 = data174.commit;
-const _errs394 = errors;
-const _errs395 = errors;
-if(errors === _errs395){
-if(typeof data176 === "string"){
-if(!pattern_1401a3e7c43e.test(data176)){
+if(valid111){
+if(data176.commit !== undefined){
+let data178 = data176.commit;
+const _errs398 = errors;
+const _errs399 = errors;
+if(errors === _errs399){
+if(typeof data178 === "string"){
+if(!pattern_1401a3e7c43e.test(data178)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.checks_restarted/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -13643,27 +13683,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.c
 return false;
 }
 }
-var valid110 = _errs394 === errors;
+var valid111 = _errs398 === errors;
 }
 else {
-var valid110 = true;
+var valid111 = true;
 }
-if(valid110){
-if(data174.names !== undefined){
-let data177 = data174.names;
-const _errs397 = errors;
-if(errors === _errs397){
-if(Array.isArray(data177)){
-var valid112 = true;
-const len1 = data177.length;
+if(valid111){
+if(data176.names !== undefined){
+let data179 = data176.names;
+const _errs401 = errors;
+if(errors === _errs401){
+if(Array.isArray(data179)){
+var valid113 = true;
+const len1 = data179.length;
 for(let i1=0; i1<len1; i1++){
-const _errs399 = errors;
-if(typeof data177[i1] !== "string"){
+const _errs403 = errors;
+if(typeof data179[i1] !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.checks_restarted/names/" + i1,schemaPath:"#/properties/pull_request.checks_restarted/properties/names/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid112 = _errs399 === errors;
-if(!valid112){
+var valid113 = _errs403 === errors;
+if(!valid113){
 break;
 }
 }
@@ -13673,10 +13713,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.c
 return false;
 }
 }
-var valid110 = _errs397 === errors;
+var valid111 = _errs401 === errors;
 }
 else {
-var valid110 = true;
+var valid111 = true;
 }
 }
 }
@@ -13687,51 +13727,51 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.c
 return false;
 }
 }
-var valid0 = _errs390 === errors;
+var valid0 = _errs394 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["pull_request.branch_deleted"] !== undefined){
-let data179 = data["pull_request.branch_deleted"];
-const _errs401 = errors;
-if(errors === _errs401){
-if(data179 && typeof data179 == "object" && !Array.isArray(data179)){
-let missing46;
-if((((data179.number === undefined) && (missing46 = "number")) || ((data179.commit === undefined) && (missing46 = "commit"))) || ((data179.head === undefined) && (missing46 = "head"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.branch_deleted",schemaPath:"#/properties/pull_request.branch_deleted/required",keyword:"required",params:{missingProperty: missing46},message:"must have required property '"+missing46+"'"}];
+let data181 = data["pull_request.branch_deleted"];
+const _errs405 = errors;
+if(errors === _errs405){
+if(data181 && typeof data181 == "object" && !Array.isArray(data181)){
+let missing47;
+if((((data181.number === undefined) && (missing47 = "number")) || ((data181.commit === undefined) && (missing47 = "commit"))) || ((data181.head === undefined) && (missing47 = "head"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.branch_deleted",schemaPath:"#/properties/pull_request.branch_deleted/required",keyword:"required",params:{missingProperty: missing47},message:"must have required property '"+missing47+"'"}];
 return false;
 }
 else {
-if(data179.number !== undefined){
-let data180 = data179.number;
-const _errs403 = errors;
-if(!(((typeof data180 == "number") && (!(data180 % 1) && !isNaN(data180))) && (isFinite(data180)))){
+if(data181.number !== undefined){
+let data182 = data181.number;
+const _errs407 = errors;
+if(!(((typeof data182 == "number") && (!(data182 % 1) && !isNaN(data182))) && (isFinite(data182)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.branch_deleted/number",schemaPath:"#/properties/pull_request.branch_deleted/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs403){
-if((typeof data180 == "number") && (isFinite(data180))){
-if(data180 < 1 || isNaN(data180)){
+if(errors === _errs407){
+if((typeof data182 == "number") && (isFinite(data182))){
+if(data182 < 1 || isNaN(data182)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.branch_deleted/number",schemaPath:"#/properties/pull_request.branch_deleted/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-var valid113 = _errs403 === errors;
+var valid114 = _errs407 === errors;
 }
 else {
-var valid113 = true;
+var valid114 = true;
 }
-if(valid113){
-if(data179.commit !== undefined){
-let data181 = data179.commit;
-const _errs405 = errors;
-const _errs406 = errors;
-if(errors === _errs406){
-if(typeof data181 === "string"){
-if(!pattern_1401a3e7c43e.test(data181)){
+if(valid114){
+if(data181.commit !== undefined){
+let data183 = data181.commit;
+const _errs409 = errors;
+const _errs410 = errors;
+if(errors === _errs410){
+if(typeof data183 === "string"){
+if(!pattern_1401a3e7c43e.test(data183)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.branch_deleted/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -13741,29 +13781,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.b
 return false;
 }
 }
-var valid113 = _errs405 === errors;
+var valid114 = _errs409 === errors;
 }
 else {
-var valid113 = true;
+var valid114 = true;
 }
-if(valid113){
-if(data179.head !== undefined){
-let data182 = data179.head;
-const _errs408 = errors;
-const _errs409 = errors;
-if(errors === _errs409){
-if(typeof data182 === "string"){
-if(data182.length > 250 && func_0044e423799d(data182) > 250){
+if(valid114){
+if(data181.head !== undefined){
+let data184 = data181.head;
+const _errs412 = errors;
+const _errs413 = errors;
+if(errors === _errs413){
+if(typeof data184 === "string"){
+if(data184.length > 250 && func_0044e423799d(data184) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.branch_deleted/head",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data182.length < 1){
+if(data184.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.branch_deleted/head",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data182)){
+if(!pattern_4ba7c4dde302.test(data184)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.branch_deleted/head",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -13775,10 +13815,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.b
 return false;
 }
 }
-var valid113 = _errs408 === errors;
+var valid114 = _errs412 === errors;
 }
 else {
-var valid113 = true;
+var valid114 = true;
 }
 }
 }
@@ -13789,39 +13829,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.b
 return false;
 }
 }
-var valid0 = _errs401 === errors;
+var valid0 = _errs405 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["branch.renamed"] !== undefined){
-let data183 = data["branch.renamed"];
-const _errs411 = errors;
-if(errors === _errs411){
-if(data183 && typeof data183 == "object" && !Array.isArray(data183)){
-let missing47;
-if((data183.name === undefined) && (missing47 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed",schemaPath:"#/properties/branch.renamed/required",keyword:"required",params:{missingProperty: missing47},message:"must have required property '"+missing47+"'"}];
+let data185 = data["branch.renamed"];
+const _errs415 = errors;
+if(errors === _errs415){
+if(data185 && typeof data185 == "object" && !Array.isArray(data185)){
+let missing48;
+if((data185.name === undefined) && (missing48 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed",schemaPath:"#/properties/branch.renamed/required",keyword:"required",params:{missingProperty: missing48},message:"must have required property '"+missing48+"'"}];
 return false;
 }
 else {
-if(data183.name !== undefined){
-let data184 = data183.name;
-const _errs414 = errors;
-if(errors === _errs414){
-if(typeof data184 === "string"){
-if(data184.length > 250 && func_0044e423799d(data184) > 250){
+if(data185.name !== undefined){
+let data186 = data185.name;
+const _errs418 = errors;
+if(errors === _errs418){
+if(typeof data186 === "string"){
+if(data186.length > 250 && func_0044e423799d(data186) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data184.length < 1){
+if(data186.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data184)){
+if(!pattern_4ba7c4dde302.test(data186)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -13841,64 +13881,16 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed
 return false;
 }
 }
-var valid0 = _errs411 === errors;
+var valid0 = _errs415 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["comparison.created"] !== undefined){
-const _errs416 = errors;
+const _errs420 = errors;
 if(!(validate_type_ComparisonEntry(data["comparison.created"], {instancePath:instancePath+"/comparison.created",parentData:data,parentDataProperty:"comparison.created",rootData}))){
 vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs416 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.ready"] !== undefined){
-const _errs417 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.ready"], {instancePath:instancePath+"/comparison.ready",parentData:data,parentDataProperty:"comparison.ready",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs417 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.feedback_sent"] !== undefined){
-const _errs418 = errors;
-if(!(validate_type_AttemptEntry(data["comparison.feedback_sent"], {instancePath:instancePath+"/comparison.feedback_sent",parentData:data,parentDataProperty:"comparison.feedback_sent",rootData}))){
-vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs418 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.retested"] !== undefined){
-const _errs419 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.retested"], {instancePath:instancePath+"/comparison.retested",parentData:data,parentDataProperty:"comparison.retested",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs419 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.kept"] !== undefined){
-const _errs420 = errors;
-if(!(validate_type_AttemptEntry(data["comparison.kept"], {instancePath:instancePath+"/comparison.kept",parentData:data,parentDataProperty:"comparison.kept",rootData}))){
-vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs420 === errors;
@@ -13907,9 +13899,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comparison.stopped"] !== undefined){
+if(data["comparison.ready"] !== undefined){
 const _errs421 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.stopped"], {instancePath:instancePath+"/comparison.stopped",parentData:data,parentDataProperty:"comparison.stopped",rootData}))){
+if(!(validate_type_ComparisonEntry(data["comparison.ready"], {instancePath:instancePath+"/comparison.ready",parentData:data,parentDataProperty:"comparison.ready",rootData}))){
 vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
@@ -13919,10 +13911,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.created"] !== undefined){
+if(data["comparison.feedback_sent"] !== undefined){
 const _errs422 = errors;
-if(!(validate_type_ReviewEntry(data["review.created"], {instancePath:instancePath+"/review.created",parentData:data,parentDataProperty:"review.created",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_AttemptEntry(data["comparison.feedback_sent"], {instancePath:instancePath+"/comparison.feedback_sent",parentData:data,parentDataProperty:"comparison.feedback_sent",rootData}))){
+vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs422 === errors;
@@ -13931,10 +13923,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.ready"] !== undefined){
+if(data["comparison.retested"] !== undefined){
 const _errs423 = errors;
-if(!(validate_type_ReviewEntry(data["review.ready"], {instancePath:instancePath+"/review.ready",parentData:data,parentDataProperty:"review.ready",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_ComparisonEntry(data["comparison.retested"], {instancePath:instancePath+"/comparison.retested",parentData:data,parentDataProperty:"comparison.retested",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs423 === errors;
@@ -13943,10 +13935,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.failed"] !== undefined){
+if(data["comparison.kept"] !== undefined){
 const _errs424 = errors;
-if(!(validate_type_ReviewEntry(data["review.failed"], {instancePath:instancePath+"/review.failed",parentData:data,parentDataProperty:"review.failed",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_AttemptEntry(data["comparison.kept"], {instancePath:instancePath+"/comparison.kept",parentData:data,parentDataProperty:"comparison.kept",rootData}))){
+vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs424 === errors;
@@ -13955,10 +13947,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.changed"] !== undefined){
+if(data["comparison.stopped"] !== undefined){
 const _errs425 = errors;
-if(!(validate_type_ReviewEntry(data["review.changed"], {instancePath:instancePath+"/review.changed",parentData:data,parentDataProperty:"review.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_ComparisonEntry(data["comparison.stopped"], {instancePath:instancePath+"/comparison.stopped",parentData:data,parentDataProperty:"comparison.stopped",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs425 === errors;
@@ -13967,9 +13959,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.sent"] !== undefined){
+if(data["review.created"] !== undefined){
 const _errs426 = errors;
-if(!(validate_type_ReviewEntry(data["review.sent"], {instancePath:instancePath+"/review.sent",parentData:data,parentDataProperty:"review.sent",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.created"], {instancePath:instancePath+"/review.created",parentData:data,parentDataProperty:"review.created",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -13979,9 +13971,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.retested"] !== undefined){
+if(data["review.ready"] !== undefined){
 const _errs427 = errors;
-if(!(validate_type_ReviewEntry(data["review.retested"], {instancePath:instancePath+"/review.retested",parentData:data,parentDataProperty:"review.retested",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.ready"], {instancePath:instancePath+"/review.ready",parentData:data,parentDataProperty:"review.ready",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -13991,9 +13983,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.stopped"] !== undefined){
+if(data["review.failed"] !== undefined){
 const _errs428 = errors;
-if(!(validate_type_ReviewEntry(data["review.stopped"], {instancePath:instancePath+"/review.stopped",parentData:data,parentDataProperty:"review.stopped",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.failed"], {instancePath:instancePath+"/review.failed",parentData:data,parentDataProperty:"review.failed",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -14003,33 +13995,81 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["agent.changed"] !== undefined){
-let data198 = data["agent.changed"];
+if(data["review.changed"] !== undefined){
 const _errs429 = errors;
-if(errors === _errs429){
-if(data198 && typeof data198 == "object" && !Array.isArray(data198)){
-let missing48;
-if((data198.agentType === undefined) && (missing48 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed",schemaPath:"#/properties/agent.changed/required",keyword:"required",params:{missingProperty: missing48},message:"must have required property '"+missing48+"'"}];
+if(!(validate_type_ReviewEntry(data["review.changed"], {instancePath:instancePath+"/review.changed",parentData:data,parentDataProperty:"review.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs429 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.sent"] !== undefined){
+const _errs430 = errors;
+if(!(validate_type_ReviewEntry(data["review.sent"], {instancePath:instancePath+"/review.sent",parentData:data,parentDataProperty:"review.sent",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs430 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.retested"] !== undefined){
+const _errs431 = errors;
+if(!(validate_type_ReviewEntry(data["review.retested"], {instancePath:instancePath+"/review.retested",parentData:data,parentDataProperty:"review.retested",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs431 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.stopped"] !== undefined){
+const _errs432 = errors;
+if(!(validate_type_ReviewEntry(data["review.stopped"], {instancePath:instancePath+"/review.stopped",parentData:data,parentDataProperty:"review.stopped",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs432 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["agent.changed"] !== undefined){
+let data200 = data["agent.changed"];
+const _errs433 = errors;
+if(errors === _errs433){
+if(data200 && typeof data200 == "object" && !Array.isArray(data200)){
+let missing49;
+if((data200.agentType === undefined) && (missing49 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed",schemaPath:"#/properties/agent.changed/required",keyword:"required",params:{missingProperty: missing49},message:"must have required property '"+missing49+"'"}];
 return false;
 }
 else {
-if(data198.agentType !== undefined){
-let data199 = data198.agentType;
-const _errs432 = errors;
-if(errors === _errs432){
-if(typeof data199 === "string"){
-if(data199.length > 64 && func_0044e423799d(data199) > 64){
+if(data200.agentType !== undefined){
+let data201 = data200.agentType;
+const _errs436 = errors;
+if(errors === _errs436){
+if(typeof data201 === "string"){
+if(data201.length > 64 && func_0044e423799d(data201) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data199.length < 1){
+if(data201.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data199)){
+if(!pattern_2cc762e757a6.test(data201)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -14049,39 +14089,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed"
 return false;
 }
 }
-var valid0 = _errs429 === errors;
+var valid0 = _errs433 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["agent.deleted"] !== undefined){
-let data200 = data["agent.deleted"];
-const _errs434 = errors;
-if(errors === _errs434){
-if(data200 && typeof data200 == "object" && !Array.isArray(data200)){
-let missing49;
-if((data200.agentType === undefined) && (missing49 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted",schemaPath:"#/properties/agent.deleted/required",keyword:"required",params:{missingProperty: missing49},message:"must have required property '"+missing49+"'"}];
+let data202 = data["agent.deleted"];
+const _errs438 = errors;
+if(errors === _errs438){
+if(data202 && typeof data202 == "object" && !Array.isArray(data202)){
+let missing50;
+if((data202.agentType === undefined) && (missing50 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted",schemaPath:"#/properties/agent.deleted/required",keyword:"required",params:{missingProperty: missing50},message:"must have required property '"+missing50+"'"}];
 return false;
 }
 else {
-if(data200.agentType !== undefined){
-let data201 = data200.agentType;
-const _errs437 = errors;
-if(errors === _errs437){
-if(typeof data201 === "string"){
-if(data201.length > 64 && func_0044e423799d(data201) > 64){
+if(data202.agentType !== undefined){
+let data203 = data202.agentType;
+const _errs441 = errors;
+if(errors === _errs441){
+if(typeof data203 === "string"){
+if(data203.length > 64 && func_0044e423799d(data203) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data201.length < 1){
+if(data203.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data201)){
+if(!pattern_2cc762e757a6.test(data203)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -14101,39 +14141,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted"
 return false;
 }
 }
-var valid0 = _errs434 === errors;
+var valid0 = _errs438 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.changed"] !== undefined){
-let data202 = data["mcp_server.changed"];
-const _errs439 = errors;
-if(errors === _errs439){
-if(data202 && typeof data202 == "object" && !Array.isArray(data202)){
-let missing50;
-if((data202.name === undefined) && (missing50 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing50},message:"must have required property '"+missing50+"'"}];
+let data204 = data["mcp_server.changed"];
+const _errs443 = errors;
+if(errors === _errs443){
+if(data204 && typeof data204 == "object" && !Array.isArray(data204)){
+let missing51;
+if((data204.name === undefined) && (missing51 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing51},message:"must have required property '"+missing51+"'"}];
 return false;
 }
 else {
-if(data202.name !== undefined){
-let data203 = data202.name;
-const _errs442 = errors;
-if(errors === _errs442){
-if(typeof data203 === "string"){
-if(data203.length > 64 && func_0044e423799d(data203) > 64){
+if(data204.name !== undefined){
+let data205 = data204.name;
+const _errs446 = errors;
+if(errors === _errs446){
+if(typeof data205 === "string"){
+if(data205.length > 64 && func_0044e423799d(data205) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data203.length < 1){
+if(data205.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data203)){
+if(!pattern_4557c6f7301c.test(data205)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -14153,39 +14193,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.cha
 return false;
 }
 }
-var valid0 = _errs439 === errors;
+var valid0 = _errs443 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.deleted"] !== undefined){
-let data204 = data["mcp_server.deleted"];
-const _errs444 = errors;
-if(errors === _errs444){
-if(data204 && typeof data204 == "object" && !Array.isArray(data204)){
-let missing51;
-if((data204.name === undefined) && (missing51 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing51},message:"must have required property '"+missing51+"'"}];
+let data206 = data["mcp_server.deleted"];
+const _errs448 = errors;
+if(errors === _errs448){
+if(data206 && typeof data206 == "object" && !Array.isArray(data206)){
+let missing52;
+if((data206.name === undefined) && (missing52 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing52},message:"must have required property '"+missing52+"'"}];
 return false;
 }
 else {
-if(data204.name !== undefined){
-let data205 = data204.name;
-const _errs447 = errors;
-if(errors === _errs447){
-if(typeof data205 === "string"){
-if(data205.length > 64 && func_0044e423799d(data205) > 64){
+if(data206.name !== undefined){
+let data207 = data206.name;
+const _errs451 = errors;
+if(errors === _errs451){
+if(typeof data207 === "string"){
+if(data207.length > 64 && func_0044e423799d(data207) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data205.length < 1){
+if(data207.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data205)){
+if(!pattern_4557c6f7301c.test(data207)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -14205,39 +14245,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.del
 return false;
 }
 }
-var valid0 = _errs444 === errors;
+var valid0 = _errs448 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_connection.started"] !== undefined){
-let data206 = data["mcp_connection.started"];
-const _errs449 = errors;
-if(errors === _errs449){
-if(data206 && typeof data206 == "object" && !Array.isArray(data206)){
-let missing52;
-if((data206.name === undefined) && (missing52 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started",schemaPath:"#/properties/mcp_connection.started/required",keyword:"required",params:{missingProperty: missing52},message:"must have required property '"+missing52+"'"}];
+let data208 = data["mcp_connection.started"];
+const _errs453 = errors;
+if(errors === _errs453){
+if(data208 && typeof data208 == "object" && !Array.isArray(data208)){
+let missing53;
+if((data208.name === undefined) && (missing53 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started",schemaPath:"#/properties/mcp_connection.started/required",keyword:"required",params:{missingProperty: missing53},message:"must have required property '"+missing53+"'"}];
 return false;
 }
 else {
-if(data206.name !== undefined){
-let data207 = data206.name;
-const _errs452 = errors;
-if(errors === _errs452){
-if(typeof data207 === "string"){
-if(data207.length > 64 && func_0044e423799d(data207) > 64){
+if(data208.name !== undefined){
+let data209 = data208.name;
+const _errs456 = errors;
+if(errors === _errs456){
+if(typeof data209 === "string"){
+if(data209.length > 64 && func_0044e423799d(data209) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data207.length < 1){
+if(data209.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data207)){
+if(!pattern_4557c6f7301c.test(data209)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -14257,39 +14297,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection
 return false;
 }
 }
-var valid0 = _errs449 === errors;
+var valid0 = _errs453 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_connection.created"] !== undefined){
-let data208 = data["mcp_connection.created"];
-const _errs454 = errors;
-if(errors === _errs454){
-if(data208 && typeof data208 == "object" && !Array.isArray(data208)){
-let missing53;
-if((data208.name === undefined) && (missing53 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created",schemaPath:"#/properties/mcp_connection.created/required",keyword:"required",params:{missingProperty: missing53},message:"must have required property '"+missing53+"'"}];
+let data210 = data["mcp_connection.created"];
+const _errs458 = errors;
+if(errors === _errs458){
+if(data210 && typeof data210 == "object" && !Array.isArray(data210)){
+let missing54;
+if((data210.name === undefined) && (missing54 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created",schemaPath:"#/properties/mcp_connection.created/required",keyword:"required",params:{missingProperty: missing54},message:"must have required property '"+missing54+"'"}];
 return false;
 }
 else {
-if(data208.name !== undefined){
-let data209 = data208.name;
-const _errs457 = errors;
-if(errors === _errs457){
-if(typeof data209 === "string"){
-if(data209.length > 64 && func_0044e423799d(data209) > 64){
+if(data210.name !== undefined){
+let data211 = data210.name;
+const _errs461 = errors;
+if(errors === _errs461){
+if(typeof data211 === "string"){
+if(data211.length > 64 && func_0044e423799d(data211) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data209.length < 1){
+if(data211.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data209)){
+if(!pattern_4557c6f7301c.test(data211)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -14309,39 +14349,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection
 return false;
 }
 }
-var valid0 = _errs454 === errors;
+var valid0 = _errs458 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_connection.deleted"] !== undefined){
-let data210 = data["mcp_connection.deleted"];
-const _errs459 = errors;
-if(errors === _errs459){
-if(data210 && typeof data210 == "object" && !Array.isArray(data210)){
-let missing54;
-if((data210.name === undefined) && (missing54 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted",schemaPath:"#/properties/mcp_connection.deleted/required",keyword:"required",params:{missingProperty: missing54},message:"must have required property '"+missing54+"'"}];
+let data212 = data["mcp_connection.deleted"];
+const _errs463 = errors;
+if(errors === _errs463){
+if(data212 && typeof data212 == "object" && !Array.isArray(data212)){
+let missing55;
+if((data212.name === undefined) && (missing55 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted",schemaPath:"#/properties/mcp_connection.deleted/required",keyword:"required",params:{missingProperty: missing55},message:"must have required property '"+missing55+"'"}];
 return false;
 }
 else {
-if(data210.name !== undefined){
-let data211 = data210.name;
-const _errs462 = errors;
-if(errors === _errs462){
-if(typeof data211 === "string"){
-if(data211.length > 64 && func_0044e423799d(data211) > 64){
+if(data212.name !== undefined){
+let data213 = data212.name;
+const _errs466 = errors;
+if(errors === _errs466){
+if(typeof data213 === "string"){
+if(data213.length > 64 && func_0044e423799d(data213) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data211.length < 1){
+if(data213.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data211)){
+if(!pattern_4557c6f7301c.test(data213)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -14361,56 +14401,20 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection
 return false;
 }
 }
-var valid0 = _errs459 === errors;
+var valid0 = _errs463 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.erased"] !== undefined){
-let data212 = data["member.erased"];
-const _errs464 = errors;
-if(errors === _errs464){
-if(!(data212 && typeof data212 == "object" && !Array.isArray(data212))){
+let data214 = data["member.erased"];
+const _errs468 = errors;
+if(errors === _errs468){
+if(!(data214 && typeof data214 == "object" && !Array.isArray(data214))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.erased",schemaPath:"#/properties/member.erased/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs464 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["room.changed"] !== undefined){
-const _errs466 = errors;
-if(!(validate_type_ConfigurationData(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs466 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["room.deleted"] !== undefined){
-const _errs467 = errors;
-if(!(validate_type_ConfigurationData(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs467 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["visitor.revoked"] !== undefined){
-const _errs468 = errors;
-if(!(validate_type_RoomTokenRevocation(data["visitor.revoked"], {instancePath:instancePath+"/visitor.revoked",parentData:data,parentDataProperty:"visitor.revoked",rootData}))){
-vErrors = vErrors === null ? validate_type_RoomTokenRevocation.errors : vErrors.concat(validate_type_RoomTokenRevocation.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs468 === errors;
 }
@@ -14418,29 +14422,23 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.created"] !== undefined){
-let data216 = data["api_key.created"];
-const _errs469 = errors;
-if(errors === _errs469){
-if(!(data216 && typeof data216 == "object" && !Array.isArray(data216))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
+if(data["room.changed"] !== undefined){
+const _errs470 = errors;
+if(!(validate_type_ConfigurationData(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
 }
-}
-var valid0 = _errs469 === errors;
+var valid0 = _errs470 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.changed"] !== undefined){
-let data217 = data["api_key.changed"];
+if(data["room.deleted"] !== undefined){
 const _errs471 = errors;
-if(errors === _errs471){
-if(!(data217 && typeof data217 == "object" && !Array.isArray(data217))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_ConfigurationData(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs471 === errors;
 }
@@ -14448,12 +14446,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.rotated"] !== undefined){
-let data218 = data["api_key.rotated"];
+if(data["visitor.revoked"] !== undefined){
+const _errs472 = errors;
+if(!(validate_type_RoomTokenRevocation(data["visitor.revoked"], {instancePath:instancePath+"/visitor.revoked",parentData:data,parentDataProperty:"visitor.revoked",rootData}))){
+vErrors = vErrors === null ? validate_type_RoomTokenRevocation.errors : vErrors.concat(validate_type_RoomTokenRevocation.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs472 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.created"] !== undefined){
+let data218 = data["api_key.created"];
 const _errs473 = errors;
 if(errors === _errs473){
 if(!(data218 && typeof data218 == "object" && !Array.isArray(data218))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14463,12 +14473,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.deleted"] !== undefined){
-let data219 = data["api_key.deleted"];
+if(data["api_key.changed"] !== undefined){
+let data219 = data["api_key.changed"];
 const _errs475 = errors;
 if(errors === _errs475){
 if(!(data219 && typeof data219 == "object" && !Array.isArray(data219))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14478,12 +14488,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.created"] !== undefined){
-let data220 = data["role.created"];
+if(data["api_key.rotated"] !== undefined){
+let data220 = data["api_key.rotated"];
 const _errs477 = errors;
 if(errors === _errs477){
 if(!(data220 && typeof data220 == "object" && !Array.isArray(data220))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14493,12 +14503,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.changed"] !== undefined){
-let data221 = data["role.changed"];
+if(data["api_key.deleted"] !== undefined){
+let data221 = data["api_key.deleted"];
 const _errs479 = errors;
 if(errors === _errs479){
 if(!(data221 && typeof data221 == "object" && !Array.isArray(data221))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14508,12 +14518,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.deleted"] !== undefined){
-let data222 = data["role.deleted"];
+if(data["role.created"] !== undefined){
+let data222 = data["role.created"];
 const _errs481 = errors;
 if(errors === _errs481){
 if(!(data222 && typeof data222 == "object" && !Array.isArray(data222))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14523,11 +14533,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.dead"] !== undefined){
+if(data["role.changed"] !== undefined){
+let data223 = data["role.changed"];
 const _errs483 = errors;
-if(!(validate_type_JobEntryData(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
+if(errors === _errs483){
+if(!(data223 && typeof data223 == "object" && !Array.isArray(data223))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs483 === errors;
 }
@@ -14535,23 +14548,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.cancelled"] !== undefined){
-const _errs484 = errors;
-if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs484 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["job.retried"] !== undefined){
+if(data["role.deleted"] !== undefined){
+let data224 = data["role.deleted"];
 const _errs485 = errors;
-if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
+if(errors === _errs485){
+if(!(data224 && typeof data224 == "object" && !Array.isArray(data224))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs485 === errors;
 }
@@ -14559,29 +14563,23 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.created"] !== undefined){
-let data226 = data["sign_in_provider.created"];
-const _errs486 = errors;
-if(errors === _errs486){
-if(!(data226 && typeof data226 == "object" && !Array.isArray(data226))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
+if(data["job.dead"] !== undefined){
+const _errs487 = errors;
+if(!(validate_type_JobEntryData(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
-}
-var valid0 = _errs486 === errors;
+var valid0 = _errs487 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.changed"] !== undefined){
-let data227 = data["sign_in_provider.changed"];
+if(data["job.cancelled"] !== undefined){
 const _errs488 = errors;
-if(errors === _errs488){
-if(!(data227 && typeof data227 == "object" && !Array.isArray(data227))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs488 === errors;
 }
@@ -14589,12 +14587,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.deleted"] !== undefined){
-let data228 = data["sign_in_provider.deleted"];
+if(data["job.retried"] !== undefined){
+const _errs489 = errors;
+if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs489 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.created"] !== undefined){
+let data228 = data["sign_in_provider.created"];
 const _errs490 = errors;
 if(errors === _errs490){
 if(!(data228 && typeof data228 == "object" && !Array.isArray(data228))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14604,12 +14614,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_user.created"] !== undefined){
-let data229 = data["directory_user.created"];
+if(data["sign_in_provider.changed"] !== undefined){
+let data229 = data["sign_in_provider.changed"];
 const _errs492 = errors;
 if(errors === _errs492){
 if(!(data229 && typeof data229 == "object" && !Array.isArray(data229))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.created",schemaPath:"#/properties/directory_user.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14619,12 +14629,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_user.changed"] !== undefined){
-let data230 = data["directory_user.changed"];
+if(data["sign_in_provider.deleted"] !== undefined){
+let data230 = data["sign_in_provider.deleted"];
 const _errs494 = errors;
 if(errors === _errs494){
 if(!(data230 && typeof data230 == "object" && !Array.isArray(data230))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.changed",schemaPath:"#/properties/directory_user.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14634,12 +14644,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_user.deleted"] !== undefined){
-let data231 = data["directory_user.deleted"];
+if(data["directory_user.created"] !== undefined){
+let data231 = data["directory_user.created"];
 const _errs496 = errors;
 if(errors === _errs496){
 if(!(data231 && typeof data231 == "object" && !Array.isArray(data231))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.deleted",schemaPath:"#/properties/directory_user.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.created",schemaPath:"#/properties/directory_user.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14649,12 +14659,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_group.created"] !== undefined){
-let data232 = data["directory_group.created"];
+if(data["directory_user.changed"] !== undefined){
+let data232 = data["directory_user.changed"];
 const _errs498 = errors;
 if(errors === _errs498){
 if(!(data232 && typeof data232 == "object" && !Array.isArray(data232))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.created",schemaPath:"#/properties/directory_group.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.changed",schemaPath:"#/properties/directory_user.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14664,12 +14674,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_group.changed"] !== undefined){
-let data233 = data["directory_group.changed"];
+if(data["directory_user.deleted"] !== undefined){
+let data233 = data["directory_user.deleted"];
 const _errs500 = errors;
 if(errors === _errs500){
 if(!(data233 && typeof data233 == "object" && !Array.isArray(data233))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.changed",schemaPath:"#/properties/directory_group.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.deleted",schemaPath:"#/properties/directory_user.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14679,12 +14689,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_group.deleted"] !== undefined){
-let data234 = data["directory_group.deleted"];
+if(data["directory_group.created"] !== undefined){
+let data234 = data["directory_group.created"];
 const _errs502 = errors;
 if(errors === _errs502){
 if(!(data234 && typeof data234 == "object" && !Array.isArray(data234))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.deleted",schemaPath:"#/properties/directory_group.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.created",schemaPath:"#/properties/directory_group.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14694,11 +14704,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["credential.changed"] !== undefined){
+if(data["directory_group.changed"] !== undefined){
+let data235 = data["directory_group.changed"];
 const _errs504 = errors;
-if(!(validate_type_ConfigurationData(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
+if(errors === _errs504){
+if(!(data235 && typeof data235 == "object" && !Array.isArray(data235))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.changed",schemaPath:"#/properties/directory_group.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs504 === errors;
 }
@@ -14706,41 +14719,68 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["directory_group.deleted"] !== undefined){
+let data236 = data["directory_group.deleted"];
+const _errs506 = errors;
+if(errors === _errs506){
+if(!(data236 && typeof data236 == "object" && !Array.isArray(data236))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.deleted",schemaPath:"#/properties/directory_group.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs506 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["credential.changed"] !== undefined){
+const _errs508 = errors;
+if(!(validate_type_ConfigurationData(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs508 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["credential.deleted"] !== undefined){
-const _errs505 = errors;
+const _errs509 = errors;
 if(!(validate_type_ConfigurationData(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs505 === errors;
+var valid0 = _errs509 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credential.key_rotated"] !== undefined){
-let data237 = data["credential.key_rotated"];
-const _errs506 = errors;
-if(errors === _errs506){
-if(data237 && typeof data237 == "object" && !Array.isArray(data237)){
-let missing55;
-if(((data237.keyId === undefined) && (missing55 = "keyId")) || ((data237.count === undefined) && (missing55 = "count"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing55},message:"must have required property '"+missing55+"'"}];
+let data239 = data["credential.key_rotated"];
+const _errs510 = errors;
+if(errors === _errs510){
+if(data239 && typeof data239 == "object" && !Array.isArray(data239)){
+let missing56;
+if(((data239.keyId === undefined) && (missing56 = "keyId")) || ((data239.count === undefined) && (missing56 = "count"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing56},message:"must have required property '"+missing56+"'"}];
 return false;
 }
 else {
-if(data237.keyId !== undefined){
-let data238 = data237.keyId;
-const _errs508 = errors;
-const _errs509 = errors;
-if(errors === _errs509){
-if(typeof data238 === "string"){
-if(data238.length > 64 && func_0044e423799d(data238) > 64){
+if(data239.keyId !== undefined){
+let data240 = data239.keyId;
+const _errs512 = errors;
+const _errs513 = errors;
+if(errors === _errs513){
+if(typeof data240 === "string"){
+if(data240.length > 64 && func_0044e423799d(data240) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data238.length < 1){
+if(data240.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -14751,32 +14791,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid132 = _errs508 === errors;
+var valid133 = _errs512 === errors;
 }
 else {
-var valid132 = true;
+var valid133 = true;
 }
-if(valid132){
-if(data237.count !== undefined){
-let data239 = data237.count;
-const _errs511 = errors;
-const _errs512 = errors;
-if(!(((typeof data239 == "number") && (!(data239 % 1) && !isNaN(data239))) && (isFinite(data239)))){
+if(valid133){
+if(data239.count !== undefined){
+let data241 = data239.count;
+const _errs515 = errors;
+const _errs516 = errors;
+if(!(((typeof data241 == "number") && (!(data241 % 1) && !isNaN(data241))) && (isFinite(data241)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs512){
-if((typeof data239 == "number") && (isFinite(data239))){
-if(data239 < 0 || isNaN(data239)){
+if(errors === _errs516){
+if((typeof data241 == "number") && (isFinite(data241))){
+if(data241 < 0 || isNaN(data241)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid132 = _errs511 === errors;
+var valid133 = _errs515 === errors;
 }
 else {
-var valid132 = true;
+var valid133 = true;
 }
 }
 }
@@ -14786,39 +14826,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid0 = _errs506 === errors;
+var valid0 = _errs510 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.changed"] !== undefined){
-let data240 = data["personal_credential.changed"];
-const _errs514 = errors;
-if(errors === _errs514){
-if(data240 && typeof data240 == "object" && !Array.isArray(data240)){
-let missing56;
-if((data240.name === undefined) && (missing56 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed",schemaPath:"#/properties/personal_credential.changed/required",keyword:"required",params:{missingProperty: missing56},message:"must have required property '"+missing56+"'"}];
+let data242 = data["personal_credential.changed"];
+const _errs518 = errors;
+if(errors === _errs518){
+if(data242 && typeof data242 == "object" && !Array.isArray(data242)){
+let missing57;
+if((data242.name === undefined) && (missing57 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed",schemaPath:"#/properties/personal_credential.changed/required",keyword:"required",params:{missingProperty: missing57},message:"must have required property '"+missing57+"'"}];
 return false;
 }
 else {
-if(data240.name !== undefined){
-let data241 = data240.name;
-const _errs517 = errors;
-if(errors === _errs517){
-if(typeof data241 === "string"){
-if(data241.length > 100 && func_0044e423799d(data241) > 100){
+if(data242.name !== undefined){
+let data243 = data242.name;
+const _errs521 = errors;
+if(errors === _errs521){
+if(typeof data243 === "string"){
+if(data243.length > 100 && func_0044e423799d(data243) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data241.length < 1){
+if(data243.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data241)){
+if(!pattern_f950d5ebe423.test(data243)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -14838,39 +14878,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs514 === errors;
+var valid0 = _errs518 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.deleted"] !== undefined){
-let data242 = data["personal_credential.deleted"];
-const _errs519 = errors;
-if(errors === _errs519){
-if(data242 && typeof data242 == "object" && !Array.isArray(data242)){
-let missing57;
-if((data242.name === undefined) && (missing57 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted",schemaPath:"#/properties/personal_credential.deleted/required",keyword:"required",params:{missingProperty: missing57},message:"must have required property '"+missing57+"'"}];
+let data244 = data["personal_credential.deleted"];
+const _errs523 = errors;
+if(errors === _errs523){
+if(data244 && typeof data244 == "object" && !Array.isArray(data244)){
+let missing58;
+if((data244.name === undefined) && (missing58 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted",schemaPath:"#/properties/personal_credential.deleted/required",keyword:"required",params:{missingProperty: missing58},message:"must have required property '"+missing58+"'"}];
 return false;
 }
 else {
-if(data242.name !== undefined){
-let data243 = data242.name;
-const _errs522 = errors;
-if(errors === _errs522){
-if(typeof data243 === "string"){
-if(data243.length > 100 && func_0044e423799d(data243) > 100){
+if(data244.name !== undefined){
+let data245 = data244.name;
+const _errs526 = errors;
+if(errors === _errs526){
+if(typeof data245 === "string"){
+if(data245.length > 100 && func_0044e423799d(data245) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data243.length < 1){
+if(data245.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data243)){
+if(!pattern_f950d5ebe423.test(data245)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -14890,39 +14930,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs519 === errors;
+var valid0 = _errs523 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.started"] !== undefined){
-let data244 = data["personal_sign_in.started"];
-const _errs524 = errors;
-if(errors === _errs524){
-if(data244 && typeof data244 == "object" && !Array.isArray(data244)){
-let missing58;
-if((data244.agentType === undefined) && (missing58 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started",schemaPath:"#/properties/personal_sign_in.started/required",keyword:"required",params:{missingProperty: missing58},message:"must have required property '"+missing58+"'"}];
+let data246 = data["personal_sign_in.started"];
+const _errs528 = errors;
+if(errors === _errs528){
+if(data246 && typeof data246 == "object" && !Array.isArray(data246)){
+let missing59;
+if((data246.agentType === undefined) && (missing59 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started",schemaPath:"#/properties/personal_sign_in.started/required",keyword:"required",params:{missingProperty: missing59},message:"must have required property '"+missing59+"'"}];
 return false;
 }
 else {
-if(data244.agentType !== undefined){
-let data245 = data244.agentType;
-const _errs527 = errors;
-if(errors === _errs527){
-if(typeof data245 === "string"){
-if(data245.length > 64 && func_0044e423799d(data245) > 64){
+if(data246.agentType !== undefined){
+let data247 = data246.agentType;
+const _errs531 = errors;
+if(errors === _errs531){
+if(typeof data247 === "string"){
+if(data247.length > 64 && func_0044e423799d(data247) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data245.length < 1){
+if(data247.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data245)){
+if(!pattern_2cc762e757a6.test(data247)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -14942,39 +14982,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs524 === errors;
+var valid0 = _errs528 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.created"] !== undefined){
-let data246 = data["personal_sign_in.created"];
-const _errs529 = errors;
-if(errors === _errs529){
-if(data246 && typeof data246 == "object" && !Array.isArray(data246)){
-let missing59;
-if((data246.agentType === undefined) && (missing59 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created",schemaPath:"#/properties/personal_sign_in.created/required",keyword:"required",params:{missingProperty: missing59},message:"must have required property '"+missing59+"'"}];
+let data248 = data["personal_sign_in.created"];
+const _errs533 = errors;
+if(errors === _errs533){
+if(data248 && typeof data248 == "object" && !Array.isArray(data248)){
+let missing60;
+if((data248.agentType === undefined) && (missing60 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created",schemaPath:"#/properties/personal_sign_in.created/required",keyword:"required",params:{missingProperty: missing60},message:"must have required property '"+missing60+"'"}];
 return false;
 }
 else {
-if(data246.agentType !== undefined){
-let data247 = data246.agentType;
-const _errs532 = errors;
-if(errors === _errs532){
-if(typeof data247 === "string"){
-if(data247.length > 64 && func_0044e423799d(data247) > 64){
+if(data248.agentType !== undefined){
+let data249 = data248.agentType;
+const _errs536 = errors;
+if(errors === _errs536){
+if(typeof data249 === "string"){
+if(data249.length > 64 && func_0044e423799d(data249) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data247.length < 1){
+if(data249.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data247)){
+if(!pattern_2cc762e757a6.test(data249)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -14994,39 +15034,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs529 === errors;
+var valid0 = _errs533 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.deleted"] !== undefined){
-let data248 = data["personal_sign_in.deleted"];
-const _errs534 = errors;
-if(errors === _errs534){
-if(data248 && typeof data248 == "object" && !Array.isArray(data248)){
-let missing60;
-if((data248.agentType === undefined) && (missing60 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",schemaPath:"#/properties/personal_sign_in.deleted/required",keyword:"required",params:{missingProperty: missing60},message:"must have required property '"+missing60+"'"}];
+let data250 = data["personal_sign_in.deleted"];
+const _errs538 = errors;
+if(errors === _errs538){
+if(data250 && typeof data250 == "object" && !Array.isArray(data250)){
+let missing61;
+if((data250.agentType === undefined) && (missing61 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",schemaPath:"#/properties/personal_sign_in.deleted/required",keyword:"required",params:{missingProperty: missing61},message:"must have required property '"+missing61+"'"}];
 return false;
 }
 else {
-if(data248.agentType !== undefined){
-let data249 = data248.agentType;
-const _errs537 = errors;
-if(errors === _errs537){
-if(typeof data249 === "string"){
-if(data249.length > 64 && func_0044e423799d(data249) > 64){
+if(data250.agentType !== undefined){
+let data251 = data250.agentType;
+const _errs541 = errors;
+if(errors === _errs541){
+if(typeof data251 === "string"){
+if(data251.length > 64 && func_0044e423799d(data251) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data249.length < 1){
+if(data251.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data249)){
+if(!pattern_2cc762e757a6.test(data251)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -15046,48 +15086,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs534 === errors;
+var valid0 = _errs538 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["integration.connected"] !== undefined){
-let data250 = data["integration.connected"];
-const _errs539 = errors;
-if(errors === _errs539){
-if(!(data250 && typeof data250 == "object" && !Array.isArray(data250))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs539 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["integration.changed"] !== undefined){
-let data251 = data["integration.changed"];
-const _errs541 = errors;
-if(errors === _errs541){
-if(!(data251 && typeof data251 == "object" && !Array.isArray(data251))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs541 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["integration.disconnected"] !== undefined){
-let data252 = data["integration.disconnected"];
+let data252 = data["integration.connected"];
 const _errs543 = errors;
 if(errors === _errs543){
 if(!(data252 && typeof data252 == "object" && !Array.isArray(data252))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -15097,11 +15107,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["issue.created"] !== undefined){
+if(data["integration.changed"] !== undefined){
+let data253 = data["integration.changed"];
 const _errs545 = errors;
-if(!(validate_type_GithubItemData(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
+if(errors === _errs545){
+if(!(data253 && typeof data253 == "object" && !Array.isArray(data253))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs545 === errors;
 }
@@ -15109,23 +15122,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comment.created"] !== undefined){
-const _errs546 = errors;
-if(!(validate_type_GithubItemData(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs546 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["pull_request.created"] !== undefined){
+if(data["integration.disconnected"] !== undefined){
+let data254 = data["integration.disconnected"];
 const _errs547 = errors;
-if(!(validate_type_GithubItemData(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
+if(errors === _errs547){
+if(!(data254 && typeof data254 == "object" && !Array.isArray(data254))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs547 === errors;
 }
@@ -15133,29 +15137,23 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.created"] !== undefined){
-let data256 = data["webhook.created"];
-const _errs548 = errors;
-if(errors === _errs548){
-if(!(data256 && typeof data256 == "object" && !Array.isArray(data256))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
+if(data["issue.created"] !== undefined){
+const _errs549 = errors;
+if(!(validate_type_GithubItemData(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
 }
-}
-var valid0 = _errs548 === errors;
+var valid0 = _errs549 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.changed"] !== undefined){
-let data257 = data["webhook.changed"];
+if(data["comment.created"] !== undefined){
 const _errs550 = errors;
-if(errors === _errs550){
-if(!(data257 && typeof data257 == "object" && !Array.isArray(data257))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_GithubItemData(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs550 === errors;
 }
@@ -15163,12 +15161,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.rotated"] !== undefined){
-let data258 = data["webhook.rotated"];
+if(data["pull_request.created"] !== undefined){
+const _errs551 = errors;
+if(!(validate_type_GithubItemData(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs551 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.created"] !== undefined){
+let data258 = data["webhook.created"];
 const _errs552 = errors;
 if(errors === _errs552){
 if(!(data258 && typeof data258 == "object" && !Array.isArray(data258))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -15178,46 +15188,76 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.disabled"] !== undefined){
-let data259 = data["webhook.disabled"];
+if(data["webhook.changed"] !== undefined){
+let data259 = data["webhook.changed"];
 const _errs554 = errors;
 if(errors === _errs554){
-if(data259 && typeof data259 == "object" && !Array.isArray(data259)){
-let missing61;
-if(((data259.reason === undefined) && (missing61 = "reason")) || ((data259.owner === undefined) && (missing61 = "owner"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing61},message:"must have required property '"+missing61+"'"}];
+if(!(data259 && typeof data259 == "object" && !Array.isArray(data259))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs554 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.rotated"] !== undefined){
+let data260 = data["webhook.rotated"];
+const _errs556 = errors;
+if(errors === _errs556){
+if(!(data260 && typeof data260 == "object" && !Array.isArray(data260))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs556 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.disabled"] !== undefined){
+let data261 = data["webhook.disabled"];
+const _errs558 = errors;
+if(errors === _errs558){
+if(data261 && typeof data261 == "object" && !Array.isArray(data261)){
+let missing62;
+if(((data261.reason === undefined) && (missing62 = "reason")) || ((data261.owner === undefined) && (missing62 = "owner"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing62},message:"must have required property '"+missing62+"'"}];
 return false;
 }
 else {
-if(data259.reason !== undefined){
-let data260 = data259.reason;
-const _errs556 = errors;
-if(typeof data260 !== "string"){
+if(data261.reason !== undefined){
+let data262 = data261.reason;
+const _errs560 = errors;
+if(typeof data262 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data260 === "gone") || (data260 === "failing"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_abf39ba766f8.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
+if(!((data262 === "gone") || (data262 === "failing"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_497bc9de3d35.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid145 = _errs556 === errors;
+var valid146 = _errs560 === errors;
 }
 else {
-var valid145 = true;
+var valid146 = true;
 }
-if(valid145){
-if(data259.owner !== undefined){
-let data261 = data259.owner;
-const _errs558 = errors;
-const _errs559 = errors;
-if(errors === _errs559){
-if(typeof data261 === "string"){
-if(data261.length > 255 && func_0044e423799d(data261) > 255){
+if(valid146){
+if(data261.owner !== undefined){
+let data263 = data261.owner;
+const _errs562 = errors;
+const _errs563 = errors;
+if(errors === _errs563){
+if(typeof data263 === "string"){
+if(data263.length > 255 && func_0044e423799d(data263) > 255){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data261.length < 1){
+if(data263.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -15228,10 +15268,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid145 = _errs558 === errors;
+var valid146 = _errs562 === errors;
 }
 else {
-var valid145 = true;
+var valid146 = true;
 }
 }
 }
@@ -15241,63 +15281,63 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid0 = _errs554 === errors;
+var valid0 = _errs558 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.tested"] !== undefined){
-let data262 = data["webhook.tested"];
-const _errs561 = errors;
-if(errors === _errs561){
-if(!(data262 && typeof data262 == "object" && !Array.isArray(data262))){
+let data264 = data["webhook.tested"];
+const _errs565 = errors;
+if(errors === _errs565){
+if(!(data264 && typeof data264 == "object" && !Array.isArray(data264))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.tested",schemaPath:"#/properties/webhook.tested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs561 === errors;
+var valid0 = _errs565 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.deleted"] !== undefined){
-let data263 = data["webhook.deleted"];
-const _errs563 = errors;
-if(errors === _errs563){
-if(!(data263 && typeof data263 == "object" && !Array.isArray(data263))){
+let data265 = data["webhook.deleted"];
+const _errs567 = errors;
+if(errors === _errs567){
+if(!(data265 && typeof data265 == "object" && !Array.isArray(data265))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.deleted",schemaPath:"#/properties/webhook.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs563 === errors;
+var valid0 = _errs567 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["storage.freed"] !== undefined){
-let data264 = data["storage.freed"];
-const _errs565 = errors;
-if(errors === _errs565){
-if(data264 && typeof data264 == "object" && !Array.isArray(data264)){
-let missing62;
-if((data264.freedBytes === undefined) && (missing62 = "freedBytes")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed",schemaPath:"#/properties/storage.freed/required",keyword:"required",params:{missingProperty: missing62},message:"must have required property '"+missing62+"'"}];
+let data266 = data["storage.freed"];
+const _errs569 = errors;
+if(errors === _errs569){
+if(data266 && typeof data266 == "object" && !Array.isArray(data266)){
+let missing63;
+if((data266.freedBytes === undefined) && (missing63 = "freedBytes")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed",schemaPath:"#/properties/storage.freed/required",keyword:"required",params:{missingProperty: missing63},message:"must have required property '"+missing63+"'"}];
 return false;
 }
 else {
-if(data264.freedBytes !== undefined){
-let data265 = data264.freedBytes;
-const _errs568 = errors;
-if(!(((typeof data265 == "number") && (!(data265 % 1) && !isNaN(data265))) && (isFinite(data265)))){
+if(data266.freedBytes !== undefined){
+let data267 = data266.freedBytes;
+const _errs572 = errors;
+if(!(((typeof data267 == "number") && (!(data267 % 1) && !isNaN(data267))) && (isFinite(data267)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed/freedBytes",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs568){
-if((typeof data265 == "number") && (isFinite(data265))){
-if(data265 < 0 || isNaN(data265)){
+if(errors === _errs572){
+if((typeof data267 == "number") && (isFinite(data267))){
+if(data267 < 0 || isNaN(data267)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed/freedBytes",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
@@ -15311,29 +15351,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed"
 return false;
 }
 }
-var valid0 = _errs565 === errors;
+var valid0 = _errs569 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.granted"] !== undefined){
-let data266 = data["credits.granted"];
-const _errs570 = errors;
-if(errors === _errs570){
-if(data266 && typeof data266 == "object" && !Array.isArray(data266)){
-let missing63;
-if((data266.amount === undefined) && (missing63 = "amount")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing63},message:"must have required property '"+missing63+"'"}];
+let data268 = data["credits.granted"];
+const _errs574 = errors;
+if(errors === _errs574){
+if(data268 && typeof data268 == "object" && !Array.isArray(data268)){
+let missing64;
+if((data268.amount === undefined) && (missing64 = "amount")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing64},message:"must have required property '"+missing64+"'"}];
 return false;
 }
 else {
-if(data266.amount !== undefined){
-let data267 = data266.amount;
-const _errs573 = errors;
-if(errors === _errs573){
-if(typeof data267 === "string"){
-if(!pattern_be135fba95f1.test(data267)){
+if(data268.amount !== undefined){
+let data269 = data268.amount;
+const _errs577 = errors;
+if(errors === _errs577){
+if(typeof data269 === "string"){
+if(!pattern_be135fba95f1.test(data269)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -15351,46 +15391,46 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.grante
 return false;
 }
 }
-var valid0 = _errs570 === errors;
+var valid0 = _errs574 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.changed"] !== undefined){
-let data268 = data["budget.changed"];
-const _errs575 = errors;
-if(errors === _errs575){
-if(!(data268 && typeof data268 == "object" && !Array.isArray(data268))){
+let data270 = data["budget.changed"];
+const _errs579 = errors;
+if(errors === _errs579){
+if(!(data270 && typeof data270 == "object" && !Array.isArray(data270))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.changed",schemaPath:"#/properties/budget.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs575 === errors;
+var valid0 = _errs579 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.exceeded"] !== undefined){
-let data269 = data["budget.exceeded"];
-const _errs577 = errors;
-if(errors === _errs577){
-if(data269 && typeof data269 == "object" && !Array.isArray(data269)){
-let missing64;
-if((data269.period === undefined) && (missing64 = "period")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing64},message:"must have required property '"+missing64+"'"}];
+let data271 = data["budget.exceeded"];
+const _errs581 = errors;
+if(errors === _errs581){
+if(data271 && typeof data271 == "object" && !Array.isArray(data271)){
+let missing65;
+if((data271.period === undefined) && (missing65 = "period")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing65},message:"must have required property '"+missing65+"'"}];
 return false;
 }
 else {
-if(data269.period !== undefined){
-let data270 = data269.period;
-if(typeof data270 !== "string"){
+if(data271.period !== undefined){
+let data272 = data271.period;
+if(typeof data272 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data270 === "day") || (data270 === "month"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_abf39ba766f8.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
+if(!((data272 === "day") || (data272 === "month"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_497bc9de3d35.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 }
@@ -15401,48 +15441,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceede
 return false;
 }
 }
-var valid0 = _errs577 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation.created"] !== undefined){
-let data271 = data["automation.created"];
-const _errs581 = errors;
-if(errors === _errs581){
-if(!(data271 && typeof data271 == "object" && !Array.isArray(data271))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs581 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation.changed"] !== undefined){
-let data272 = data["automation.changed"];
-const _errs583 = errors;
-if(errors === _errs583){
-if(!(data272 && typeof data272 == "object" && !Array.isArray(data272))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs583 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation.paused"] !== undefined){
-let data273 = data["automation.paused"];
+if(data["automation.created"] !== undefined){
+let data273 = data["automation.created"];
 const _errs585 = errors;
 if(errors === _errs585){
 if(!(data273 && typeof data273 == "object" && !Array.isArray(data273))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -15452,12 +15462,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation.resumed"] !== undefined){
-let data274 = data["automation.resumed"];
+if(data["automation.changed"] !== undefined){
+let data274 = data["automation.changed"];
 const _errs587 = errors;
 if(errors === _errs587){
 if(!(data274 && typeof data274 == "object" && !Array.isArray(data274))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -15467,12 +15477,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation.deleted"] !== undefined){
-let data275 = data["automation.deleted"];
+if(data["automation.paused"] !== undefined){
+let data275 = data["automation.paused"];
 const _errs589 = errors;
 if(errors === _errs589){
 if(!(data275 && typeof data275 == "object" && !Array.isArray(data275))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -15482,63 +15492,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.created"] !== undefined){
-let data276 = data["automation_run.created"];
+if(data["automation.resumed"] !== undefined){
+let data276 = data["automation.resumed"];
 const _errs591 = errors;
 if(errors === _errs591){
-if(data276 && typeof data276 == "object" && !Array.isArray(data276)){
-let missing65;
-if(((data276.runId === undefined) && (missing65 = "runId")) || ((data276.cause === undefined) && (missing65 = "cause"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing65},message:"must have required property '"+missing65+"'"}];
-return false;
-}
-else {
-if(data276.runId !== undefined){
-let data277 = data276.runId;
-const _errs593 = errors;
-const _errs594 = errors;
-if(typeof data277 === "string"){
-func_223810ecdb56(data277, data276, "runId");
-}
-if(errors === _errs594){
-if(typeof data277 === "string"){
-if(!pattern_7048d6116204.test(data277)){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
-return false;
-}
-}
-else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid152 = _errs593 === errors;
-}
-else {
-var valid152 = true;
-}
-if(valid152){
-if(data276.cause !== undefined){
-let data278 = data276.cause;
-const _errs596 = errors;
-if(typeof data278 !== "string"){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if(!(((((data278 === "schedule") || (data278 === "interval")) || (data278 === "event")) || (data278 === "webhook")) || (data278 === "user"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema_1cc7928049bb.enum},message:"must be equal to one of the allowed values"}];
-return false;
-}
-var valid152 = _errs596 === errors;
-}
-else {
-var valid152 = true;
-}
-}
-}
-}
-else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data276 && typeof data276 == "object" && !Array.isArray(data276))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -15548,27 +15507,108 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.held"] !== undefined){
-let data279 = data["automation_run.held"];
-const _errs599 = errors;
-if(errors === _errs599){
-if(data279 && typeof data279 == "object" && !Array.isArray(data279)){
+if(data["automation.deleted"] !== undefined){
+let data277 = data["automation.deleted"];
+const _errs593 = errors;
+if(errors === _errs593){
+if(!(data277 && typeof data277 == "object" && !Array.isArray(data277))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs593 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation_run.created"] !== undefined){
+let data278 = data["automation_run.created"];
+const _errs595 = errors;
+if(errors === _errs595){
+if(data278 && typeof data278 == "object" && !Array.isArray(data278)){
 let missing66;
-if(((data279.runId === undefined) && (missing66 = "runId")) || ((data279.heldBy === undefined) && (missing66 = "heldBy"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held",schemaPath:"#/properties/automation_run.held/required",keyword:"required",params:{missingProperty: missing66},message:"must have required property '"+missing66+"'"}];
+if(((data278.runId === undefined) && (missing66 = "runId")) || ((data278.cause === undefined) && (missing66 = "cause"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing66},message:"must have required property '"+missing66+"'"}];
 return false;
 }
 else {
-if(data279.runId !== undefined){
-let data280 = data279.runId;
-const _errs601 = errors;
-const _errs602 = errors;
-if(typeof data280 === "string"){
-func_223810ecdb56(data280, data279, "runId");
+if(data278.runId !== undefined){
+let data279 = data278.runId;
+const _errs597 = errors;
+const _errs598 = errors;
+if(typeof data279 === "string"){
+func_223810ecdb56(data279, data278, "runId");
 }
-if(errors === _errs602){
-if(typeof data280 === "string"){
-if(!pattern_7048d6116204.test(data280)){
+if(errors === _errs598){
+if(typeof data279 === "string"){
+if(!pattern_7048d6116204.test(data279)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid153 = _errs597 === errors;
+}
+else {
+var valid153 = true;
+}
+if(valid153){
+if(data278.cause !== undefined){
+let data280 = data278.cause;
+const _errs600 = errors;
+if(typeof data280 !== "string"){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((((data280 === "schedule") || (data280 === "interval")) || (data280 === "event")) || (data280 === "webhook")) || (data280 === "user"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema_1cc7928049bb.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid153 = _errs600 === errors;
+}
+else {
+var valid153 = true;
+}
+}
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs595 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation_run.held"] !== undefined){
+let data281 = data["automation_run.held"];
+const _errs603 = errors;
+if(errors === _errs603){
+if(data281 && typeof data281 == "object" && !Array.isArray(data281)){
+let missing67;
+if(((data281.runId === undefined) && (missing67 = "runId")) || ((data281.heldBy === undefined) && (missing67 = "heldBy"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held",schemaPath:"#/properties/automation_run.held/required",keyword:"required",params:{missingProperty: missing67},message:"must have required property '"+missing67+"'"}];
+return false;
+}
+else {
+if(data281.runId !== undefined){
+let data282 = data281.runId;
+const _errs605 = errors;
+const _errs606 = errors;
+if(typeof data282 === "string"){
+func_223810ecdb56(data282, data281, "runId");
+}
+if(errors === _errs606){
+if(typeof data282 === "string"){
+if(!pattern_7048d6116204.test(data282)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15578,27 +15618,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid155 = _errs601 === errors;
+var valid156 = _errs605 === errors;
 }
 else {
-var valid155 = true;
+var valid156 = true;
 }
-if(valid155){
-if(data279.heldBy !== undefined){
-let data281 = data279.heldBy;
-const _errs604 = errors;
-if(typeof data281 !== "string"){
+if(valid156){
+if(data281.heldBy !== undefined){
+let data283 = data281.heldBy;
+const _errs608 = errors;
+if(typeof data283 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data281 === "pause") || (data281 === "dailyLimit")) || (data281 === "overload"))){
+if(!(((data283 === "pause") || (data283 === "dailyLimit")) || (data283 === "overload"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/enum",keyword:"enum",params:{allowedValues: schema_d557c4e0fc15.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid155 = _errs604 === errors;
+var valid156 = _errs608 === errors;
 }
 else {
-var valid155 = true;
+var valid156 = true;
 }
 }
 }
@@ -15608,69 +15648,69 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs599 === errors;
+var valid0 = _errs603 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.released"] !== undefined){
-const _errs607 = errors;
+const _errs611 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.released"], {instancePath:instancePath+"/automation_run.released",parentData:data,parentDataProperty:"automation_run.released",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs607 === errors;
+var valid0 = _errs611 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.started"] !== undefined){
-const _errs608 = errors;
+const _errs612 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs608 === errors;
+var valid0 = _errs612 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.waiting"] !== undefined){
-const _errs609 = errors;
+const _errs613 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs609 === errors;
+var valid0 = _errs613 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.decided"] !== undefined){
-let data285 = data["automation_run.decided"];
-const _errs610 = errors;
-if(errors === _errs610){
-if(data285 && typeof data285 == "object" && !Array.isArray(data285)){
-let missing67;
-if(((data285.runId === undefined) && (missing67 = "runId")) || ((data285.approved === undefined) && (missing67 = "approved"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing67},message:"must have required property '"+missing67+"'"}];
+let data287 = data["automation_run.decided"];
+const _errs614 = errors;
+if(errors === _errs614){
+if(data287 && typeof data287 == "object" && !Array.isArray(data287)){
+let missing68;
+if(((data287.runId === undefined) && (missing68 = "runId")) || ((data287.approved === undefined) && (missing68 = "approved"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing68},message:"must have required property '"+missing68+"'"}];
 return false;
 }
 else {
-if(data285.runId !== undefined){
-let data286 = data285.runId;
-const _errs612 = errors;
-const _errs613 = errors;
-if(typeof data286 === "string"){
-func_223810ecdb56(data286, data285, "runId");
+if(data287.runId !== undefined){
+let data288 = data287.runId;
+const _errs616 = errors;
+const _errs617 = errors;
+if(typeof data288 === "string"){
+func_223810ecdb56(data288, data287, "runId");
 }
-if(errors === _errs613){
-if(typeof data286 === "string"){
-if(!pattern_7048d6116204.test(data286)){
+if(errors === _errs617){
+if(typeof data288 === "string"){
+if(!pattern_7048d6116204.test(data288)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15680,22 +15720,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid158 = _errs612 === errors;
+var valid159 = _errs616 === errors;
 }
 else {
-var valid158 = true;
+var valid159 = true;
 }
-if(valid158){
-if(data285.approved !== undefined){
-const _errs615 = errors;
-if(typeof data285.approved !== "boolean"){
+if(valid159){
+if(data287.approved !== undefined){
+const _errs619 = errors;
+if(typeof data287.approved !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/approved",schemaPath:"#/properties/automation_run.decided/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid158 = _errs615 === errors;
+var valid159 = _errs619 === errors;
 }
 else {
-var valid158 = true;
+var valid159 = true;
 }
 }
 }
@@ -15705,45 +15745,45 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs610 === errors;
+var valid0 = _errs614 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.succeeded"] !== undefined){
-const _errs617 = errors;
+const _errs621 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.succeeded"], {instancePath:instancePath+"/automation_run.succeeded",parentData:data,parentDataProperty:"automation_run.succeeded",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs617 === errors;
+var valid0 = _errs621 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.posted"] !== undefined){
-let data289 = data["automation_run.posted"];
-const _errs618 = errors;
-if(errors === _errs618){
-if(data289 && typeof data289 == "object" && !Array.isArray(data289)){
-let missing68;
-if(((data289.runId === undefined) && (missing68 = "runId")) || ((data289.url === undefined) && (missing68 = "url"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted",schemaPath:"#/properties/automation_run.posted/required",keyword:"required",params:{missingProperty: missing68},message:"must have required property '"+missing68+"'"}];
+let data291 = data["automation_run.posted"];
+const _errs622 = errors;
+if(errors === _errs622){
+if(data291 && typeof data291 == "object" && !Array.isArray(data291)){
+let missing69;
+if(((data291.runId === undefined) && (missing69 = "runId")) || ((data291.url === undefined) && (missing69 = "url"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted",schemaPath:"#/properties/automation_run.posted/required",keyword:"required",params:{missingProperty: missing69},message:"must have required property '"+missing69+"'"}];
 return false;
 }
 else {
-if(data289.runId !== undefined){
-let data290 = data289.runId;
-const _errs620 = errors;
-const _errs621 = errors;
-if(typeof data290 === "string"){
-func_223810ecdb56(data290, data289, "runId");
+if(data291.runId !== undefined){
+let data292 = data291.runId;
+const _errs624 = errors;
+const _errs625 = errors;
+if(typeof data292 === "string"){
+func_223810ecdb56(data292, data291, "runId");
 }
-if(errors === _errs621){
-if(typeof data290 === "string"){
-if(!pattern_7048d6116204.test(data290)){
+if(errors === _errs625){
+if(typeof data292 === "string"){
+if(!pattern_7048d6116204.test(data292)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15753,18 +15793,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid160 = _errs620 === errors;
+var valid161 = _errs624 === errors;
 }
 else {
-var valid160 = true;
+var valid161 = true;
 }
-if(valid160){
-if(data289.url !== undefined){
-let data291 = data289.url;
-const _errs623 = errors;
-if(errors === _errs623){
-if(typeof data291 === "string"){
-if(data291.length > 2000 && func_0044e423799d(data291) > 2000){
+if(valid161){
+if(data291.url !== undefined){
+let data293 = data291.url;
+const _errs627 = errors;
+if(errors === _errs627){
+if(typeof data293 === "string"){
+if(data293.length > 2000 && func_0044e423799d(data293) > 2000){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/url",schemaPath:"#/properties/automation_run.posted/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
@@ -15774,10 +15814,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid160 = _errs623 === errors;
+var valid161 = _errs627 === errors;
 }
 else {
-var valid160 = true;
+var valid161 = true;
 }
 }
 }
@@ -15787,33 +15827,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs618 === errors;
+var valid0 = _errs622 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.failed"] !== undefined){
-let data292 = data["automation_run.failed"];
-const _errs625 = errors;
-if(errors === _errs625){
-if(data292 && typeof data292 == "object" && !Array.isArray(data292)){
-let missing69;
-if(((data292.runId === undefined) && (missing69 = "runId")) || ((data292.code === undefined) && (missing69 = "code"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing69},message:"must have required property '"+missing69+"'"}];
+let data294 = data["automation_run.failed"];
+const _errs629 = errors;
+if(errors === _errs629){
+if(data294 && typeof data294 == "object" && !Array.isArray(data294)){
+let missing70;
+if(((data294.runId === undefined) && (missing70 = "runId")) || ((data294.code === undefined) && (missing70 = "code"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing70},message:"must have required property '"+missing70+"'"}];
 return false;
 }
 else {
-if(data292.runId !== undefined){
-let data293 = data292.runId;
-const _errs627 = errors;
-const _errs628 = errors;
-if(typeof data293 === "string"){
-func_223810ecdb56(data293, data292, "runId");
+if(data294.runId !== undefined){
+let data295 = data294.runId;
+const _errs631 = errors;
+const _errs632 = errors;
+if(typeof data295 === "string"){
+func_223810ecdb56(data295, data294, "runId");
 }
-if(errors === _errs628){
-if(typeof data293 === "string"){
-if(!pattern_7048d6116204.test(data293)){
+if(errors === _errs632){
+if(typeof data295 === "string"){
+if(!pattern_7048d6116204.test(data295)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15823,27 +15863,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid162 = _errs627 === errors;
+var valid163 = _errs631 === errors;
 }
 else {
-var valid162 = true;
+var valid163 = true;
 }
-if(valid162){
-if(data292.code !== undefined){
-let data294 = data292.code;
-const _errs630 = errors;
-if(typeof data294 !== "string"){
+if(valid163){
+if(data294.code !== undefined){
+let data296 = data294.code;
+const _errs634 = errors;
+if(typeof data296 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data294 === "INVALID_JSON") || (data294 === "INVALID_MESSAGE")) || (data294 === "INVALID_REQUEST")) || (data294 === "METHOD_NOT_FOUND")) || (data294 === "REQUEST_CANCELLED")) || (data294 === "MESSAGE_TOO_LARGE")) || (data294 === "UNAUTHENTICATED")) || (data294 === "AUTH_FAILED")) || (data294 === "AUTH_TIMEOUT")) || (data294 === "AUTH_RATE_LIMITED")) || (data294 === "FORBIDDEN")) || (data294 === "STEP_UP_REQUIRED")) || (data294 === "RATE_LIMITED")) || (data294 === "PROTOCOL_VERSION_MISMATCH")) || (data294 === "SESSION_NOT_FOUND")) || (data294 === "SESSION_ARCHIVED")) || (data294 === "INVALID_STATE")) || (data294 === "TURN_IN_PROGRESS")) || (data294 === "NO_ACTIVE_TURN")) || (data294 === "QUESTION_NOT_FOUND")) || (data294 === "FILE_NOT_FOUND")) || (data294 === "ITERATION_NOT_FOUND")) || (data294 === "PATH_OUTSIDE_WORKSPACE")) || (data294 === "FILE_TOO_LARGE")) || (data294 === "RANGE_NOT_SATISFIABLE")) || (data294 === "QUOTA_EXCEEDED")) || (data294 === "UNSUPPORTED_MEDIA_TYPE")) || (data294 === "OBJECTS_UNAVAILABLE")) || (data294 === "QUEUE_FULL")) || (data294 === "TURN_NOT_QUEUED")) || (data294 === "TURN_STOPPED")) || (data294 === "TURN_TIMED_OUT")) || (data294 === "OUTPUT_INVALID")) || (data294 === "AGENT_NOT_FOUND")) || (data294 === "AGENT_UNAVAILABLE")) || (data294 === "AGENT_FAILED")) || (data294 === "UPSTREAM_TIMEOUT")) || (data294 === "GATEWAY_RESTARTED")) || (data294 === "INSUFFICIENT_CREDITS")) || (data294 === "BUDGET_EXCEEDED")) || (data294 === "ROOM_NOT_FOUND")) || (data294 === "ROOM_EXISTS")) || (data294 === "ROOM_FULL")) || (data294 === "JOIN_DENIED")) || (data294 === "EVENT_NOT_ALLOWED")) || (data294 === "VALIDATION_FAILED")) || (data294 === "MEMBER_NOT_FOUND")) || (data294 === "LAST_OWNER")) || (data294 === "TENANT_SUSPENDED")) || (data294 === "TENANT_ARCHIVED")) || (data294 === "NOT_FOUND")) || (data294 === "CONFLICT")) || (data294 === "VERSION_CONFLICT")) || (data294 === "PRECONDITION_FAILED")) || (data294 === "INTEGRATION_NOT_CONNECTED")) || (data294 === "INTEGRATION_REFUSED")) || (data294 === "INTEGRATION_UNAVAILABLE")) || (data294 === "CONFIG_UNAVAILABLE")) || (data294 === "COMPACTED")) || (data294 === "SLOW_CONSUMER")) || (data294 === "SHUTTING_DOWN")) || (data294 === "OWNER_UNAVAILABLE")) || (data294 === "OUTCOME_UNKNOWN")) || (data294 === "INTERNAL"))){
+if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data296 === "INVALID_JSON") || (data296 === "INVALID_MESSAGE")) || (data296 === "INVALID_REQUEST")) || (data296 === "METHOD_NOT_FOUND")) || (data296 === "REQUEST_CANCELLED")) || (data296 === "MESSAGE_TOO_LARGE")) || (data296 === "UNAUTHENTICATED")) || (data296 === "AUTH_FAILED")) || (data296 === "AUTH_TIMEOUT")) || (data296 === "AUTH_RATE_LIMITED")) || (data296 === "FORBIDDEN")) || (data296 === "STEP_UP_REQUIRED")) || (data296 === "RATE_LIMITED")) || (data296 === "PROTOCOL_VERSION_MISMATCH")) || (data296 === "SESSION_NOT_FOUND")) || (data296 === "SESSION_ARCHIVED")) || (data296 === "INVALID_STATE")) || (data296 === "TURN_IN_PROGRESS")) || (data296 === "NO_ACTIVE_TURN")) || (data296 === "QUESTION_NOT_FOUND")) || (data296 === "FILE_NOT_FOUND")) || (data296 === "ITERATION_NOT_FOUND")) || (data296 === "PATH_OUTSIDE_WORKSPACE")) || (data296 === "FILE_TOO_LARGE")) || (data296 === "RANGE_NOT_SATISFIABLE")) || (data296 === "QUOTA_EXCEEDED")) || (data296 === "UNSUPPORTED_MEDIA_TYPE")) || (data296 === "OBJECTS_UNAVAILABLE")) || (data296 === "QUEUE_FULL")) || (data296 === "TURN_NOT_QUEUED")) || (data296 === "TURN_STOPPED")) || (data296 === "TURN_TIMED_OUT")) || (data296 === "OUTPUT_INVALID")) || (data296 === "AGENT_NOT_FOUND")) || (data296 === "AGENT_UNAVAILABLE")) || (data296 === "AGENT_FAILED")) || (data296 === "UPSTREAM_TIMEOUT")) || (data296 === "GATEWAY_RESTARTED")) || (data296 === "INSUFFICIENT_CREDITS")) || (data296 === "BUDGET_EXCEEDED")) || (data296 === "ROOM_NOT_FOUND")) || (data296 === "ROOM_EXISTS")) || (data296 === "ROOM_FULL")) || (data296 === "JOIN_DENIED")) || (data296 === "EVENT_NOT_ALLOWED")) || (data296 === "VALIDATION_FAILED")) || (data296 === "MEMBER_NOT_FOUND")) || (data296 === "LAST_OWNER")) || (data296 === "TENANT_SUSPENDED")) || (data296 === "TENANT_ARCHIVED")) || (data296 === "NOT_FOUND")) || (data296 === "CONFLICT")) || (data296 === "VERSION_CONFLICT")) || (data296 === "PRECONDITION_FAILED")) || (data296 === "INTEGRATION_NOT_CONNECTED")) || (data296 === "INTEGRATION_REFUSED")) || (data296 === "INTEGRATION_UNAVAILABLE")) || (data296 === "CONFIG_UNAVAILABLE")) || (data296 === "COMPACTED")) || (data296 === "SLOW_CONSUMER")) || (data296 === "SHUTTING_DOWN")) || (data296 === "OWNER_UNAVAILABLE")) || (data296 === "OUTCOME_UNKNOWN")) || (data296 === "INTERNAL"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema_5696378187a1.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid162 = _errs630 === errors;
+var valid163 = _errs634 === errors;
 }
 else {
-var valid162 = true;
+var valid163 = true;
 }
 }
 }
@@ -15853,84 +15893,84 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs625 === errors;
+var valid0 = _errs629 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.cancelled"] !== undefined){
-const _errs633 = errors;
+const _errs637 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.cancelled"], {instancePath:instancePath+"/automation_run.cancelled",parentData:data,parentDataProperty:"automation_run.cancelled",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs633 === errors;
+var valid0 = _errs637 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["export.created"] !== undefined){
-const _errs634 = errors;
+const _errs638 = errors;
 if(!(validate_type_NewExport(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
 vErrors = vErrors === null ? validate_type_NewExport.errors : vErrors.concat(validate_type_NewExport.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs634 === errors;
+var valid0 = _errs638 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["export.completed"] !== undefined){
-const _errs635 = errors;
+const _errs639 = errors;
 if(!(validate_type_TransferEntryData(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
 vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs635 === errors;
+var valid0 = _errs639 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["export.failed"] !== undefined){
-let data298 = data["export.failed"];
-const _errs636 = errors;
-if(errors === _errs636){
-if(!(data298 && typeof data298 == "object" && !Array.isArray(data298))){
+let data300 = data["export.failed"];
+const _errs640 = errors;
+if(errors === _errs640){
+if(!(data300 && typeof data300 == "object" && !Array.isArray(data300))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs636 === errors;
+var valid0 = _errs640 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.created"] !== undefined){
-let data299 = data["import.created"];
-const _errs638 = errors;
-if(errors === _errs638){
-if(data299 && typeof data299 == "object" && !Array.isArray(data299)){
-let missing70;
-if(((data299.fileId === undefined) && (missing70 = "fileId")) || ((data299.dryRun === undefined) && (missing70 = "dryRun"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing70},message:"must have required property '"+missing70+"'"}];
+let data301 = data["import.created"];
+const _errs642 = errors;
+if(errors === _errs642){
+if(data301 && typeof data301 == "object" && !Array.isArray(data301)){
+let missing71;
+if(((data301.fileId === undefined) && (missing71 = "fileId")) || ((data301.dryRun === undefined) && (missing71 = "dryRun"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing71},message:"must have required property '"+missing71+"'"}];
 return false;
 }
 else {
-if(data299.fileId !== undefined){
-let data300 = data299.fileId;
-const _errs640 = errors;
-const _errs641 = errors;
-if(typeof data300 === "string"){
-func_223810ecdb56(data300, data299, "fileId");
+if(data301.fileId !== undefined){
+let data302 = data301.fileId;
+const _errs644 = errors;
+const _errs645 = errors;
+if(typeof data302 === "string"){
+func_223810ecdb56(data302, data301, "fileId");
 }
-if(errors === _errs641){
-if(typeof data300 === "string"){
-if(!pattern_7048d6116204.test(data300)){
+if(errors === _errs645){
+if(typeof data302 === "string"){
+if(!pattern_7048d6116204.test(data302)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15940,22 +15980,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created
 return false;
 }
 }
-var valid165 = _errs640 === errors;
+var valid166 = _errs644 === errors;
 }
 else {
-var valid165 = true;
+var valid166 = true;
 }
-if(valid165){
-if(data299.dryRun !== undefined){
-const _errs643 = errors;
-if(typeof data299.dryRun !== "boolean"){
+if(valid166){
+if(data301.dryRun !== undefined){
+const _errs647 = errors;
+if(typeof data301.dryRun !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/dryRun",schemaPath:"#/properties/import.created/properties/dryRun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid165 = _errs643 === errors;
+var valid166 = _errs647 === errors;
 }
 else {
-var valid165 = true;
+var valid166 = true;
 }
 }
 }
@@ -15965,37 +16005,38 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created
 return false;
 }
 }
-var valid0 = _errs638 === errors;
+var valid0 = _errs642 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.completed"] !== undefined){
-const _errs645 = errors;
+const _errs649 = errors;
 if(!(validate_type_TransferEntryData(data["import.completed"], {instancePath:instancePath+"/import.completed",parentData:data,parentDataProperty:"import.completed",rootData}))){
 vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs645 === errors;
+var valid0 = _errs649 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.failed"] !== undefined){
-let data303 = data["import.failed"];
-const _errs646 = errors;
-if(errors === _errs646){
-if(!(data303 && typeof data303 == "object" && !Array.isArray(data303))){
+let data305 = data["import.failed"];
+const _errs650 = errors;
+if(errors === _errs650){
+if(!(data305 && typeof data305 == "object" && !Array.isArray(data305))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.failed",schemaPath:"#/properties/import.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs646 === errors;
+var valid0 = _errs650 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

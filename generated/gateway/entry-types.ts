@@ -86,6 +86,7 @@ export const ENTRY_TYPES: readonly (keyof JournalData)[] = [
   "pull_request.merged",
   "pull_request.auto_merge_enabled",
   "pull_request.auto_merge_cancelled",
+  "pull_request.found",
   "pull_request.replied",
   "pull_request.thread_resolved",
   "pull_request.review_requested",

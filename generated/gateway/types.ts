@@ -5637,6 +5637,11 @@ export interface JournalData {
     /** Number of the pull request within its repository. */
     number: number;
   };
+  /** The gateway has found a pull request of the session that was opened elsewhere. */
+  "pull_request.found": {
+    /** Number of the pull request within its repository. */
+    number: number;
+  };
   /** A member has replied to a thread of the session's pull request. */
   "pull_request.replied": {
     /** Number of the pull request within its repository. */

@@ -451,6 +451,11 @@ model PullRequestEntries {
     ...OfPullRequest;
   };
 
+  /** The gateway has found a pull request of the session that was opened elsewhere. */
+  `pull_request.found`: {
+    ...OfPullRequest;
+  };
+
   /** A member has replied to a thread of the session's pull request. */
   `pull_request.replied`: {
     ...OfPullRequest;

@@ -14,7 +14,7 @@ import { answered, connectSlack, sessionsOf } from "./slack/testing/slack-gatewa
 /** Starts a gateway whose Slack and Linear start sessions in a repository at GitHub. */
 async function start(permitted: { pullRequests?: true }) {
   const [github, slack, linear] = await Promise.all([MockGithub.start(), MockSlack.start(), MockLinear.start()]);
-  const { pulls } = await github.addRepository("acme", "website");
+  const repository = await github.addRepository("acme", "website");
   slack.addPerson("UBOB", "bob@example.com");
   linear.addPerson("bob", "bob@example.com");
   const agents = new ScriptedAgents();
@@ -28,7 +28,7 @@ async function start(permitted: { pullRequests?: true }) {
   await tenant.ok("ada", "PUT integrations/linear", { token: KEY, signingSecret: "secret", url: linear.url, ...settings, ...states });
   expect((await connectSlack(gateway, slack, settings)).status).toBe(200);
   return {
-    ...{ gateway, github, slack, linear, tenant, pulls },
+    ...{ gateway, github, slack, linear, tenant, repository, pulls: repository.pulls },
     async restart() {
       await gateway.close();
       await startTestGateway({ ...options, dataDir: gateway.dataDir });
@@ -118,6 +118,18 @@ test("without the setting, an issue gets the link and moves when a person opens 
   await tenant.ok("ada", `PUT sessions/${session?.id}/pull-request`, { commit, title: "By hand" });
   expect(await answersAtMove).toEqual(["Oiled.", `[Pull request #1](${pulls[0]?.url}) is open.`]);
   expect((await tenant.ok("ada", "GET journal?type=pull_request.proposed")).items).toMatchObject([{ actor: "user:ada" }]);
+});
+
+test("a thread gets the link of a pull request that was opened on the host's page", async () => {
+  const { gateway, slack, tenant, repository, work } = await start({});
+  const mention = await slack.say("UBOB", "C1", "<@UBOT> Fix the door");
+  await work("Oiled.", (workspace) => git(workspace, "commit", "--allow-empty", "-m", "Oil"));
+  await answered(slack, mention, "Oiled.");
+  const path = `sessions/${(await sessionsOf(gateway))[0]?.id}`;
+  const { head: commit } = await tenant.ok("ada", `GET ${path}/changes`);
+  const { url } = repository.open((await tenant.ok("ada", `POST ${path}/push`, { commit })).branch, { title: "By hand" });
+  await tenant.ok("ada", `GET ${path}/pull-request`);
+  expect(JSON.stringify(await answered(slack, mention, "Pull request #1"))).toContain(url);
 });
 
 test("the work of a direct message is not published", async () => {

@@ -127,6 +127,7 @@ const ACTIONS: Readonly<Record<Exclude<keyof JournalData, RegularType>, string> 
   "pull_request.created": "created a pull request at",
   "pull_request.merged": "merged the pull request of the session",
   "pull_request.proposed": "proposed a commit of the session",
+  "pull_request.found": "found a pull request of the session",
   "pull_request.auto_merge_enabled": "turned on the automatic merge of the session",
   "pull_request.auto_merge_cancelled": "turned off the automatic merge of the session",
   "pull_request.replied": "replied in the pull request of the session",

@@ -198,6 +198,8 @@ export class PullRequests {
         ? await this.find(tenantId, record, branch ?? (await this.#searchedBranch(tenantId, session))).catch(orElse(null))
         : null;
       const current = await this.#reread(tenantId, session, found ?? knownOf(record));
+      // The entry lets the session's thread in Slack or Linear show the link.
+      if (found !== null) await this.#auditor(tenantId, record, BY_GATEWAY)("pull_request.found", { number: found.number });
       // The watch may have ended, after a long rest or while the pull request was closed.
       await this.#watch(tenantId, record, false);
       return current;
@@ -312,16 +314,20 @@ export class PullRequests {
         ownsBranch: () => this.#ownsBranch(tenantId, session, current),
         store: (pullRequest) => this.#store(tenantId, session, pullRequest),
         reread: () => this.#reread(tenantId, session, knownOf(record)),
-        audit: async (type, data) => {
-          const draft = { type, subject: `sessions/${record.id}`, data, before: null, after: { ...data } } as DraftOf<JournalData>;
-          await this.#options.storage.transact({ kind: "registry", tenantId }, [eventEntry(actor, draft)]);
-        },
+        audit: this.#auditor(tenantId, record, actor),
       });
     } finally {
       // The host may still complete a change that it has not confirmed.
       this.#details.delete(record.id);
       await this.#watch(tenantId, record, true);
     }
+  }
+
+  #auditor(tenantId: string, { id }: SessionRecord, actor: Actor): Change["audit"] {
+    return async (type, data) => {
+      const draft = { type, subject: `sessions/${id}`, data, before: null, after: { ...data } } as DraftOf<JournalData>;
+      await this.#options.storage.transact({ kind: "registry", tenantId }, [eventEntry(actor, draft)]);
+    };
   }
 
   /** Reads a pull request without cached details, and stores it. */
