@@ -4,7 +4,7 @@ import { eventsOfWork } from "./work-events.ts";
 const background = [{ kind: "command", title: "npm test" }];
 
 /** Returns the turns of the events that a script gets, if another prompt ends in this way while its work is in the background. */
-async function turnsAfter(otherEnd) {
+async function turnsAfter(otherEnd: object) {
   const [end, ...later] = [
     { type: "turn_complete", turnId: "mine", background },
     { type: "turn_started", turnId: "other" },
@@ -13,7 +13,7 @@ async function turnsAfter(otherEnd) {
     { type: "turn_complete", turnId: "resumed" },
   ].map((event, seq) => ({ ...event, seq }));
   const turn = Object.assign([end], { ended: Promise.resolve(end) });
-  return Array.fromAsync(eventsOfWork(turn, later.values(), false), ({ turnId }) => turnId);
+  return Array.fromAsync(eventsOfWork(turn as never, later.values() as never, false), ({ turnId }) => turnId);
 }
 
 test.each(["turn_complete", "turn_error"])("a script waits beyond a %s of another prompt that leaves its work pending", async (type) => {
