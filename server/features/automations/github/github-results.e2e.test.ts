@@ -187,6 +187,7 @@ test("a review of a commit that a forced push has removed is posted without it",
 
 test("a result without a place is skipped; a fixed issue gets labels alone", async () => {
   const { github, threads, api, automate, answer, outcome } = await start();
+  await github.addRepository("acme", "other");
   const id = await automate({ post: "comment", repository: "acme/other" });
   await threads.openIssue(7);
   await answer("Thanks.");
@@ -202,6 +203,18 @@ test("a result without a place is skipped; a fixed issue gets labels alone", asy
   await answer("Broken.\nLabels: bug");
   await outcome(id, { status: "posted", url: `${github.url}/acme/website/issues/7` });
   expect(threads.threads.get(7)).toMatchObject({ comments: [], labels: new Set(["bug"]) });
+});
+
+test.for([{}, { number: 7 }])("a repository's former name gets the result, whose label starts no run: %o", async (place) => {
+  const { github, threads, automate, answer, outcome, runsOf } = await start();
+  Object.assign(await github.addRepository("acme", "former"), { name: "website" });
+  const id = await automate({ post: "comment", labels: ["bug"], repository: "acme/former", ...place });
+  await threads.openIssue(7);
+  await answer("Thanks.\nLabels: bug");
+  await outcome(id, { status: "posted" });
+  expect(threads.threads.get(7)?.comments).toHaveLength(1);
+  await threads.send("issues", { action: "labeled", issue: { number: 7 }, label: { name: "bug" } });
+  expect(await runsOf(id)).toHaveLength(1);
 });
 
 test("the changes of a read-only agent become one pull request, and no changes none", async () => {

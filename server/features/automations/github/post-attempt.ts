@@ -7,8 +7,11 @@ import type { Member } from "../../../core/request/membership.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
 import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
+import { findRepository } from "../../integrations/github/find-repository.ts";
 import { type AskGithub, unconfirmed } from "../../integrations/github/github-client.ts";
 import type { GithubIntegration } from "../../integrations/github/github-integration.ts";
+import { PER_PAGE } from "../../integrations/github/github-pages.ts";
+import { orElse } from "../../repositories/failures.ts";
 import type { UnattendedProposals } from "../../repositories/pull-requests/unattended-proposals.ts";
 import type { StoredAutomation, StoredRun } from "../automation.ts";
 import { WITHOUT_OWNER } from "../run-job.ts";
@@ -16,7 +19,6 @@ import type { StepStore } from "../steps/step-store.ts";
 import type { PostInput } from "./post-result.ts";
 import { parseMarker, type StoredPost, setPost } from "./stored-post.ts";
 
-const PER_PAGE = 100;
 /** GitHub accepts 2500 comments on an issue. */
 const MAX_PAGES = 30;
 
@@ -79,7 +81,15 @@ export class PostAttempt {
   }
 
   async #answer(kind: "comment" | "review" | undefined): Promise<Changes> {
-    const { tenantId, signal } = this.#posting;
+    const { tenantId, run, input, signal } = this.#posting;
+    if (input.subject !== undefined) {
+      if ((await this.#currentName()).toLowerCase() !== input.subject.repository.toLowerCase())
+        return { status: "skipped", message: `The webhook is not about ${this.#post.repository}.` };
+      await this.store(input.subject);
+    } else if (run.definition.github?.number !== undefined && this.#post.labels?.length) {
+      // The gateway recognizes the webhooks of its own labels by this name.
+      await this.store({ repository: await this.#currentName() });
+    }
     const { repository = "", number = 0, labels = [] } = this.#post;
     const thread = new GithubThread(this.#options.github, tenantId, repository, number, signal);
     const url = this.#post.url ?? (kind === undefined ? await thread.url() : await this.#writeOnce(thread, kind));
@@ -88,6 +98,14 @@ export class PostAttempt {
       await thread.label(labels);
     }
     return { status: "posted", url };
+  }
+
+  /** Returns the name that webhooks have for the repository of the result, which may have been renamed or transferred. */
+  #currentName(): Promise<string> {
+    const { repository = "" } = this.#post;
+    const [owner = "", name = ""] = repository.split("/");
+    const lookup = findRepository(this.#options.github, this.#posting.tenantId, { owner, name });
+    return lookup.then((found) => `${found.owner}/${found.name}`, orElse(repository, "NOT_FOUND"));
   }
 
   /** Returns the URL of the comment or review. */

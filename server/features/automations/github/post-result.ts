@@ -23,6 +23,8 @@ export interface PostInput {
   readonly text: string;
   /** For a review: the commit that the pull request had in the webhook. */
   readonly reviewed?: string;
+  /** The webhook's issue or pull request, if the automation names another repository. That may be a former name of the same one. */
+  readonly subject?: { readonly repository: string; readonly number: number };
   /** Set for a job that no longer holds up the others. */
   readonly isAside?: true;
 }
@@ -62,17 +64,16 @@ export function planPost(
   const text = whole.slice(0, SCALARS.GithubText.maxLength + 1);
   if (kind === "pullRequest") return { post: { status: "pending", ...place }, input: { runId, kind, text } };
   if (repository === undefined || number === undefined) return skipped("No webhook about an issue or pull request has started the run.");
-  if (github.number === undefined) {
-    if (repository.toLowerCase() !== subject.repository?.toLowerCase()) return skipped(`The webhook is not about ${repository}.`);
-    if (kind === "review" && !subject.isPullRequest) return skipped("The webhook is about an issue, which cannot be reviewed.");
-  }
+  if (github.number === undefined && kind === "review" && !subject.isPullRequest)
+    return skipped("The webhook is about an issue, which cannot be reviewed.");
   const refused = `The agent named labels that the automation does not permit: ${others.join(", ")}`;
   const message = others.length === 0 ? undefined : shortened(refused, SCALARS.ErrorMessage.maxLength);
   if (text === "") return skipped("The agent has not answered.");
   if (kind === undefined && labels.length === 0) return skipped(message ?? "The agent has chosen no label.");
   const reviewed = kind === "review" && github.number === undefined ? subject.commit : undefined;
-  return {
-    post: { status: "pending", ...place, labels, ...omitUndefined({ message }) },
-    input: { runId, text: kind === undefined ? "" : text, ...omitUndefined({ kind, reviewed }) },
-  };
+  const post = { status: "pending", repository, labels, ...omitUndefined({ message }) } as const;
+  const input = { runId, text: kind === undefined ? "" : text, ...omitUndefined({ kind, reviewed }) };
+  const { repository: named = "" } = subject;
+  if (github.number !== undefined || repository.toLowerCase() === named.toLowerCase()) return { post: { ...post, number }, input };
+  return { post, input: { ...input, subject: { repository: named, number } } };
 }
