@@ -192,6 +192,9 @@ test("the merged branch is deleted once no other pull request needs it, also for
   open.splice(0, 1, hosted({ state: "merged" }), hosted({ number: 2 }));
   host.branchCommit.mockResolvedValue(OLD);
   expect(await send("deleteBranch")).toMatch(/^CONFLICT.*#2/);
+  open[1] = hosted({ number: 3, head: "upper", base: "own" });
+  expect(await send("deleteBranch")).toMatch(/^CONFLICT.*base of pull request #3/);
+  expect(host.deleteBranch).not.toHaveBeenCalled();
   open.pop();
   expect([(await refresh()).canDeleteBranch, await send("deleteBranch")]).toEqual([true, expect.stringMatching(UNCONFIRMED)]);
   host.deleteBranch.mockImplementation(async () => void host.branchCommit.mockResolvedValue(null));

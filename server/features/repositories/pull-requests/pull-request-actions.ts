@@ -124,6 +124,10 @@ export async function deleteBranch({ host, current, ownsBranch, store, audit }: 
     if (tip !== commit) throw new GatewayError("CONFLICT", `The branch ${head} has commits that were not merged.`);
     const other = (await host.openFor(head)).find((each) => each.number !== number);
     if (other !== undefined) throw new GatewayError("CONFLICT", `The branch ${head} has the open pull request #${other.number}.`);
+    // Hosts close a pull request whose base is deleted through their API, or leave it without one.
+    const [upper] = await host.basedOn(head);
+    if (upper !== undefined)
+      throw new GatewayError("CONFLICT", `The branch ${head} is the base of pull request #${upper.number}. Change that base first.`);
     await confirm(host.deleteBranch(head), "the branch is deleted", async () => (await host.branchCommit(head)) === null);
     await audit("pull_request.branch_deleted", { number, commit, head });
   }

@@ -5,7 +5,8 @@ import { OBJECT_ID } from "../../../sessions/git/checkpoint.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { orElse } from "../failures.ts";
 import { summarize, supersededFailures, type Thread, visibleThreads } from "./feedback/feedback.ts";
-import { blockedBy, type CodeHost, type HostedCheck, type HostedPullRequest } from "./hosts/code-host.ts";
+import type { CodeHost, HostedCheck, HostedPullRequest } from "./hosts/code-host.ts";
+import { blockedBy } from "./hosts/merge-blockers.ts";
 
 /** The parts of a pull request that take further requests. Each is undefined if it cannot be read. */
 export interface Details {

@@ -113,7 +113,7 @@ async function lifeOfPullRequest(host: TestHost): Promise<void> {
 
 test(
   "a pull request at GitLab is created once, updated, polled until it is closed, and followed by one that is reviewed and merged",
-  async () => lifeOfPullRequest(await MockHost.start("gitlab")),
+  async () => lifeOfPullRequest(await MockHost.start()),
   TIME_LIMIT_MS,
 );
 
@@ -165,7 +165,7 @@ test(
 test(
   "Changes equals the pull request after merging main, a rewind and git replace",
   async () => {
-    const host = await MockHost.start("gitlab");
+    const host = await MockHost.start();
     const { call, client, path, branch, commit, propose } = await begin(host);
     const colleague = await cloneOf(host);
     const expectEqual = async (paths: string[], replaces?: string) => {
@@ -260,7 +260,7 @@ test(
 test(
   "a folder's pull request uses the user's login only while they agree, and their signing and hooks",
   async () => {
-    const host = await MockHost.start("gitlab");
+    const host = await MockHost.start();
     const folder = await cloneOf(host);
     const [asked, ownLogin] = [join(folder, ".git/asked"), host.location.replace(/\.git$/, "")];
     await sh(

@@ -1,5 +1,4 @@
 import type {
-  MergeBlocker,
   MergeMethod,
   MergeStatus,
   PullRequestCheck,
@@ -86,6 +85,8 @@ export type PullRequestFields = Pick<HostedPullRequest, "title" | "body" | "base
  * INTEGRATION_UNAVAILABLE, NOT_FOUND or INVALID_MESSAGE. A change that returns nothing is only accepted; the caller reads the result back.
  */
 export interface CodeHost {
+  /** Looks the repository up again, because another one can take its path. Absent if each request names the path. */
+  reopen?(): Promise<CodeHost>;
   /**
    * Returns the host of another repository at this server, with the same token, whose heads are branches of this one. Returns null unless
    * this one is a fork.
@@ -119,25 +120,10 @@ export interface CodeHost {
   cancelAutoMerge(number: number): Promise<void>;
   /** Returns the commit of a branch in the repository that has the heads of pull requests; null if it has no such branch. */
   branchCommit(branch: string): Promise<string | null>;
+  /** Lists the open pull requests whose base is a branch of that repository. */
+  basedOn(branch: string): Promise<HostedPullRequest[]>;
   /** Deletes a branch of that repository. */
   deleteBranch(branch: string): Promise<void>;
-}
-
-const BLOCKERS: Readonly<Record<MergeBlocker, string>> = {
-  draft: "It is a draft.",
-  conflict: "It conflicts with its base.",
-  behind: "It must be updated from its base.",
-  checks: "Required checks have not passed.",
-  review: "It needs an approval.",
-  permission: "The token may not merge into this branch.",
-  checking: "The server is still checking whether it can be merged.",
-  queued: "It is in the merge queue.",
-  other: "A rule of the repository prevents the merge.",
-};
-
-/** Returns the fields of a `MergeStatus` for a blocker, or for none. */
-export function blockedBy(blocker: MergeBlocker | undefined, message?: string): Pick<MergeStatus, "blocker" | "message"> {
-  return blocker === undefined ? {} : { blocker, message: message ?? BLOCKERS[blocker] };
 }
 
 /** Returns the text of the commented line, with which the hunk of a comment ends. */
@@ -151,9 +137,13 @@ export function lastLineOf(hunk: string): string | undefined {
 /** Maximum number of pages that are read of a list. */
 export const MAX_PAGES = 20;
 
+/** State of a check, with a cancellation as a separate value. */
+export type CheckResult = PullRequestCheck["state"] | "cancelled";
+
 /** Returns a check. Anybody who can report a check chooses its URL, so only that of a web page is kept. */
-export function toCheck(name: string, state: PullRequestCheck["state"], url: string | null | undefined): PullRequestCheck {
-  return { name, state, ...(typeof url === "string" && /^https?:\/\//i.test(url) ? { url } : {}) };
+export function toCheck(name: string, result: CheckResult, url: string | null | undefined): PullRequestCheck {
+  const state = result === "cancelled" ? ({ state: "skipped", cancelled: true } as const) : { state: result };
+  return { name, ...state, ...(typeof url === "string" && /^https?:\/\//i.test(url) ? { url } : {}) };
 }
 
 /** The way in which a host marks drafts in their titles. */

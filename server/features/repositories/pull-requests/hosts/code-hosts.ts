@@ -156,7 +156,8 @@ export class CodeHosts {
 
   async #open(access: Access): Promise<CodeHost> {
     const { tenantId, kind, location, secret, isOwnLogin } = access;
-    return this.#hosts.cached(cacheKey(tenantId, kind, location, secret, isOwnLogin), () => this.#create(access));
+    const key = cacheKey(tenantId, kind, location, secret, isOwnLogin);
+    return this.#hosts.use(key)?.reopen?.() ?? this.#hosts.cached(key, () => this.#create(access));
   }
 
   async #create({ tenantId, kind, location, secret, isOwnLogin, renew }: Access): Promise<CodeHost> {

@@ -71,7 +71,10 @@ testWith("GITEA")(
     await expect.poll(() => status()).toMatchObject({ blocker: "checks", autoMerge: "available" });
     await expect(host.enableAutoMerge({ ...(await current()), commit: "0".repeat(40) })).rejects.toThrow("newer commit");
     await host.enableAutoMerge(await current());
-    expect(await status()).toMatchObject({ message: "Required checks have not passed: test.", autoMerge: "enabled" });
+    expect(await status()).toMatchObject({
+      message: "Required checks have not passed. Not started, or not visible to the token: test.",
+      autoMerge: "enabled",
+    });
     await host.cancelAutoMerge(1);
     await call("POST", `${REPOSITORY}/statuses/${(await current()).commit}`, { context: "test", state: "success" });
     expect(await status()).toMatchObject({ message: "It needs an approval.", autoMerge: "available" });
@@ -116,6 +119,11 @@ testWith("GITEA")(
 
     await call("POST", `${REPOSITORY}/forks`, {}, token);
     const upstream = await hostWith(token, "agent/site").upstream("acme/website");
+    expect([await host.basedOn("main"), await host.basedOn(BRANCH), await upstream?.basedOn("main")]).toMatchObject([
+      [{ number: 1 }],
+      [],
+      [],
+    ]);
     await upstream?.deleteBranch(BRANCH);
     expect([await upstream?.branchCommit(BRANCH), await host.branchCommit(BRANCH)]).toEqual([null, expect.any(String)]);
   },

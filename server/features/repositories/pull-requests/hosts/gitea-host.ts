@@ -3,7 +3,6 @@ import type { MergeMethod, MergeStatus, PullRequestCheck, SessionPullRequest } f
 import { GatewayError, invalidField } from "../../../../core/request/gateway-error.ts";
 import { orElse } from "../../failures.ts";
 import {
-  blockedBy,
   type CodeHost,
   GITEA_DRAFT,
   type HostedCheck,
@@ -19,6 +18,7 @@ import {
 } from "./code-host.ts";
 import { HIDDEN_RULES, PROTECTION, revealedRules, unmetRule } from "./gitea-rules.ts";
 import type { HostApi } from "./host-api.ts";
+import { type Blocked, blockedBy } from "./merge-blockers.ts";
 
 const BRANCH = z.object({ ref: z.string(), label: z.string(), sha: z.string(), repo_id: z.number() });
 const FORK = z.object({ id: z.number(), full_name: z.string(), fork: z.boolean(), owner: z.object({ login: z.string() }) });
@@ -102,6 +102,8 @@ export class GiteaHost implements CodeHost {
   readonly #api: HostApi;
   readonly #root: string;
   readonly #url: string;
+  /** URL of the repository that has the heads. */
+  readonly #headsUrl: string;
   readonly #fork: z.infer<typeof FORK> | undefined;
   #self: z.infer<typeof FORK> | undefined;
   #version: string | undefined;
@@ -114,6 +116,7 @@ export class GiteaHost implements CodeHost {
     this.#api = api;
     this.#root = root;
     this.#url = `${root}/api/v1/repos/${path}`;
+    this.#headsUrl = `${root}/api/v1/repos/${fork?.full_name ?? path}`;
   }
 
   async upstream(path: string): Promise<CodeHost | null> {
@@ -167,8 +170,7 @@ export class GiteaHost implements CodeHost {
       const cancelled = isFailedJob && /^(has been )?cancell?ed/i.test(description ?? "");
       const page = url?.startsWith("/") ? new URL(this.#root).origin + url : url;
       checks.push({
-        ...toCheck(context, cancelled ? "skipped" : (CHECK_STATES[status] ?? "pending"), page),
-        ...(cancelled && { cancelled }),
+        ...toCheck(context, cancelled ? "cancelled" : (CHECK_STATES[status] ?? "pending"), page),
         description,
         rerunKey: isFailedJob && (await this.#has("rerun")) ? `${commit} ${run}` : undefined,
         readLog: () => this.#log(commit, url ?? ""),
@@ -226,8 +228,7 @@ export class GiteaHost implements CodeHost {
     const result = await this.#api
       .change("POST", `${this.#url}/pulls/${number}/requested_reviewers`, body)
       .catch(orElse(null, "NOT_FOUND"));
-    if (result === null)
-      throw invalidField("/body/reviewers", "must be users or teams", `Gitea has no user or team ${reviewers.join(" or ")}.`);
+    if (result === null) throw invalidField("/reviewers", "must be users or teams", `Gitea has no user or team ${reviewers.join(" or ")}.`);
   }
 
   async mergeStatus({ number, checks }: Pick<SessionPullRequest, "number" | "checks">): Promise<MergeStatus> {
@@ -258,7 +259,7 @@ export class GiteaHost implements CodeHost {
   async enableAutoMerge(request: MergeRequest): Promise<void> {
     // Gitea compares the commit only if it merges at once.
     if ((await this.read(request.number)).commit !== request.commit)
-      throw invalidField("/body/commit", "must be the newest commit", "The pull request has a newer commit.");
+      throw invalidField("/commit", "must be the newest commit", "The pull request has a newer commit.");
     return this.#merge(request, { merge_when_checks_succeed: true });
   }
 
@@ -270,12 +271,20 @@ export class GiteaHost implements CodeHost {
     return this.#api.request(TIP, "GET", this.#branchUrl(branch)).then(({ commit }) => commit.id, orElse(null, "NOT_FOUND"));
   }
 
+  async basedOn(branch: string): Promise<HostedPullRequest[]> {
+    // Older versions ignore the filter.
+    const url = `${this.#headsUrl}/pulls?state=open&base_branch=${encodeURIComponent(branch)}&${PAGE}`;
+    // A fork can have pull requests turned off.
+    const open = await this.#api.list(z.array(PULL_REQUEST), url).catch(orElse([], "NOT_FOUND"));
+    return open.map(toHostedPullRequest).filter(({ base }) => base === branch);
+  }
+
   deleteBranch(branch: string): Promise<void> {
     return this.#api.change("DELETE", this.#branchUrl(branch));
   }
 
   #branchUrl(branch: string): string {
-    return `${this.#fork ? `${this.#root}/api/v1/repos/${this.#fork.full_name}` : this.#url}/branches/${encodeURIComponent(branch)}`;
+    return `${this.#headsUrl}/branches/${encodeURIComponent(branch)}`;
   }
 
   async #merge({ number, commit, method }: MergeRequest, options: object): Promise<void> {
@@ -287,7 +296,7 @@ export class GiteaHost implements CodeHost {
     found: z.infer<typeof PULL_REQUEST>,
     checks: readonly PullRequestCheck[],
     reviews: z.infer<typeof REVIEWS>,
-  ): Promise<Pick<MergeStatus, "blocker" | "message">> {
+  ): Promise<Blocked> {
     if (toHostedPullRequest(found).draft) return blockedBy("draft");
     const isBehind = found.merge_base !== found.base.sha;
     // It is also false while Gitea checks, as after a push. A branch that contains its base cannot conflict.

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import type { MergeStatus, PullRequestCheck } from "../../../../../generated/gateway/types.ts";
-import { blockedBy } from "./code-host.ts";
+import type { PullRequestCheck } from "../../../../../generated/gateway/types.ts";
+import { type Blocked, blockedBy, CHANGES_REQUESTED, unmetChecks } from "./merge-blockers.ts";
 
 /** The protection of a branch, as every reader sees it. Only administrators get its name. */
 export const PROTECTION = z.object({
@@ -39,28 +39,24 @@ export function revealedRules(message: string): z.infer<typeof HIDDEN_RULES> {
 export function unmetRule(
   rules: z.infer<typeof PROTECTION> & z.infer<typeof HIDDEN_RULES>,
   { checks, reviews, isBehind }: MergeCandidate,
-): Pick<MergeStatus, "blocker" | "message"> {
+): Blocked {
   if (!rules.user_can_merge) return blockedBy("permission");
   // The update comes first, because it restarts the checks and can dismiss approvals.
   if (rules.block_on_outdated_branch && isBehind) return blockedBy("behind");
-  const missing = rules.enable_status_check ? missingChecks(rules.status_check_contexts ?? [], checks).join(", ") : "";
-  if (missing !== "") return blockedBy("checks", missing === "*" ? undefined : `Required checks have not passed: ${missing}.`);
+  const byChecks = rules.enable_status_check ? unmetPatterns(rules.status_check_contexts ?? [], checks) : {};
+  if (byChecks.blocker !== undefined) return byChecks;
   const official = (state: string) => reviews.filter((each) => each.state === state && each.official && !each.dismissed);
-  if (rules.block_on_rejected_reviews && official("REQUEST_CHANGES").length > 0)
-    return blockedBy("review", "A reviewer has requested changes.");
+  if (rules.block_on_rejected_reviews && official("REQUEST_CHANGES").length > 0) return CHANGES_REQUESTED;
   const needed = rules.required_approvals - official("APPROVED").filter(({ stale }) => !(stale && rules.ignore_stale_approvals)).length;
   if (needed > 0) return blockedBy("review", needed === 1 ? undefined : `It needs ${needed} more approvals.`);
   const isAwaited = rules.block_on_official_review_requests && official("REQUEST_REVIEW").length > 0;
   return isAwaited ? blockedBy("review", "A requested review is missing.") : {};
 }
 
-/** Returns the required checks that have not passed. Patterns with other wildcards than `*` are left to Gitea. */
-function missingChecks(patterns: readonly string[], checks: readonly PullRequestCheck[]): string[] {
-  return (patterns.length === 0 ? ["*"] : patterns.filter((pattern) => !/[[{\\?]/.test(pattern))).flatMap((pattern) => {
-    const required = checks.filter(({ name }) => matches(pattern, name));
-    const unmet = required.filter(({ state, cancelled }) => cancelled || state === "failed" || state === "pending");
-    return required.length === 0 ? [pattern] : unmet.map(({ name }) => name);
-  });
+/** Names the required checks that have not passed. Patterns with other wildcards than `*` are left to Gitea. */
+function unmetPatterns(patterns: readonly string[], checks: readonly PullRequestCheck[]): Blocked {
+  const required = patterns.length === 0 ? ["*"] : patterns.filter((pattern) => !/[[{\\?]/.test(pattern));
+  return checks.length === 0 && required.includes("*") ? blockedBy("checks") : unmetChecks(required, checks, matches);
 }
 
 /** Whether a name matches a pattern in which `*` is any text. Does not backtrack. */

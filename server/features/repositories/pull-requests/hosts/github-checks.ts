@@ -2,14 +2,30 @@ import type { PullRequestCheck, SessionPullRequest } from "../../../../../genera
 import { type AskGithub, GithubRejection, type RepositoryPath } from "../../../integrations/github/github-client.ts";
 import { allPages } from "../../../integrations/github/github-pages.ts";
 import { orElse } from "../../failures.ts";
-import { type HostedCheck, type HostedChecks, MAX_PAGES, toCheck } from "./code-host.ts";
+import { type CheckResult, type HostedCheck, type HostedChecks, MAX_PAGES, toCheck } from "./code-host.ts";
 import { downloadEnd } from "./job-log.ts";
+import { isSatisfied } from "./merge-blockers.ts";
 
-/** By the conclusion of a run. All others count as failures, unless they are in `CANCELLED`. */
-const CONCLUSIONS: Readonly<Record<string, PullRequestCheck["state"]>> = { success: "passed", neutral: "skipped", skipped: "skipped" };
-const CANCELLED: readonly unknown[] = ["cancelled", "stale"];
-/** By the state of a commit status. */
-const STATES: Readonly<Record<string, PullRequestCheck["state"]>> = { success: "passed", pending: "pending" };
+/** By the conclusion of a run or the state of a commit status. All others count as failures. */
+const RESULTS: Readonly<Record<string, CheckResult>> = {
+  success: "passed",
+  pending: "pending",
+  neutral: "skipped",
+  skipped: "skipped",
+  cancelled: "cancelled",
+  stale: "cancelled",
+};
+/** Events whose runs GitHub neither shows in a pull request nor counts for its rules. */
+const UNRELATED_EVENTS: readonly string[] = [
+  "workflow_dispatch",
+  "repository_dispatch",
+  "workflow_run",
+  "schedule",
+  "issues",
+  "issue_comment",
+  "pull_request_review_comment",
+  "create",
+];
 const OTHER_APPS = "GitHub reports a check that has not passed. The token cannot read the checks of other apps than Actions.";
 
 /** The common fields of check runs, workflow runs and jobs. */
@@ -50,7 +66,8 @@ export class GithubChecks {
       this.#workflowRuns(commit).catch(orElse([], "NOT_FOUND")).catch(nullIfNotPermitted),
       this.#statuses(commit).catch(nullIfNotPermitted),
     ]);
-    const ofWorkflows = newestRuns(runs ?? []).map(async (run) =>
+    const related = (runs ?? []).filter(({ event }) => !UNRELATED_EVENTS.includes(event));
+    const ofWorkflows = newestRuns(related).map(async (run) =>
       checksOfRun(run, suites === null ? await this.#jobs(run) : (suites.get(run.check_suite_id) ?? [])),
     );
     const others = [...(suites ?? [])].flatMap(([id, checks]) => (runs?.some((run) => run.check_suite_id === id) ? [] : checks));
@@ -108,7 +125,7 @@ export class GithubChecks {
       const query = { ...this.#repository, ref, ...paging };
       const { statuses } = await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/commits/{ref}/status", query));
       return statuses.map(({ context, state, target_url: url, description }) => ({
-        ...toCheck(context, STATES[state] ?? "failed", url),
+        ...toCheck(context, RESULTS[state] ?? "failed", url),
         description,
       }));
     });
@@ -151,11 +168,6 @@ function nullIfNotPermitted(error: unknown): null {
   return orElse(null, "INTEGRATION_REFUSED")(error);
 }
 
-/** Whether a check meets a rule that requires it. */
-export function isSatisfied({ state, cancelled }: PullRequestCheck): boolean {
-  return state === "passed" || (state === "skipped" && !cancelled);
-}
-
 /** Returns the newest run of each workflow for each kind of event. GitHub's lists keep the superseded ones. */
 function newestRuns(runs: readonly WorkflowRun[]): WorkflowRun[] {
   const sorted = runs.toSorted((a, b) => (a.run_started_at ?? "").localeCompare(b.run_started_at ?? "") || Number(a.id) - Number(b.id));
@@ -166,7 +178,10 @@ function newestRuns(runs: readonly WorkflowRun[]): WorkflowRun[] {
 function checksOfRun(run: WorkflowRun, jobs: readonly HostedCheck[]): HostedCheck[] {
   // With this conclusion, a maintainer has yet to approve the run.
   const own = checkOf(run.conclusion === "action_required" ? { ...run, status: "waiting" } : run);
-  const isShown = isSatisfied(own) || jobs.some(({ state }) => own.cancelled || state === own.state || state === "pending");
+  // A job that exceeds its time limit is cancelled, which can fail the run.
+  const explainsRun = ({ state, cancelled }: HostedCheck) =>
+    state === own.state || state === "pending" || (cancelled && own.state === "failed");
+  const isShown = isSatisfied(own) || (own.cancelled ? jobs.length > 0 : jobs.some(explainsRun));
   const description = own.state === "failed" ? "The workflow has failed outside of its jobs. Its file may be invalid." : undefined;
   const checks = isShown ? jobs : [...jobs, { ...own, description }];
   const canRerun = own.state !== "pending" && run.conclusion !== "startup_failure";
@@ -175,6 +190,5 @@ function checksOfRun(run: WorkflowRun, jobs: readonly HostedCheck[]): HostedChec
 }
 
 function checkOf({ name, status, conclusion, html_url: url }: Run): PullRequestCheck {
-  const check = toCheck(name || "Workflow", status === "completed" ? (CONCLUSIONS[conclusion ?? ""] ?? "failed") : "pending", url);
-  return status === "completed" && CANCELLED.includes(conclusion) ? { ...check, state: "skipped", cancelled: true } : check;
+  return toCheck(name || "Workflow", status === "completed" ? (RESULTS[conclusion ?? ""] ?? "failed") : "pending", url);
 }

@@ -39,6 +39,7 @@ test.for([true, false])("the newest run of each workflow counts, and can run aga
   run("Server", { name: "test", conclusion: "failure", log: "Expected 3", annotations }, { name: "build", conclusion: "cancelled" });
   run("Client", { name: "test", conclusion: "failure" }, { name: "superseded", conclusion: "cancelled" });
   run("Client", { name: "test", conclusion: "success" });
+  repository.checks.run(commit, [{ name: "by hand", conclusion: "failure" }], { event: "workflow_dispatch" });
   expect(await states()).toEqual(["build cancelled again", "test failed again", "test passed"]);
   const found = await checks();
   const failed = found.checks.find(({ state }) => state === "failed");
@@ -64,6 +65,18 @@ test("a run without jobs is a check itself", async () => {
   expect(github.arrived.at(-1)?.path).toMatch(/\/runs\/2\/rerun$/);
 });
 
+test.for([
+  ["continue-on-error", "failure", "success", "test failed again"],
+  ["timeout-minutes", "cancelled", "failure", "test cancelled again"],
+  ["the conclusion timed_out", "timed_out", "failure", "test failed again"],
+] as const)("a job with %s has its own result, not that of its run", async ([, ofJob, conclusion, expected]) => {
+  const { github, repository, commit, states } = await start();
+  const { id } = repository.checks.run(commit, [{ name: "test", conclusion: ofJob }]);
+  const body = { workflow_runs: [{ id, status: "completed", conclusion }] };
+  github.routes.push(async ({ path }) => (path.endsWith("/runs") ? { status: 200, body } : undefined));
+  expect(await states()).toEqual([expected]);
+});
+
 test("checks that the token cannot read are reported", async () => {
   const { github, repository, commit, checks } = await start();
   repository.rules = {};
@@ -85,7 +98,7 @@ test.for([false, true])("each rule that blocks the merge is named until it is me
   await expect(host.requestReview(1, ["other/reviewers"])).rejects.toThrow("Only teams of acme");
   await host.requestReview(1, ["grace", "Acme/reviewers"]);
   expect(await status()).toMatchObject({
-    message: "It needs an approval. Required checks have not passed: test (cancelled), deploy (not started, or not visible to the token).",
+    message: "It needs an approval. Required checks have not passed. Cancelled: test. Not started, or not visible to the token: deploy.",
     requestedReviewers: ["grace", "acme/reviewers"],
   });
   repository.checks.run(commit, [{ name: "test", conclusion: "success" }]);
@@ -127,7 +140,7 @@ test.for([false, true])("a removal from the queue is reported until the next com
   expect(await status()).toEqual({ methods: ["squash"], usesQueue: true });
 });
 
-test("a stack is merged from its lowest pull request, whose branch stays while it is a base", async () => {
+test("a stack is merged from its lowest pull request, whose branch is the base of the next", async () => {
   const { repository, host, commit, pull, status, merge } = await start();
   repository.commit("two", pull.head);
   const upper = repository.open("two", { base: pull.head });
@@ -138,9 +151,10 @@ test("a stack is merged from its lowest pull request, whose branch stays while i
   await host.merge(merge);
   expect([pull.state, upper.state]).toEqual(["merged", "open"]);
   upper.base = pull.head;
-  await expect(host.deleteBranch(pull.head)).rejects.toThrow("base of pull request #2");
+  expect(await host.basedOn(pull.head)).toMatchObject([{ number: 2 }]);
   expect(await host.branchCommit(pull.head)).toBe(commit);
   upper.base = "main";
+  expect(await host.basedOn(pull.head)).toEqual([]);
   await host.deleteBranch(pull.head);
   expect(await host.branchCommit(pull.head)).toBeNull();
 });

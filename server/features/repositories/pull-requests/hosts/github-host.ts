@@ -206,16 +206,15 @@ export class GithubHost implements CodeHost {
     return found.then(({ object }) => object.sha, orElse(null, "NOT_FOUND"));
   }
 
+  async basedOn(base: string): Promise<HostedPullRequest[]> {
+    const query = { ...(this.#fork ?? this.#repository), base };
+    const listed = await this.#askQuietly((octokit) => octokit.request("GET /repos/{owner}/{repo}/pulls", query));
+    return listed.map(toHostedPullRequest).filter((found) => found.base === base);
+  }
+
   async deleteBranch(branch: string): Promise<void> {
-    const path = this.#fork ?? this.#repository;
-    // GitHub can close the pull requests whose base is deleted through its API.
-    const [dependent] = await this.#askQuietly((octokit) => octokit.request("GET /repos/{owner}/{repo}/pulls", { ...path, base: branch }));
-    if (dependent?.base.ref === branch) {
-      throw new GatewayError("INVALID_MESSAGE", `The branch is the base of pull request #${dependent.number}. Change that base first.`);
-    }
-    await this.#askQuietly((octokit) =>
-      octokit.request("DELETE /repos/{owner}/{repo}/git/refs/{ref}", { ...path, ref: `heads/${branch}` }),
-    );
+    const ref = { ...(this.#fork ?? this.#repository), ref: `heads/${branch}` };
+    await this.#askQuietly((octokit) => octokit.request("DELETE /repos/{owner}/{repo}/git/refs/{ref}", ref));
   }
 
   /** Uses the only API that merges a pull request of a stack. It checks the rules after it has accepted the request. */

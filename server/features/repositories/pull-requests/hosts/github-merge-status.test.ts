@@ -6,6 +6,7 @@ const status = (facts: Partial<MergeFacts>) =>
   toMergeStatus({ pull, settings: { owner: { login: "acme" } }, rules: [], checks: [], ...facts });
 const classic = (refUpdateRule: object) => ({ baseRef: { refUpdateRule } });
 const open = { reviewThreads: { nodes: [{ isResolved: false }] } };
+const matrix = Array.from({ length: 30 }, (_, index) => `test (ubuntu, ${index})`);
 const failed = { checks: [{ name: "test", state: "failed" }] } as const;
 
 test.for<[string, Partial<MergeFacts>, string, RegExp]>([
@@ -15,7 +16,13 @@ test.for<[string, Partial<MergeFacts>, string, RegExp]>([
   ["a hidden protection and a check", failed, "checks", /probably that checks/],
   ["an optional check and conversation", { ...classic({}), ...open, ...failed }, "other", /^A rule of the repository/],
   ["requested changes", { reviewDecision: "CHANGES_REQUESTED" }, "review", /requested changes/],
-  ["a long list of checks", classic({ requiredStatusCheckContexts: ["x".repeat(900)] }), "checks", /^.{349}…$/],
+  ["a long name of a check", classic({ requiredStatusCheckContexts: ["x".repeat(900)] }), "checks", /: x{199}…\.$/],
+  [
+    "a matrix of checks",
+    { ...classic({ requiredStatusCheckContexts: [...matrix, "test", ...matrix] }), ...failed },
+    "checks",
+    /passed\. Failed: test\. Not started[^:]*: (test \(ubuntu, \d\),? ){5}and 25 more\.$/,
+  ],
 ])("a merge that is blocked with %s is explained", ([, facts, blocker, message]) => {
   expect(status(facts)).toMatchObject({ blocker, message: expect.stringMatching(message) });
 });

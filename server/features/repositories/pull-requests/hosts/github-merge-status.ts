@@ -1,8 +1,7 @@
 import type { MergeBlocker, MergeMethod, MergeStatus, PullRequestCheck } from "../../../../../generated/gateway/types.ts";
-import { safeMessage, truncate } from "../../../../core/security/error-message.ts";
+import { safeMessage } from "../../../../core/security/error-message.ts";
 import { omitUndefined } from "../../../../core/util/objects.ts";
-import { blockedBy } from "./code-host.ts";
-import { isSatisfied } from "./github-checks.ts";
+import { type Blocked, blockedBy, CHANGES_REQUESTED, isSatisfied, OPEN_THREADS, unmetChecks } from "./merge-blockers.ts";
 
 /** Selection of `MergeFields`. The other events make a removal from the queue obsolete. */
 export const MERGE_FIELDS = `isMergeQueueEnabled isInMergeQueue reviewDecision reviewThreads(last: 100) { nodes { isResolved } }
@@ -59,12 +58,9 @@ export interface MergeFacts extends MergeFields {
   readonly checks: readonly PullRequestCheck[];
 }
 
-type Blocked = Pick<MergeStatus, "blocker" | "message" | "needsResolvedThreads">;
-
 /** By `mergeable_state`. With `unstable`, only checks that are not required have not passed. */
 const BLOCKERS: Readonly<Record<string, MergeBlocker>> = { draft: "draft", dirty: "conflict", behind: "behind", unknown: "checking" };
-/** Maximum length of the sentence that names checks, in code points. It becomes part of error messages. */
-const MAX_LIST_LENGTH = 350;
+const REVIEW_DECISIONS: Readonly<Record<string, Blocked>> = { CHANGES_REQUESTED, REVIEW_REQUIRED: blockedBy("review") };
 /** Blockers for which an automatic merge can wait. */
 const AWAITABLE: readonly unknown[] = ["checks", "review", "behind", "other"] satisfies MergeBlocker[];
 /** Rules whose outcome the API does not show, by their type. */
@@ -120,36 +116,21 @@ function blockerOf(facts: MergeFacts): Blocked {
   if (stack && stack.base.ref !== base.ref) return blockedBy("other", `It is stacked on ${base.ref}. Merge that pull request first.`);
   // A queue updates the branch itself.
   if (state !== "blocked" && !(state === "behind" && facts.isMergeQueueEnabled)) return blockedBy(BLOCKERS[state]);
-  const unmet = [...unmetReviews(facts), ...unmetChecks(facts)];
+  const unmet = unmetRules(facts);
   if (unmet.length > 0) return { ...unmet[0], message: unmet.map(({ message }) => message).join(" ") };
   // The need to use the queue can be the only rule. Adding it there bypasses none.
   return facts.isMergeQueueEnabled ? {} : likelyBlocker(facts);
 }
 
-function unmetReviews({ rules, baseRef, reviewDecision, reviewThreads }: MergeFacts): Blocked[] {
+function unmetRules({ rules, baseRef, checks, reviewDecision, reviewThreads }: MergeFacts): Blocked[] {
   const mustResolve =
     baseRef?.refUpdateRule?.requiresConversationResolution || rules.some(({ parameters }) => parameters?.required_review_thread_resolution);
-  const unmet: Blocked[] = [];
-  if (mustResolve && reviewThreads?.nodes.some(({ isResolved }) => !isResolved)) {
-    unmet.push({ ...blockedBy("review", "Open conversations must be resolved."), needsResolvedThreads: true });
-  }
-  if (reviewDecision === "CHANGES_REQUESTED") unmet.push(blockedBy("review", "A reviewer has requested changes."));
-  if (reviewDecision === "REVIEW_REQUIRED") unmet.push(blockedBy("review"));
-  return unmet;
-}
-
-function unmetChecks({ rules, baseRef, checks }: MergeFacts): Blocked[] {
   const ofRulesets = rules.flatMap(({ parameters }) => parameters?.required_status_checks ?? []).map(({ context }) => context);
-  const required = new Set([...ofRulesets, ...(baseRef?.refUpdateRule?.requiredStatusCheckContexts ?? [])]);
-  const unmet = [...required].flatMap((name) => {
-    const named = checks.filter((check) => check.name === name);
-    if (named.length === 0) return `${name} (not started, or not visible to the token)`;
-    const check = named.find((each) => !isSatisfied(each));
-    return check === undefined ? [] : `${name} (${check.cancelled ? "cancelled" : check.state})`;
-  });
-  return unmet.length === 0
-    ? []
-    : [blockedBy("checks", truncate(`Required checks have not passed: ${unmet.join(", ")}.`, MAX_LIST_LENGTH))];
+  return [
+    mustResolve && reviewThreads?.nodes.some(({ isResolved }) => !isResolved) ? OPEN_THREADS : {},
+    REVIEW_DECISIONS[reviewDecision ?? ""] ?? {},
+    unmetChecks([...ofRulesets, ...(baseRef?.refUpdateRule?.requiredStatusCheckContexts ?? [])], checks),
+  ].filter(({ blocker }) => blocker !== undefined);
 }
 
 /** Explains a blocked merge that no visible rule accounts for. Not every token sees a classic protection. */
@@ -159,10 +140,7 @@ function likelyBlocker({ rules, baseRef, checks, reviewThreads }: MergeFacts): B
   const required = [...types].flatMap((type) => OTHER_RULES[type] ?? []);
   if (required.length > 0) return blockedBy("other", `A rule prevents the merge. The base requires ${required.join(", and ")}.`);
   if (!classic && reviewThreads?.nodes.some(({ isResolved }) => !isResolved)) {
-    return {
-      ...blockedBy("review", "A rule prevents the merge, probably that conversations must be resolved."),
-      needsResolvedThreads: true,
-    };
+    return { ...OPEN_THREADS, message: "A rule prevents the merge, probably that conversations must be resolved." };
   }
   if (classic || types.has("required_status_checks") || checks.every(isSatisfied)) return blockedBy("other");
   return blockedBy("checks", "A rule prevents the merge, probably that checks must pass.");

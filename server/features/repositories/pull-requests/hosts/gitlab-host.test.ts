@@ -1,14 +1,18 @@
 import { expect, test } from "vitest";
+import { stub } from "../../../../core/request/testing/access-checks.ts";
 import { git } from "../../../../test/fixtures/git-repository.ts";
+import type { Remote } from "../../remotes/remote.ts";
 import { MockHost } from "../testing/mock-hosts.ts";
+import { CodeHosts } from "./code-hosts.ts";
 import { GitlabHost } from "./gitlab-host.ts";
 import { HostApi } from "./host-api.ts";
 
 const FIELDS = { title: "Review", body: "/approve\r\n/usr/bin/env\n/clo\rse now", base: "main", draft: false };
 
 /** Opens a merge request by the former path of its project. */
-async function begin() {
-  const mock = await MockHost.start("gitlab");
+async function begin(hasTrains = false) {
+  const mock = await MockHost.start();
+  mock.gitlab.hasTrains = hasTrains;
   await git(mock.pushUrl, "branch", "agent/work");
   const api = new HostApi({ service: "GitLab", authorization: `Bearer ${mock.token}`, networks: ["127.0.0.1"] });
   const host = await GitlabHost.find(api, new URL(mock.location).origin, "acme/website");
@@ -113,9 +117,9 @@ test("a request keeps the other reviewers or asks again, and an approval counts 
 });
 
 test.each([false, true])("the automatic merge is offered if GitLab offers it, with merge trains %s", async (usesQueue) => {
-  const { gitlab, host, pull } = await begin();
+  const { gitlab, host, pull } = await begin(usesQueue);
   const autoMerge = async () => (await host.mergeStatus(pull)).autoMerge;
-  Object.assign(gitlab, { hasTrains: usesQueue, mergeStatus: "jira_association_missing" });
+  gitlab.mergeStatus = "jira_association_missing";
   expect([(await host.mergeStatus(pull)).message, await autoMerge()]).toEqual([expect.stringContaining("Jira issue"), undefined]);
   gitlab.mergeStatus = "ci_still_running";
   await expect(host.enableAutoMerge({ ...pull, usesQueue, commit: "earlier" })).rejects.toThrow("SHA does not match");
@@ -126,8 +130,7 @@ test.each([false, true])("the automatic merge is offered if GitLab offers it, wi
 });
 
 test("a removal from the merge train is reported until the next push", async () => {
-  const { gitlab, host, pull } = await begin();
-  gitlab.hasTrains = true;
+  const { gitlab, host, pull } = await begin(true);
   await host.merge({ ...pull, usesQueue: true });
   expect(await host.mergeStatus(pull)).toMatchObject({ blocker: "queued" });
   gitlab.isOnTrain = false;
@@ -141,4 +144,27 @@ test("a removal from the merge train is reported until the next push", async () 
     "It was removed from the merge train because the pipeline did not succeed.",
   );
   expect([await after("added 1 commit"), await after(`${removal} source branch was updated`)]).toEqual([undefined, undefined]);
+});
+
+test("the open merge requests of a base are found", async () => {
+  const { mock, host, pull } = await begin();
+  expect([await host.basedOn("main"), await host.basedOn(pull.head)]).toMatchObject([[{ number: 1 }], []]);
+  await mock.close(1);
+  expect(await host.basedOn("main")).toEqual([]);
+});
+
+test("a comment with an incomplete range of lines is read", async () => {
+  const { gitlab, host, pull } = await begin();
+  gitlab.note(1, { body: "Why?", position: { new_path: "a.ts", new_line: 3, line_range: { end: { new_line: 3 } } } });
+  expect(await host.threads(pull)).toMatchObject([{ path: "a.ts", lines: { line: 3 } }]);
+});
+
+test("a project that takes over the path gets the next request", async () => {
+  const { mock, gitlab } = await begin();
+  const hosts = new CodeHosts(stub({ gitAccess: { token: async () => mock.token }, networks: ["127.0.0.1"] }));
+  const remote = { kind: "gitlab", location: mock.location } as Remote;
+  await (await hosts.of(remote)).read(1);
+  gitlab.isPathTaken = true;
+  await expect((await hosts.of(remote)).read(1)).rejects.toThrow("no such resource");
+  expect(mock.answered.at(-1)).toBe("GET /api/v4/projects/9/merge_requests/1 404");
 });

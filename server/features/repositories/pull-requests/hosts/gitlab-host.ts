@@ -1,10 +1,9 @@
 import { z } from "zod";
-import type { MergeBlocker, MergeMethod, MergeStatus } from "../../../../../generated/gateway/types.ts";
+import type { MergeMethod, MergeStatus } from "../../../../../generated/gateway/types.ts";
 import { GatewayError, invalidField } from "../../../../core/request/gateway-error.ts";
 import { safeMessage } from "../../../../core/security/error-message.ts";
 import { orElse } from "../../failures.ts";
 import {
-  blockedBy,
   type CodeHost,
   GITLAB_DRAFT,
   type HostedChecks,
@@ -17,6 +16,7 @@ import {
 } from "./code-host.ts";
 import { PIPELINE, pipelineChecks } from "./gitlab-pipelines.ts";
 import type { HostApi } from "./host-api.ts";
+import { type Blocked, blockedBy, CHANGES_REQUESTED, OPEN_THREADS } from "./merge-blockers.ts";
 
 const MERGE_REQUEST = z.object({
   iid: z.int().positive(),
@@ -59,7 +59,8 @@ const NOTE = z.object({
   position: LINE.extend({
     head_sha: z.string().nullish(),
     new_path: z.string().nullish(),
-    line_range: z.object({ start: LINE }).nullish(),
+    /** GitLab returns it as its author has sent it, possibly without a start. */
+    line_range: z.object({ start: LINE }).nullish().catch(null),
   }).nullish(),
 });
 const DISCUSSIONS = z.array(z.object({ id: z.string(), notes: z.array(NOTE) }));
@@ -80,31 +81,31 @@ const REVIEW_NOTES = [APPROVAL, "unapproved this merge request", "requested chan
 /** Accounts of access tokens and services. */
 const BOT = /^(?:(?:project|group)_\d+_bot|service_account_)/;
 /** By `detailed_merge_status`. */
-const BLOCKERS: Readonly<Record<string, readonly [blocker: MergeBlocker | undefined, message?: string]>> = {
-  mergeable: [undefined],
-  draft_status: ["draft"],
-  conflict: ["conflict"],
-  need_rebase: ["behind", "It must be rebased on its base."],
-  ci_must_pass: ["checks", "Its pipeline must succeed."],
-  ci_still_running: ["checks", "Its pipeline is still running."],
-  status_checks_must_pass: ["checks", "All external status checks must pass."],
-  security_policy_pipeline_check: ["checks", "A security policy requires all pipelines of the commit to succeed."],
-  not_approved: ["review"],
-  requested_changes: ["review", "A reviewer has requested changes."],
-  discussions_not_resolved: ["review", "All threads must be resolved."],
-  unchecked: ["checking"],
-  checking: ["checking"],
-  preparing: ["checking"],
-  approvals_syncing: ["checking"],
-  commits_status: ["other", "Its branch is missing or has no commits."],
-  jira_association_missing: ["other", "Its title or description must name a Jira issue."],
-  merge_request_blocked: ["other", "Another merge request must be merged first."],
-  merge_time: ["other", "It is scheduled to be merged later."],
-  security_policy_violations: ["other", "It violates a security policy."],
-  locked_paths: ["other", "It changes paths that somebody else has locked."],
-  locked_lfs_files: ["other", "It changes LFS files that somebody else has locked."],
-  title_regex: ["other", "Its title does not match the pattern that the project requires."],
-  not_open: ["other", "It is not open."],
+const BLOCKERS: Readonly<Record<string, Blocked>> = {
+  mergeable: {},
+  draft_status: blockedBy("draft"),
+  conflict: blockedBy("conflict"),
+  need_rebase: blockedBy("behind", "It must be rebased on its base."),
+  ci_must_pass: blockedBy("checks", "Its pipeline must succeed."),
+  ci_still_running: blockedBy("checks", "Its pipeline is still running."),
+  status_checks_must_pass: blockedBy("checks", "All external status checks must pass."),
+  security_policy_pipeline_check: blockedBy("checks", "A security policy requires all pipelines of the commit to succeed."),
+  not_approved: blockedBy("review"),
+  requested_changes: CHANGES_REQUESTED,
+  discussions_not_resolved: OPEN_THREADS,
+  unchecked: blockedBy("checking"),
+  checking: blockedBy("checking"),
+  preparing: blockedBy("checking"),
+  approvals_syncing: blockedBy("checking"),
+  commits_status: blockedBy("other", "Its branch is missing or has no commits."),
+  jira_association_missing: blockedBy("other", "Its title or description must name a Jira issue."),
+  merge_request_blocked: blockedBy("other", "Another merge request must be merged first."),
+  merge_time: blockedBy("other", "It is scheduled to be merged later."),
+  security_policy_violations: blockedBy("other", "It violates a security policy."),
+  locked_paths: blockedBy("other", "It changes paths that somebody else has locked."),
+  locked_lfs_files: blockedBy("other", "It changes LFS files that somebody else has locked."),
+  title_regex: blockedBy("other", "Its title does not match the pattern that the project requires."),
+  not_open: blockedBy("other", "It is not open."),
 };
 const PAGE = "per_page=100";
 
@@ -114,12 +115,15 @@ export class GitlabHost implements CodeHost {
   readonly #projects: string;
   readonly #url: string;
   readonly #root: string;
+  /** Path by which the project was found. It may be a former one. */
+  readonly #path: string;
   readonly #project: z.infer<typeof PROJECT>;
   /** ID of the project that has the heads; see `upstream`. */
   readonly #source: number;
 
-  private constructor(api: HostApi, root: string, project: z.infer<typeof PROJECT>, source = project.id) {
+  private constructor(api: HostApi, root: string, path: string, project: z.infer<typeof PROJECT>, source = project.id) {
     this.#root = root;
+    this.#path = path;
     this.#project = project;
     this.#source = source;
     this.#api = api;
@@ -129,7 +133,8 @@ export class GitlabHost implements CodeHost {
   }
 
   static async #at(api: HostApi, root: string, path: string, source?: number): Promise<GitlabHost> {
-    return new GitlabHost(api, root, await api.request(PROJECT, "GET", `${root}/api/v4/projects/${encodeURIComponent(path)}`), source);
+    const project = await api.request(PROJECT, "GET", `${root}/api/v4/projects/${encodeURIComponent(path)}`);
+    return new GitlabHost(api, root, path, project, source);
   }
 
   /**
@@ -150,6 +155,10 @@ export class GitlabHost implements CodeHost {
       }
     }
     throw failures.find(({ code }) => code === "INTEGRATION_REFUSED") ?? failures[0];
+  }
+
+  reopen(): Promise<CodeHost> {
+    return GitlabHost.#at(this.#api, this.#root, this.#path);
   }
 
   async upstream(path: string): Promise<CodeHost | null> {
@@ -236,11 +245,11 @@ export class GitlabHost implements CodeHost {
   }
 
   async mergeStatus({ number }: { number: number }): Promise<MergeStatus> {
-    const [found, project] = [await this.#read(number), await this.#api.request(PROJECT, "GET", this.#url)];
+    const found = await this.#read(number);
     const awaited = (await this.#reviewers(number)).filter(({ state }) => state === "unreviewed" || state === "review_started");
     const status = {
-      methods: methodsOf(project),
-      ...(project.merge_trains_enabled && { usesQueue: true }),
+      methods: methodsOf(this.#project),
+      ...(this.#project.merge_trains_enabled && { usesQueue: true }),
       ...(awaited.length > 0 && { requestedReviewers: awaited.map(({ user }) => user.username) }),
     };
     if (found.user?.can_merge === false) return { ...status, ...blockedBy("permission") };
@@ -249,8 +258,7 @@ export class GitlabHost implements CodeHost {
     const reason = found.detailed_merge_status ?? "mergeable";
     return {
       ...status,
-      ...blockedBy(...(BLOCKERS[reason] ?? ["other", safeMessage(`GitLab reports: ${reason.replaceAll("_", " ")}.`)])),
-      ...(reason === "discussions_not_resolved" && { needsResolvedThreads: true }),
+      ...(BLOCKERS[reason] ?? blockedBy("other", safeMessage(`GitLab reports: ${reason.replaceAll("_", " ")}.`))),
       ...(await this.#autoMerge(found)),
       ...(status.usesQueue && removalFromTrain(await this.#discussions(number))),
     };
@@ -274,6 +282,13 @@ export class GitlabHost implements CodeHost {
 
   branchCommit(branch: string): Promise<string | null> {
     return this.#api.request(BRANCH, "GET", this.#branchUrl(branch)).then(({ commit }) => commit.id, orElse(null, "NOT_FOUND"));
+  }
+
+  async basedOn(branch: string): Promise<HostedPullRequest[]> {
+    const url = `${this.#projects}/${this.#source}/merge_requests?state=opened&target_branch=${encodeURIComponent(branch)}`;
+    // A fork can have merge requests turned off.
+    const open = await this.#api.request(z.array(MERGE_REQUEST), "GET", url).catch(orElse([], "INTEGRATION_REFUSED"));
+    return open.map(toHostedPullRequest);
   }
 
   deleteBranch(branch: string): Promise<void> {
@@ -300,14 +315,13 @@ export class GitlabHost implements CodeHost {
 
   /** Runs an operation on a merge request. It needs the current path of the project. */
   async #graphql(query: string, number: number, more: object = {}): Promise<unknown> {
-    const { path_with_namespace: path } = await this.#api.request(PROJECT, "GET", this.#url);
-    const body = { query, variables: { path, iid: String(number), ...more } };
+    const body = { query, variables: { path: this.#project.path_with_namespace, iid: String(number), ...more } };
     return (await this.#api.request(z.object({ data: z.unknown().optional() }), "POST", `${this.#root}/api/graphql`, body)).data;
   }
 
   async #userId(name: string): Promise<number> {
     const [user] = await this.#api.request(z.array(USER), "GET", `${this.#root}/api/v4/users?username=${encodeURIComponent(name)}`);
-    if (user === undefined) throw invalidField("/body/reviewers", "must be names of users", `GitLab has no user ${name}.`);
+    if (user === undefined) throw invalidField("/reviewers", "must be names of users", `GitLab has no user ${name}.`);
     return user.id;
   }
 

@@ -68,7 +68,7 @@ function withSummary(jobs: HostedCheck[], whole: HostedCheck): HostedCheck[] {
 
 function jobCheck({ name, status, allow_failure: isOptional, web_url: page, failure_reason: reason }: Job, rerunKey?: string): HostedCheck {
   const skipped = toCheck(name, "skipped", page);
-  if (status === "canceled") return { ...skipped, cancelled: true, rerunKey };
+  if (status === "canceled") return { ...toCheck(name, "cancelled", page), rerunKey };
   if (isOptional && status === "failed") return { ...skipped, optional: true, rerunKey };
   if (isOptional && status === "manual") return skipped;
   const check = toCheck(name, CHECK_STATES[status] ?? "pending", page);

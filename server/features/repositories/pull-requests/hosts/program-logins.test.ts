@@ -73,7 +73,7 @@ test("a denial has the host's link, and no other login replaces the chosen accou
 });
 
 test.each([true, false])("glab refreshes an expired login once; with success: %s", async (succeeds) => {
-  const host = await MockHost.start("gitlab");
+  const host = await MockHost.start();
   const address = host.location.replace(/\.git$/, "");
   const glab = `if test "$1" = auth; then echo ${succeeds ? host.token : "invalid"} >> renewed; else cat renewed || echo expired; fi`;
   const folder = await folderWith({ glab }, address);

@@ -37,6 +37,8 @@ export class MockGitlab {
   /** Value of `detailed_merge_status`, apart from drafts and open threads. */
   mergeStatus = "mergeable";
   needsResolvedThreads = false;
+  /** Whether the empty project 9 has the path `acme/website`. */
+  isPathTaken = false;
   hasTrains = false;
   isOnTrain = false;
   hasAutoMerge = false;
@@ -74,6 +76,7 @@ export class MockGitlab {
   /** Returns null for requests about the merge requests themselves and about branches. */
   answer(route: string, query: URLSearchParams, fields: Fields): Answer | null {
     const [, method, moved] = /^(\w+) \/api\/v4\/projects\/acme%2Fwebsite(.*)/.exec(route) ?? [];
+    if (moved === "" && this.isPathTaken) return [200, { id: 9, path_with_namespace: "acme/website" }];
     if (method === "GET") return [301, `/api/v4/projects/7${moved}?${query}`];
     if (method !== undefined) return [405, { message: "Non GET methods are not allowed for moved projects" }];
     if (route === "POST /api/graphql") return [200, this.#graphql(String(fields["query"]), fields["variables"] as Fields)];

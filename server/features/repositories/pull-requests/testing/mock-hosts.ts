@@ -22,43 +22,35 @@ interface Stored {
   base: string;
   title: string;
   body: string | null;
-  draft: boolean;
   isOpen: boolean;
   isMerged?: boolean;
-  comments?: { readonly path: string; readonly body: string; readonly commit: string | null }[];
 }
 
 const TOKEN = "made-up-token-of-the-host";
 /** Maximum lengths of a title and of a description, in characters. */
-const MAX_LENGTHS = { github: [256, 65_536], gitlab: [255, 1_048_576] } as const;
-const QUERY_FIELDS = { github: ["state", "head"], gitlab: ["state", "source_branch", "username"] };
+const MAX_LENGTHS = [255, 1_048_576] as const;
+const QUERY_FIELDS = ["state", "source_branch", "target_branch", "username"];
 
-/** The pull requests of GitHub or GitLab, over a repository that git serves. Also rejects fields that the services would ignore, and the quick actions that GitLab would run. */
+/** The merge requests of GitLab, over a repository that git serves. Also rejects fields that GitLab would ignore, and the quick actions that it would run. */
 export class MockHost implements TestHost {
-  readonly kind: "github" | "gitlab";
+  readonly kind = "gitlab";
   readonly token = TOKEN;
   readonly location: string;
   readonly pushUrl: string;
   /** Requests to the API, as `METHOD PATH STATUS`. */
   readonly answered: string[] = [];
   readonly gitlab = new MockGitlab();
-  readonly #logUrl: string;
   readonly #pulls: Stored[] = [];
   readonly #failed = new Set<string>();
 
-  private constructor(kind: MockHost["kind"], location: string, path: string, logUrl: string) {
-    this.#logUrl = logUrl;
-    this.kind = kind;
+  private constructor(location: string, path: string) {
     this.location = location;
     this.pushUrl = path;
   }
 
-  static async start(kind: MockHost["kind"]): Promise<MockHost> {
+  static async start(): Promise<MockHost> {
     const server = await GitServer.start({ password: TOKEN });
-    const store = await GitServer.start();
-    // Like an object store, it rejects a signed URL with a token.
-    store.intercept = ({ headers }, response) => Boolean(response.writeHead(headers.authorization === undefined ? 200 : 400).end(LOG));
-    const host = new MockHost(kind, await server.add("acme/website"), server.pathOf("acme/website"), `${store.url}/log`);
+    const host = new MockHost(await server.add("acme/website"), server.pathOf("acme/website"));
     server.intercept = (request, response) => {
       if (!request.url?.startsWith("/api/")) return false;
       void host.#answer(request, response);
@@ -79,7 +71,6 @@ export class MockHost implements TestHost {
     const found = this.#pulls[number - 1];
     if (found === undefined) return;
     const commit = await this.#tip(found.head);
-    found.comments = [...(found.comments ?? []), { path, body, commit }];
     this.gitlab.note(number, { body, resolvable: true, position: { new_path: path, new_line: 1, head_sha: commit } });
   }
 
@@ -87,12 +78,11 @@ export class MockHost implements TestHost {
     const { pathname, searchParams } = new URL(request.url ?? "", this.location);
     const fields = JSON.parse((await text(request)) || "{}") as Fields;
     const route = `${request.method} ${pathname}`;
-    const isAuthorized = request.headers.authorization === `${this.kind === "github" ? "token" : "Bearer"} ${TOKEN}`;
+    const isAuthorized = request.headers.authorization === `Bearer ${TOKEN}`;
     const isKnownField = ([name, value]: [string, string]) =>
-      name === "page" || name === "per_page" ? /^([1-9]\d?|100)$/.test(value) : QUERY_FIELDS[this.kind].includes(name);
+      name === "page" || name === "per_page" ? /^([1-9]\d?|100)$/.test(value) : QUERY_FIELDS.includes(name);
     const answer = (): Answer | Promise<Answer> => {
       if (![...searchParams].every(isKnownField)) return [400, { message: "The query is invalid." }];
-      if (this.kind === "github") return this.#githubReview(route, fields) ?? this.#github(route, searchParams, fields);
       return (
         this.gitlab.answer(route, searchParams, fields) ??
         this.#gitlabRepository(route, fields) ??
@@ -100,35 +90,13 @@ export class MockHost implements TestHost {
       );
     };
     const [status, body] = isAuthorized ? await answer() : [401, { message: "Unauthorized" }];
-    if (status === 301 || status === 302) return void response.writeHead(status, { location: String(body) }).end();
+    if (status === 301) return void response.writeHead(status, { location: String(body) }).end();
     if (body === LOG) return void response.end(LOG);
     const content = JSON.stringify(body);
     const etag = `"${Buffer.from(content).toString("base64url")}"`;
     const isKnown = request.method === "GET" && request.headers["if-none-match"] === etag;
     this.answered.push(`${route} ${isKnown ? 304 : status}`);
     response.writeHead(isKnown ? 304 : status, { "content-type": "application/json", etag }).end(isKnown ? "" : content);
-  }
-
-  /** Answers about comments, logs and merges; null for other requests. The repository permits only squashing. */
-  #githubReview(fullRoute: string, fields: Fields): Answer | Promise<Answer> | null {
-    const found = this.#pulls[Number(/\/(?:pulls|issues)\/(\d+)\//.exec(fullRoute)?.[1]) - 1];
-    const route = fullRoute.replace("/api/v3/repos/acme/website", "").replace(/\/\d+\//, "/N/");
-    if (route === "GET ") return [200, { allow_merge_commit: false, allow_squash_merge: true, allow_rebase_merge: false }];
-    if (route.startsWith("GET /rules/branches/")) return [200, []];
-    if (route === "GET /actions/jobs/N/logs") return [302, this.#logUrl];
-    if (route === "POST /api/graphql" && String(fields["query"]).startsWith("query")) {
-      const pullRequest = { isMergeQueueEnabled: false, reviewThreads: { pageInfo: { hasNextPage: false }, nodes: [] } };
-      return [200, { data: { repository: { pullRequest } } }];
-    }
-    if (found === undefined) return null;
-    if (route === "PUT /pulls/N/merge")
-      return this.#merge(found, fields["sha"], fits(fields, ["sha"], ["merge_method"]) && fields["merge_method"] === "squash");
-    const onLines = (found.comments ?? []).map(({ path, body }, id) => ({
-      ...{ id, node_id: `C_${id}`, path, body, line: 1, side: "RIGHT", diff_hunk: `@@ -0,0 +1 @@\n+${path}` },
-      ...{ user: { login: "grace", type: "User" }, html_url: `${this.location}/pull/${found.number}#discussion_r${id}` },
-    }));
-    if (route === "GET /pulls/N/comments") return [200, onLines];
-    return route === "GET /pulls/N/reviews" || route === "GET /issues/N/comments" ? [200, []] : null;
   }
 
   /** Answers about merges and branches; null for other requests. */
@@ -152,63 +120,10 @@ export class MockHost implements TestHost {
   }
 
   async #merge(found: Stored, commit: unknown, isPermitted: boolean): Promise<Answer> {
-    if (!isPermitted || !found.isOpen || found.draft || found.title.startsWith("Draft:")) return [405, { message: "Method Not Allowed" }];
+    if (!isPermitted || !found.isOpen || found.title.startsWith("Draft:")) return [405, { message: "Method Not Allowed" }];
     if (commit !== (await this.#tip(found.head))) return [409, { message: "The head branch was modified." }];
     Object.assign(found, { isOpen: false, isMerged: true });
     return [200, { merged: true }];
-  }
-
-  async #github(fullRoute: string, query: URLSearchParams, fields: Fields): Promise<Answer> {
-    const route = fullRoute.replace("/api/v3/repos/acme/website", "");
-    const invalid = (message: string): Answer => [422, { message: "Validation Failed", errors: [{ code: "custom", message }] }];
-    const view = async ({ number, title, body, draft, head, base, isOpen, isMerged }: Stored) => ({
-      ...{
-        number,
-        node_id: `PR_${number}`,
-        title,
-        body,
-        draft,
-        state: isOpen ? "open" : "closed",
-        merged_at: isMerged ? CREATED_AT : null,
-      },
-      ...{ html_url: `${this.location}/pull/${number}`, user: { login: "acme-agents" }, created_at: CREATED_AT },
-      ...{ head: { ref: head, sha: await this.#tip(head) }, base: { ref: base }, mergeable_state: draft ? "draft" : "clean" },
-    });
-    const [, commit = "", list] = /^GET \/commits\/(\w+)\/(check-runs|status)$/.exec(route) ?? [];
-    const runs = this.#failed.has(commit)
-      ? [{ id: 5, name: "test", status: "completed", conclusion: "failure", html_url: null, app: { slug: "github-actions" } }]
-      : [];
-    if (list !== undefined) return [200, list === "status" ? { statuses: [] } : { check_runs: runs }];
-    const long = this.#tooLong(fields["title"], fields["body"]);
-    if (long !== null) return invalid(`${long.field} is too long (maximum is ${long.max} characters)`);
-    if (route === "POST /api/graphql") {
-      const found = this.#pulls.find(({ number }) => `PR_${number}` === (fields["variables"] as Fields)["id"]);
-      const [, mutation] =
-        /\b(convertPullRequestToDraft|markPullRequestReadyForReview)\(input: \{ pullRequestId: /.exec(String(fields["query"])) ?? [];
-      if (found === undefined || mutation === undefined) return [200, { errors: [{ message: "The mutation is invalid." }] }];
-      found.draft = mutation === "convertPullRequestToDraft";
-      return [200, { data: {} }];
-    }
-    if (route === "GET /pulls") {
-      const listed = this.#pulls.filter(
-        ({ isOpen, head }) => isOpen === (query.get("state") === "open") && `acme:${head}` === query.get("head"),
-      );
-      return [200, await Promise.all(listed.map(view))];
-    }
-    if (route === "POST /pulls") {
-      if (!fits(fields, ["head", "base", "title"], ["body", "draft"])) return invalid("Invalid request.");
-      const [head, base] = [String(fields["head"]), String(fields["base"])];
-      const [from, to] = [await this.#tip(head), await this.#tip(base)];
-      if (from === null || to === null) return invalid("A branch does not exist.");
-      if ((await git(this.pushUrl, "rev-list", `${to}..${from}`)) === "") return invalid(`No commits between ${base} and ${head}`);
-      if (this.#hasOpen(head, base)) return invalid(`A pull request already exists for acme:${head}.`);
-      return [201, await view(this.#add({ ...fields, head, base }))];
-    }
-    const found = this.#pulls[Number(/^(?:GET|PATCH) \/pulls\/(\d+)$/.exec(route)?.[1]) - 1];
-    if (found === undefined) return NOT_FOUND;
-    if (!fits(fields, [], ["title", "body", "base"])) return invalid("Invalid request.");
-    if ((await this.#tip(String(fields["base"] ?? found.base))) === null) return invalid("Proposed base branch was not found");
-    return [200, await view(Object.assign(found, fields))];
   }
 
   async #gitlab(fullRoute: string, query: URLSearchParams, fields: Fields): Promise<Answer> {
@@ -234,7 +149,9 @@ export class MockHost implements TestHost {
     };
     const stored = { title: fields["title"], body: fields["description"], base: fields["target_branch"] };
     if (route === "GET /merge_requests") {
-      const all = await Promise.all(this.#pulls.filter(({ head }) => head === query.get("source_branch")).map(view));
+      const isWanted = ({ head, base }: Stored) =>
+        head === (query.get("source_branch") ?? head) && base === (query.get("target_branch") ?? base);
+      const all = await Promise.all(this.#pulls.filter(isWanted).map(view));
       return [200, all.filter(({ state }) => state === query.get("state")).map(({ head_pipeline: _omitted, ...basic }) => basic)];
     }
     if (route === "POST /merge_requests") {
@@ -263,13 +180,13 @@ export class MockHost implements TestHost {
   }
 
   #tooLong(title: unknown, body: unknown): { field: string; max: number } | null {
-    const [ofTitle, ofBody] = MAX_LENGTHS[this.kind];
+    const [ofTitle, ofBody] = MAX_LENGTHS;
     if ([...String(title)].length > ofTitle) return { field: "title", max: ofTitle };
-    return [...String(body)].length > ofBody ? { field: this.kind === "github" ? "body" : "description", max: ofBody } : null;
+    return [...String(body)].length > ofBody ? { field: "description", max: ofBody } : null;
   }
 
   #add(fields: Fields): Stored {
-    const added = { number: this.#pulls.length + 1, body: null, draft: false, isOpen: true, ...fields } as Stored;
+    const added = { number: this.#pulls.length + 1, body: null, isOpen: true, ...fields } as Stored;
     this.#pulls.push(added);
     return added;
   }
@@ -284,7 +201,6 @@ export class MockHost implements TestHost {
 }
 
 function fits(fields: Fields, required: readonly string[], optional: readonly string[]): boolean {
-  const isKnown = ([name, value]: [string, unknown]) =>
-    [...required, ...optional].includes(name) && typeof value === (name === "draft" ? "boolean" : "string");
+  const isKnown = ([name, value]: [string, unknown]) => [...required, ...optional].includes(name) && typeof value === "string";
   return required.every((name) => fields[name]) && Object.entries(fields).every(isKnown);
 }

@@ -46,6 +46,7 @@ export function prepared(fields: object = {}, open: HostedPullRequest[] = [], ro
   const host = {
     upstream: async () => null,
     openFor: async (head) => open.filter((each) => each.head === head),
+    basedOn: async (base) => open.filter((each) => each.base === base),
     mergedFor: vi.fn<CodeHost["mergedFor"]>(async () => []),
     read: async () => open[0] ?? hosted(),
     create: async (head, given) => hosted({ number: 9, head, ...given }),
