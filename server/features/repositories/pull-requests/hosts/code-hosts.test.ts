@@ -186,7 +186,8 @@ function apiWith(answer: (url: string) => unknown) {
     requests.push([method, url, body]);
     return schema.parse(answer(url));
   };
-  const api: HostApi = stub({ request, list: (schema: z.ZodType, url: string) => request(schema, "GET", url) });
+  const change = async (...sent: unknown[]) => void requests.push(sent);
+  const api: HostApi = stub({ request, change, list: (schema: z.ZodType, url: string) => request(schema, "GET", url) });
   return { api, requests };
 }
 
