@@ -11,6 +11,9 @@ const updated = {
   ...open({ commit: "a", merge: { blocker: "behind" } }),
   changes: { ...changes, commits: [{ commit: "b" }, { commit: "a" }] },
 };
+const pushed = (commit: string, ahead: number, behind: number) => ({
+  branch: { head: "b", isPushed: ahead === 0, pushed: { commit, ahead, behind } },
+});
 const delivered = (how: string, commit = "b") => ({ deliveries: [{ how, commit }] });
 
 test.each<[string, object, string | undefined]>([
@@ -22,6 +25,11 @@ test.each<[string, object, string | undefined]>([
   ["the agent's own push", { ways: ["push"], branch: { head: "b", isPushed: true } }, undefined],
   ["an outdated pull request", { ...open({ commit: "a" }), ways: ["merge", "pull_request"] }, "pull_request"],
   ["a pull request with a colleague's commit", { ...open({ commit: "z" }), ...delivered("push") }, undefined],
+  ["a commit that the session lacks", { ...open({ commit: "z", merge: {} }), ...pushed("z", 0, 1) }, "pull"],
+  ["its merge", { ...open({ commit: "z", state: "merged" }), branch: { head: "b", base: { ahead: 0 } } }, "archive"],
+  ["its squash", { ...open({ commit: "z", state: "merged" }), ...pushed("z", 0, 1) }, "archive"],
+  ["a commit that has missed the merge", { ...open({ commit: "z", state: "merged" }), ...pushed("z", 1, 1) }, "pull_request"],
+  ["a push after the merge", { ...open({ commit: "z", state: "merged" }), ...pushed("b", 0, 0) }, "pull_request"],
   ["a start from a pull request", { session: { source: { remote: "origin", head: "login", pullRequest: 4 } } }, "push"],
   ["no work since such a start", { session: { ...open().session, source: { pullRequest: 1 } } }, undefined],
   ["a pull request with conflicts", { ...open(), ...conflict }, "resolve"],
@@ -47,7 +55,7 @@ test.each<[string, object, string | undefined]>([
   ["a merge into the folder", delivered("merge"), "archive"],
   ["applied files", { ...dirty, ...delivered("apply", "c"), ways: ["apply"] }, undefined],
 ])("the next step fits %s", (_, situation, step) => {
-  const usual = { session: {}, ways: ["pull_request", "push"], changes, branch: null, deliveries: [] };
+  const usual = { session: {}, ways: ["pull_request", "push"], changes, branch: null, deliveries: [], history: [] };
   expect(nextStep({ ...usual, ...situation } as Situation)).toBe(step);
 });
 

@@ -7,8 +7,8 @@ export type Way = DeliveryWays["ways"][number] | "commit";
 /** A step that meets a rule which blocks the merge of a pull request. `resolve` is for conflicts. */
 export type UnblockingStep = "resolve" | "update" | "ready" | "rerun" | "resolveThreads" | "requestReview";
 
-/** A way to deliver, or one of the steps that follow it. */
-export type Step = Way | UnblockingStep | "feedback" | "mergePullRequest" | "archive";
+/** A way to deliver, or one of the steps that follow it. `pull` is an update from the pushed branch. */
+export type Step = Way | UnblockingStep | "pull" | "feedback" | "mergePullRequest" | "archive";
 
 /** The facts that decide the next step. */
 export interface Situation {
@@ -18,25 +18,25 @@ export interface Situation {
   /** The changes of the whole branch. */
   readonly changes: Pick<ChangedFilePage, "head" | "checkpoint" | "hasUncommitted" | "onlyPersonalUncommitted" | "commits">;
   /** Null while it is unknown. */
-  readonly branch: Pick<BranchState, "head" | "base" | "folder" | "operation" | "isPushed"> | null;
+  readonly branch: Pick<BranchState, "head" | "base" | "folder" | "pushed" | "operation" | "isPushed"> | null;
   /** The known deliveries of the session, oldest first. */
   readonly deliveries: readonly Pick<CommitDelivered, "how" | "commit">[];
+  /** The known states that its pull requests have had. */
+  readonly history: readonly Pick<SessionPullRequest, "number" | "state" | "commit">[];
 }
 
 /** Returns the next step for the work of a session; undefined if none is left, or it waits for others. Pure. */
 export function nextStep(situation: Situation): Step | undefined {
-  const { session, changes, branch, deliveries } = situation;
+  const { session, changes, branch } = situation;
   const { pullRequest } = session;
   if (branch?.operation !== undefined) return "resolve";
   const way = usualWay(situation);
   const conflicts = (way === "merge" ? (branch?.folder ?? branch?.base) : branch?.base)?.conflicts ?? [];
   if (hasWork(changes) && way !== "apply") return way === "merge" && conflicts.length > 0 ? "resolve" : way;
-  const isMerged =
-    (pullRequest?.state === "merged" && (pullRequest.commit === changes.head || changes.commits.length === 0)) ||
-    deliveries.some(({ how, commit }) => how === "merge" && commit === changes.head);
-  if (isMerged && !hasWork(changes)) return "archive";
+  if (isMerged(situation) && !hasWork(changes)) return "archive";
   if (isUndelivered(way, situation)) return way === "merge" && conflicts.length > 0 ? "resolve" : way;
   if (pullRequest?.state !== "open") return undefined;
+  if (branch?.pushed !== undefined && lacksCommit(situation)) return "pull";
   const { feedback, merge } = pullRequest;
   if (conflicts.length > 0 || merge?.blocker === "conflict") return "resolve";
   if (feedback !== undefined && feedback.comments + feedback.checks > 0) return "feedback";
@@ -45,6 +45,14 @@ export function nextStep(situation: Situation): Step | undefined {
     return undefined;
   if (merge.blocker !== undefined) return unblockingStep(pullRequest);
   return pullRequest.checksProblem === undefined && merge.autoMerge !== "enabled" ? "mergePullRequest" : undefined;
+}
+
+/** Whether the pull request has a commit that the session lacks, as after a colleague's push or a rewind. Pure. */
+export function lacksCommit({ session: { pullRequest }, changes, branch }: Pick<Situation, "session" | "changes" | "branch">): boolean {
+  if (pullRequest === undefined || pullRequest.commit === changes.head) return false;
+  if (changes.commits.some(({ commit }) => commit === pullRequest.commit)) return false;
+  // The session may have rebased it.
+  return branch?.pushed?.commit !== pullRequest.commit || branch.pushed.behind > 0;
 }
 
 /** Returns the step that removes the blocker of a pull request; undefined if it has none, or waits for others. Pure. */
@@ -101,6 +109,18 @@ export function updatedSource(session: Situation["session"]): number | undefined
   const { source, pullRequest } = session;
   const isReplaced = pullRequest !== undefined && (pullRequest.state !== "open" || ownPullRequest(session) !== undefined);
   return source?.remote === undefined || source.head === undefined || isReplaced ? undefined : source.pullRequest;
+}
+
+function isMerged({ session: { pullRequest }, changes, branch, deliveries, history }: Situation): boolean {
+  if (deliveries.some(({ how, commit }) => how === "merge" && commit === changes.head)) return true;
+  if (pullRequest?.state !== "merged") return false;
+  if (pullRequest.commit === changes.head || changes.commits.length === 0) return true;
+  if (branch?.head !== changes.head) return false;
+  if (branch.base?.ahead === 0) return true;
+  // After a squash, only the merged branch contains the session's commits, and it may be deleted.
+  if (branch.pushed?.commit === pullRequest.commit) return branch.pushed.ahead === 0;
+  if (changes.commits.some(({ commit }) => commit === pullRequest.commit)) return false;
+  return history.some(({ number, state, commit }) => number === pullRequest.number && state === "open" && commit === changes.head);
 }
 
 function isUndelivered(way: Way, { session, changes, branch, deliveries }: Situation): boolean {

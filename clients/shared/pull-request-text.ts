@@ -3,6 +3,8 @@ import type { PullRequestCheck, SessionPullRequest } from "#sdk";
 /** The result of a check, as people read it. */
 export type CheckResult = PullRequestCheck["state"] | "cancelled" | "allowed to fail";
 
+export const LACKED_COMMIT = "The pull request has a commit that the session lacks.";
+
 /** Pure. */
 export function checkResult({ state, optional, cancelled }: PullRequestCheck): CheckResult {
   return cancelled ? "cancelled" : optional ? "allowed to fail" : state;

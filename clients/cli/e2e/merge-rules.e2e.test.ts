@@ -30,3 +30,26 @@ test("sessions ship names what a pull request waits for, and the commands that t
   await run("delete-branch");
   expect([...repository.branches().keys()]).toEqual(["main"]);
 });
+
+test("sessions ship reports a denied token, a commit that the session lacks, and its merge", async () => {
+  const { url, id, github, repository, pull, readSession } = await companyPullRequest();
+  const run = async (name: string, ...args: string[]) => {
+    const { code, output, errors } = await new CommandProcess(["sessions", name, id, ...args, "--url", url]).result;
+    return `${code} ${output}${errors}`;
+  };
+  repository.rules = {};
+  github.forbidden.push("pulls");
+  expect(await run("ship")).toMatch(/^1 .*#1 cannot be read/s);
+  expect(await run("ship", "--how", "push")).toMatch(/^0 .*has the work.*#1 cannot be read/s);
+  github.forbidden.pop();
+
+  const commit = repository.commit((await readSession()).pullRequest?.head ?? "");
+  pull.settle();
+  const advice = `the session lacks.*--from pushed.*--commit ${commit}.*--replaces ${commit}`;
+  expect(await run("ship")).toMatch(new RegExp(`^0 .*${advice}`, "s"));
+  expect(await run("merge")).toMatch(new RegExp(`^1 .*${advice}`, "s"));
+  expect(await run("merge", "--commit", commit)).toMatch(/^0 .*Merged #1/s);
+  expect(await run("ship", "--yes")).toMatch(/^0 .*#1 is merged.*sessions archive/s);
+  await run("delete-branch");
+  expect(await run("ship", "--yes")).toMatch(/^0 .*#1 is merged.*sessions archive/s);
+});

@@ -5,6 +5,7 @@ import { offersAutoMerge, type Step } from "../../shared/next-step.ts";
 const STEP_COMMANDS: Readonly<Partial<Record<Step, string>>> = {
   resolve: "sessions update ID --resolve",
   update: "sessions update ID --resolve",
+  pull: "sessions update ID --from pushed --resolve",
   feedback: "sessions feedback ID --send",
   ready: "sessions pull-request ID --ready",
   rerun: "sessions rerun ID",
@@ -26,7 +27,9 @@ export function stepLines(sessionId: string, pullRequest: SessionPullRequest | u
     step && line("The next step is", STEP_COMMANDS[step]),
     step === "update" && line("Then push with", "sessions ship ID"),
     step === "resolveThreads" && line("List the threads with", "sessions feedback ID"),
-    offersAutoMerge(pullRequest) && line("Merge it when it is ready with", "sessions merge ID --auto"),
+    step === "pull" && line("Or merge it with that commit", `sessions merge ID --commit ${pullRequest?.commit}`),
+    step === "pull" && line("Or remove what the session lacks", `sessions ship ID --how push --replaces ${pullRequest?.commit}`),
+    step !== "pull" && offersAutoMerge(pullRequest) && line("Merge it when it is ready with", "sessions merge ID --auto"),
     pullRequest?.canDeleteBranch && line("Delete the merged branch with", "sessions delete-branch ID"),
   ].filter((each) => typeof each === "string");
 }

@@ -1,5 +1,5 @@
 import type { ChangedFilePage, NewPush, RestClient, Session } from "#sdk";
-import { replacedCommit } from "../../shared/error-details.ts";
+import { replacedCommit, requestedLogin } from "../../shared/error-details.ts";
 import { askToConfirm, isYes } from "../confirmation.ts";
 import { CommandError, UsageError } from "../errors.ts";
 import { formatPaths } from "../format/changed-files.ts";
@@ -108,10 +108,17 @@ function findCommit({ head, commits }: Commits, revision: string): string {
   return found;
 }
 
-/** Reads a session. Its open pull request is read at the server if possible, because the last poll may be outdated. */
-export async function currentSession(rest: RestClient, sessionId: string): Promise<Session> {
+/** Reads a session, and its open pull request at the server. If that fails, it has the last known one, and `problem` has the reason. */
+export async function currentSession(rest: RestClient, sessionId: string): Promise<{ session: Session; problem?: string }> {
   const { body: session } = await rest.sessions.read({ sessionId });
-  if (session.pullRequest?.state !== "open") return session;
-  const current = await rest.sessionPullRequests.read({ sessionId }).catch(() => null);
-  return { ...session, pullRequest: current?.body ?? session.pullRequest };
+  if (session.pullRequest?.state !== "open") return { session };
+  try {
+    return { session: { ...session, pullRequest: (await rest.sessionPullRequests.read({ sessionId })).body } };
+  } catch (error) {
+    const advice = requestedLogin(error) === undefined ? "" : `\nTo use your own login, run: diminuendo sessions pull-request ${sessionId}`;
+    return {
+      session,
+      problem: harmless(`Pull request #${session.pullRequest.number} cannot be read. ${(error as Error).message}${advice}`),
+    };
+  }
 }

@@ -18,7 +18,7 @@ async function begin() {
 }
 
 test("a pull request gets past a review, a failed check, a thread and a moved base, and is merged", async () => {
-  const { page, complaints, dialog, card, step, repository, pull, poll, readSession } = await begin();
+  const { page, complaints, dialog, card, step, choose, repository, pull, poll, readSession } = await begin();
   await poll();
   await step("Request a review").click();
   await dialog.getByLabel("Reviewers").fill("@grace");
@@ -50,14 +50,25 @@ test("a pull request gets past a review, a failed check, a thread and a moved ba
   await poll();
   await dialog.getByText("Just curious.").waitFor();
   await expectGoodPage({ page, complaints });
+  await dialog.getByLabel("Reply").press("Control+Enter");
+  await dialog.getByRole("paragraph").getByText("For the form.").waitFor();
+  await dialog.getByLabel("Reply").waitFor({ state: "detached" });
+  await dialog.getByRole("button", { name: "Reply" }).click();
+  await dialog.getByLabel("Reply").fill("Done.");
   await dialog.getByRole("button", { name: "Reply and resolve" }).click();
   await dialog.waitFor({ state: "detached" });
-  expect(thread).toMatchObject({ isResolved: true, comments: [{}, {}, { body: expect.stringContaining("For the form.") }] });
+  expect(thread).toMatchObject({
+    isResolved: true,
+    comments: [{}, {}, { body: expect.stringContaining("For the form.") }, { body: expect.stringContaining("Done.") }],
+  });
 
   repository.rules.upToDate = true;
   repository.commit("main");
   await poll();
   await step("Update from main").click();
+  await page.getByRole("dialog", { name: "Update the branch" }).getByText("Rebase", { exact: true }).click();
+  await dialog.getByText("the next push replaces the commits").waitFor();
+  await dialog.getByText("Merge", { exact: true }).click();
   await dialog.getByRole("button", { name: "Update", exact: true }).click();
   await step("Update pull request").click();
   await dialog.getByRole("button", { name: "Update pull request" }).click();
@@ -65,9 +76,21 @@ test("a pull request gets past a review, a failed check, a thread and a moved ba
   pull.settle();
   repository.checks.pass(pull.commit);
   await poll();
-  await step("Merge").click();
+  await step("Merge").waitFor();
+
+  repository.checks.pass(repository.commit((await readSession()).pullRequest?.head ?? ""));
+  pull.settle();
+  await poll();
+  await step("Update from the pull request").waitFor();
+  await choose("Merge");
+  await dialog.getByText("a commit that the session lacks").waitFor();
+  const deletion = Promise.withResolvers<void>();
+  await page.route("**/pull-request/branch", (route) => deletion.promise.then(() => route.continue()));
   await dialog.getByLabel("Delete the branch").check();
   await dialog.getByRole("button", { name: "Merge" }).click();
+  await card.getByText("Deleting the branch").waitFor();
+  expect(await card.getByRole("button", { name: "Delete the branch" }).count()).toBe(0);
+  deletion.resolve();
   await expect.poll(readSession).toMatchObject({ archived: true, pullRequest: { state: "merged" } });
   await expect.poll(() => [...repository.branches().keys()]).toEqual(["main"]);
   expect(repository.git("show", "main:login.js")).toBe("login");
@@ -107,7 +130,7 @@ test("auto-merge and the merge queue archive nothing, and unreadable checks are 
   pull.dequeue("merged");
   await poll();
   await card.getByRole("button", { name: "Delete the branch" }).click();
-  await card.getByText("still has the branch").waitFor({ state: "detached" });
+  await card.locator(".merge-state").waitFor({ state: "detached" });
   expect([...repository.branches().keys()]).toEqual(["main"]);
   expect(complaints).toEqual([]);
 });

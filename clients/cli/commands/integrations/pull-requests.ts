@@ -1,9 +1,9 @@
-import type { ChangedFilePage, NewPush, PullRequestFeedback, RestClient, SessionPullRequest } from "#sdk";
+import type { ChangedFilePage, NewPush, PullRequestFeedback, RestClient, Session, SessionPullRequest } from "#sdk";
 import { columns } from "../../../../packages/text-files/columns.ts";
 import { keptBranchNote } from "../../../shared/branch-text.ts";
 import { requestedLogin } from "../../../shared/error-details.ts";
-import { hasWork } from "../../../shared/next-step.ts";
-import { checkResult, reviewerNames, waitingNotes } from "../../../shared/pull-request-text.ts";
+import { hasWork, lacksCommit } from "../../../shared/next-step.ts";
+import { checkResult, LACKED_COMMIT, reviewerNames, waitingNotes } from "../../../shared/pull-request-text.ts";
 import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
 import { EXIT } from "../../exit-codes.ts";
@@ -191,11 +191,15 @@ export const COMMANDS = [
         return { json, note: "Auto-merge is off." };
       }
       const changes = await changesReader(rest, sessionId)();
-      const lacking = await commitBehind(rest, sessionId, changes);
+      const { session, problem } = await currentSession(rest, sessionId);
+      const lacking = await commitBehind(rest, session, changes);
       if (lacking !== undefined && options.commit === undefined) {
         const advice = `Push them first with: diminuendo sessions ship ${sessionId}\nOr merge without them with: --commit ${lacking}`;
         throw new CommandError(`The session has commits that are not in the pull request. ${advice}`);
       }
+      const isOpen = problem === undefined && session.pullRequest?.state === "open";
+      if (isOpen && options.commit === undefined && lacksCommit({ session, changes, branch: null }))
+        throw new CommandError([LACKED_COMMIT, ...stepLines(sessionId, session.pullRequest, "pull")].join("\n"));
       const commit = options.commit ?? changes.head ?? "";
       const body = { commit, ...(method && { method }), ...(auto && { auto }) };
       const { body: merged } = await withLogin(rest, sessionId, () => rest.sessionPullRequests.merge({ sessionId, body }));
@@ -246,8 +250,8 @@ export const COMMANDS = [
 ];
 
 /** Returns the newest commit of the open pull request if it lacks commits of the session. */
-async function commitBehind(rest: RestClient, sessionId: string, { head, commits }: ChangedFilePage): Promise<string | undefined> {
-  const { pullRequest } = await currentSession(rest, sessionId);
+async function commitBehind(rest: RestClient, session: Session, { head, commits }: ChangedFilePage): Promise<string | undefined> {
+  const { id: sessionId, pullRequest } = session;
   if (pullRequest?.state !== "open" || pullRequest.commit === head) return undefined;
   const { commit } = pullRequest;
   if (commits.some((each) => each.commit === commit)) return commit;

@@ -25,10 +25,12 @@ export const COMMANDS = [
     options: COMMON,
     async run({ args: [sessionId], rest }) {
       const { body: state } = await rest.sessionBranch.read({ sessionId, fetch: true });
-      const { pullRequest } = await currentSession(rest, sessionId);
+      const { session, problem } = await currentSession(rest, sessionId);
+      const { pullRequest } = session;
+      const warning = [state.warning, problem].filter(Boolean).join("\n");
       const merged =
         pullRequest?.state === "merged" ? `Pull request #${pullRequest.number} is merged into ${harmless(pullRequest.base)}.\n` : "";
-      return { json: state, text: merged + stateText(state), ...(state.warning !== undefined && { warning: harmless(state.warning) }) };
+      return { json: state, text: merged + stateText(state), ...(warning !== "" && { warning: harmless(warning) }) };
     },
   }),
   command({

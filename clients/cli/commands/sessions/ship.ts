@@ -1,4 +1,4 @@
-import type { ChangedFilePage, RestClient, Session } from "#sdk";
+import type { ChangedFilePage, RestClient, Session, SessionPullRequest } from "#sdk";
 import {
   ACTIVITIES,
   deliver,
@@ -10,8 +10,8 @@ import {
   remediesFor,
   type Texts,
 } from "../../../shared/delivery.ts";
-import { hasWork, nextStep, ownPullRequest, readWays, rememberWay, type Step, type Way } from "../../../shared/next-step.ts";
-import { waitingNotes } from "../../../shared/pull-request-text.ts";
+import { hasWork, lacksCommit, nextStep, ownPullRequest, readWays, rememberWay, type Step, type Way } from "../../../shared/next-step.ts";
+import { LACKED_COMMIT, waitingNotes } from "../../../shared/pull-request-text.ts";
 import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
 import { EXIT } from "../../exit-codes.ts";
@@ -36,6 +36,8 @@ const COMMAND_LINES: Readonly<Partial<Record<Remedy, string>>> = {
   branch: "sessions ship ID --how branch",
   apply: "sessions ship ID --how apply",
 };
+
+const PAGE_SIZE = 200;
 
 export const COMMANDS = [
   command({
@@ -66,18 +68,25 @@ export const COMMANDS = [
     },
     async run({ args: [sessionId], options, rest, gateway }) {
       const { message, title, body, base, draft, all, replaces } = options;
-      const session = await currentSession(rest, sessionId);
+      const { session, problem } = await currentSession(rest, sessionId);
       if (session.archived)
         throw new CommandError(`The session is archived. Unarchive it with: ${commandLine(COMMAND_LINES.unarchive, sessionId)}`);
       const { body: changes } = await rest.sessionChanges.list({ sessionId, limit: 1 });
       const { ways, ownLogin } = await readWays(rest, session);
-      const branch = ways.length === 0 ? null : (await rest.sessionBranch.read({ sessionId })).body;
+      const isBehind = lacksCommit({ session, changes, branch: null });
+      const branch = ways.length === 0 ? null : (await rest.sessionBranch.read({ sessionId, fetch: isBehind })).body;
       const chosen = options.how?.replace("-", "_") as Way | undefined;
       if (chosen !== undefined && chosen !== "commit" && !ways.includes(chosen))
         throw new UsageError(`--how must be one of these for this session: ${[...ways, "commit"].join(", ").replace("_", "-")}.`);
-      const step = chosen ?? nextStep({ session, ways, changes, branch, deliveries: [] });
+      const history = isBehind && session.pullRequest?.state === "merged" ? await pullRequestHistory(rest, sessionId) : [];
+      const step = chosen ?? nextStep({ session, ways, changes, branch, deliveries: [], history });
       const editsProposal = (title ?? body ?? base) !== undefined || Boolean(draft);
       if (editsProposal && step !== "pull_request") throw new UsageError("--title, --body, --base and --draft need --how pull-request.");
+      if (problem !== undefined) {
+        // A push needs no API, but the later steps depend on the state of the pull request.
+        if (branch?.operation === undefined && (step === undefined || !isWay(step))) throw new CommandError(problem);
+        report(problem);
+      }
       if (step === undefined || !isWay(step)) return undelivered(step, session);
       const way = step;
       if (replaces !== undefined && (way === "merge" || way === "apply" || way === "commit" || !/^[0-9a-f]{40}$/.test(replaces)))
@@ -114,9 +123,17 @@ export const COMMANDS = [
   }),
 ];
 
+async function pullRequestHistory(rest: RestClient, sessionId: string): Promise<SessionPullRequest[]> {
+  const history: SessionPullRequest[] = [];
+  for await (const event of rest.sessions.events({ sessionId, limit: PAGE_SIZE })) {
+    if (event.type === "pull_request.updated") history.push(event.pullRequest);
+  }
+  return history;
+}
+
 /** Returns the result for a next step that is no delivery. Conflicts are a failure. Pure. */
 function undelivered(step: Step | undefined, { id, pullRequest }: Session): Result {
-  const waiting = pullRequest === undefined ? [] : waitingNotes(pullRequest);
+  const waiting = pullRequest === undefined ? [] : [...(step === "pull" ? [LACKED_COMMIT] : []), ...waitingNotes(pullRequest)];
   const json = { next: step ?? null, ...(waiting.length > 0 && { waiting }) };
   const state = pullRequest === undefined ? [] : [[`Pull request #${pullRequest.number} is ${pullRequest.state}.`, ...waiting].join(" ")];
   const next = harmless([...state, ...stepLines(id, pullRequest, step)].join("\n")) || "No step is left for now.";

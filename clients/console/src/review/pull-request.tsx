@@ -11,7 +11,7 @@ import { Icon } from "../ui/icon.tsx";
 import { GitIcon } from "./git-icons.tsx";
 import { useFeedback } from "./pull-request/feedback.ts";
 import { HostLink } from "./pull-request/host-link.tsx";
-import { type StepAction, stepAction } from "./pull-request/steps.ts";
+import { deletingBranches, type StepAction, stepAction } from "./pull-request/steps.ts";
 import { Actions, FeedbackActions, Thread, threadKey, threadName } from "./pull-request/threads.tsx";
 
 const CHECK_STATES = {
@@ -85,7 +85,11 @@ export function PullRequestCard({ session, pullRequest, isBrief = false }: CardP
 
 /** The rule that a pull request waits for, or its leftover branch, with the actions for them. */
 function MergeState({ session, pullRequest }: CardProps): JSX.Element | null {
-  const notes = pullRequest.canDeleteBranch ? [`The server still has the branch ${pullRequest.head}.`] : waitingNotes(pullRequest);
+  const { head, canDeleteBranch } = pullRequest;
+  const leftover = deletingBranches.value.includes(session.id)
+    ? `Deleting the branch ${head}…`
+    : `The server still has the branch ${head}.`;
+  const notes = canDeleteBranch ? [leftover] : waitingNotes(pullRequest);
   if (notes.length === 0) return null;
   const steps = [unblockingStep(pullRequest), "cancelAutoMerge", "deleteBranch"] as const;
   return (

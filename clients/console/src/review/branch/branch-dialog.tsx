@@ -63,8 +63,10 @@ export function BranchDialog({ session, state, from, error, isBusy, onClose }: B
       {SKIP_LABELS[skip]}
     </Button>
   );
+  const title = isOffered ? "Update the branch" : "Branch";
+  const replacesPushed = method === "rebase" && state.pushed !== undefined && selected?.side !== "pushed" && Boolean(selected?.ahead);
   return (
-    <Dialog title={operation === undefined ? "Branch" : operationText(operation)} class="review-dialog branch-dialog" onClose={onClose}>
+    <Dialog title={operation === undefined ? title : operationText(operation)} class="review-dialog branch-dialog" onClose={onClose}>
       {missingBase !== undefined && <p class="warning">{visibleText(missingBase)} no longer exists. The default branch takes its place.</p>}
       {operation === undefined ? (
         <ul class="branch-sides">
@@ -97,6 +99,9 @@ export function BranchDialog({ session, state, from, error, isBusy, onClose }: B
             Fetch again
           </Button>
         </p>
+      )}
+      {isOffered && operation === undefined && replacesPushed && (
+        <p class="soft">After a rebase, the next push replaces the commits that are already at the server.</p>
       )}
       {running !== null && <Progress activity="Updating" progress={running.progress} />}
       {failure !== undefined && <Reason error={failure.error} />}

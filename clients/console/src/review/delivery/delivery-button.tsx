@@ -3,7 +3,17 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import type { ChangedFilePage, DeliveryWays, Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { ACTIVITIES, isWay } from "../../../../shared/delivery.ts";
-import { hasWork, nextStep, offersAutoMerge, possibleWays, readWays, type Step, usualWay, type Way } from "../../../../shared/next-step.ts";
+import {
+  hasWork,
+  lacksCommit,
+  nextStep,
+  offersAutoMerge,
+  possibleWays,
+  readWays,
+  type Step,
+  usualWay,
+  type Way,
+} from "../../../../shared/next-step.ts";
 import { mayChange } from "../../gateway/may-change.ts";
 import { rest } from "../../gateway/rest.ts";
 import { backgroundOf, pauseOf } from "../../gateway/sessions.ts";
@@ -58,11 +68,13 @@ export function DeliveryButton({ session, view }: { session: Session; view: Sess
   const { changes, ways } = work;
   const deliveries = view.workspaceEvents.filter((event) => event.type === "commit.delivered");
   const branch = branchOf(sessionId).state.value;
-  const situation = { session, ways: ways.ways, changes, branch, deliveries };
+  const history = view.workspaceEvents.flatMap((event) => (event.type === "pull_request.updated" ? [event.pullRequest] : []));
+  const situation = { session, ways: ways.ways, changes, branch, deliveries, history };
   const actionOf = (step: Step | PullRequestStep): [label: string, action: () => void] | undefined => {
     if (!mayChange(session)) return undefined;
     const resolve = branch?.operation?.hasMarkers === false ? "Finish the update" : "Resolve conflicts";
     if (step === "resolve") return [resolve, () => showBranch(sessionId, usualWay(situation) === "merge" ? "folder" : "base")];
+    if (step === "pull") return ["Update from the pull request", () => showBranch(sessionId, "pushed")];
     if (step === "feedback") return pullRequest && [feedbackLabel(pullRequest), once(sendFeedback)];
     if (step === "mergePullRequest")
       return mayMerge(session) ? [offersAutoMerge(pullRequest) ? "Merge when ready" : "Merge", () => setDialog(step)] : undefined;
@@ -117,7 +129,12 @@ export function DeliveryButton({ session, view }: { session: Session; view: Sess
       </span>
       <StepDialog session={session} />
       {dialog === null ? null : dialog === "mergePullRequest" ? (
-        <MergeDialog session={session} hasUndelivered={hasWork(changes) || next === usualWay(situation)} onClose={close} />
+        <MergeDialog
+          session={session}
+          hasUndelivered={hasWork(changes) || next === usualWay(situation)}
+          lacksCommit={lacksCommit(situation)}
+          onClose={close}
+        />
       ) : run !== null && sent !== undefined ? (
         !isFinished(run) && <OutcomeDialog session={session} way={run.plan.way} sent={sent} onClose={close} />
       ) : (

@@ -4,7 +4,7 @@ import type { MergeMethod, RequestProgress, Session, SessionPullRequest } from "
 import { readChoice, rememberChoice } from "../../../../shared/choices.ts";
 import { remediesFor } from "../../../../shared/delivery.ts";
 import { offersAutoMerge, ownPullRequest, unblockingStep } from "../../../../shared/next-step.ts";
-import { type CheckResult, checkResult, waitingNotes } from "../../../../shared/pull-request-text.ts";
+import { type CheckResult, checkResult, LACKED_COMMIT, waitingNotes } from "../../../../shared/pull-request-text.ts";
 import { visibleText } from "../../content/visible-text.tsx";
 import { rest } from "../../gateway/rest.ts";
 import { counted } from "../../page/format.ts";
@@ -18,7 +18,7 @@ import { useLoaded } from "../../ui/use-loaded.ts";
 import { shortHash } from "../session-origin.ts";
 import { Progress, Reason, tokenPage } from "../step-status.tsx";
 import { HostLink } from "./host-link.tsx";
-import { archiveSession, mayArchive, stepAction } from "./steps.ts";
+import { archiveSession, deleteBranch, mayArchive, stepAction } from "./steps.ts";
 
 const METHODS = { merge: "Merge commit", squash: "Squash", rebase: "Rebase", fastForward: "Fast-forward" };
 
@@ -26,11 +26,13 @@ interface MergeDialogProps {
   readonly session: Session;
   /** Whether the session has work that the pull request lacks. */
   readonly hasUndelivered: boolean;
+  /** Whether the pull request has a commit that the session lacks. */
+  readonly lacksCommit: boolean;
   readonly onClose: () => void;
 }
 
 /** Merges the pull request of a session at its server, or shows what prevents that. */
-export function MergeDialog({ session, hasUndelivered, onClose }: MergeDialogProps): JSX.Element | null {
+export function MergeDialog({ session, hasUndelivered, lacksCommit, onClose }: MergeDialogProps): JSX.Element | null {
   const { id: sessionId, pullRequest } = session;
   // A commit that arrives while the dialog is open is not merged unseen.
   const [commit, setCommit] = useState(pullRequest?.commit ?? "");
@@ -54,14 +56,14 @@ export function MergeDialog({ session, hasUndelivered, onClose }: MergeDialogPro
     setCommit(pullRequest.commit);
     setStatus({});
   };
-  const submit = async ({ method, archive, deleteBranch }: Readonly<Record<string, string>>) => {
+  const submit = async ({ method, archive, deletes }: Readonly<Record<string, string>>) => {
     const body = { commit, auto, ...(method !== undefined && { method: method as MergeMethod }) };
     const onProgress = (latest: RequestProgress) => setStatus({ isRunning: true, progress: latest });
     setStatus({ isRunning: true });
     try {
       const { state } = (await rest.sessionPullRequests.merge({ sessionId, body }, { onProgress })).body;
       if (chosen !== undefined) void rememberChoice(rest, session, "merge", chosen);
-      if (state === "merged" && deleteBranch === "on") attempt(rest.sessionPullRequests.deleteBranch({ sessionId }));
+      if (state === "merged" && deletes === "on") attempt(deleteBranch(sessionId));
       if (state === "merged" && archive === "on") attempt(archiveSession(sessionId));
       onClose();
     } catch (failure) {
@@ -88,6 +90,7 @@ export function MergeDialog({ session, hasUndelivered, onClose }: MergeDialogPro
         </>
       ) : (
         <Form action={auto ? "Turn on auto-merge" : usesQueue ? "Add to the merge queue" : "Merge"} onSubmit={submit}>
+          {lacksCommit && <p class="warning">{LACKED_COMMIT}</p>}
           <Warnings pullRequest={pullRequest} hasUndelivered={hasUndelivered} />
           {methods.length > 1 && (
             <SelectField
@@ -98,7 +101,7 @@ export function MergeDialog({ session, hasUndelivered, onClose }: MergeDialogPro
               choices={methods.map((each) => [each, METHODS[each]])}
             />
           )}
-          {isImmediate && ownPullRequest(session) && <Checkbox name="deleteBranch">Delete the branch</Checkbox>}
+          {isImmediate && ownPullRequest(session) && <Checkbox name="deletes">Delete the branch</Checkbox>}
           {isImmediate && mayArchive(session) && (
             <Checkbox name="archive" defaultChecked={!hasUndelivered}>
               Archive the session

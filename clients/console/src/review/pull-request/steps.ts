@@ -16,6 +16,9 @@ export type PullRequestStep = UnblockingStep | "cancelAutoMerge" | "deleteBranch
 /** The step whose dialog is open. */
 export const stepDialog = signal<"requestReview" | "resolveThreads" | null>(null);
 
+/** IDs of the sessions whose merged branch this page is deleting. */
+export const deletingBranches = signal<readonly string[]>([]);
+
 /** Returns the action of a step; undefined if it does not apply, or the person may not take it. */
 export function stepAction(session: Session, step: PullRequestStep | undefined): StepAction | undefined {
   const { id: sessionId, pullRequest } = session;
@@ -23,8 +26,8 @@ export function stepAction(session: Session, step: PullRequestStep | undefined):
   const { state, base, checks, merge, canDeleteBranch } = pullRequest;
   const requests = rest.sessionPullRequests;
   if (step === "deleteBranch") {
-    const isOffered = canDeleteBranch && mayChange({ ...session, archived: false });
-    return isOffered ? ["Delete the branch", () => requests.deleteBranch({ sessionId })] : undefined;
+    const isOffered = canDeleteBranch && !deletingBranches.value.includes(sessionId) && mayChange({ ...session, archived: false });
+    return isOffered ? ["Delete the branch", () => deleteBranch(sessionId)] : undefined;
   }
   if (state !== "open" || !mayChange(session)) return undefined;
   switch (step) {
@@ -82,6 +85,15 @@ export function feedbackLabel({ feedback }: SessionPullRequest): string {
 /** Sends threads and failed checks to the agent, by default the new ones. */
 export async function sendFeedback(sessionId: string, ids?: string[]): Promise<void> {
   await rest.sessionPullRequests.sendFeedback({ sessionId, body: ids === undefined ? {} : { ids } });
+}
+
+export async function deleteBranch(sessionId: string): Promise<void> {
+  deletingBranches.value = [...deletingBranches.value, sessionId];
+  try {
+    await rest.sessionPullRequests.deleteBranch({ sessionId });
+  } finally {
+    deletingBranches.value = deletingBranches.value.filter((id) => id !== sessionId);
+  }
 }
 
 export async function archiveSession(sessionId: string): Promise<void> {

@@ -97,6 +97,7 @@ function ReplyForm({ sessionId, item, onEnd }: ItemProps<PullRequestThread> & { 
         dir="auto"
         aria-label="Reply"
         value={text}
+        onKeyDown={({ key, ctrlKey, metaKey }) => key === "Enter" && (ctrlKey || metaKey) && !disabled && send(false)}
         onInput={(event) => write(event.currentTarget.value)}
       />
       <Problem message={problem} />
