@@ -207,13 +207,15 @@ test("a result without a place is skipped; a fixed issue gets labels alone", asy
 
 test.for([{}, { number: 7 }])("a repository's former name gets the result, whose label starts no run: %o", async (place) => {
   const { github, threads, automate, answer, outcome, runsOf } = await start();
-  Object.assign(await github.addRepository("acme", "former"), { name: "website" });
-  const id = await automate({ post: "comment", labels: ["bug"], repository: "acme/former", ...place });
-  await threads.openIssue(7);
+  const { name } = await github.addRepository("acme", "website");
+  const subject = { repository: { full_name: `acme/${name}` }, issue: { number: 7, title: "Login fails", body: "" } };
+  const id = await automate({ post: "comment", labels: ["bug"], repository: "acme/website", ...place });
+  threads.add(7);
+  await threads.send("issues", { action: "opened", ...subject });
   await answer("Thanks.\nLabels: bug");
   await outcome(id, { status: "posted" });
   expect(threads.threads.get(7)?.comments).toHaveLength(1);
-  await threads.send("issues", { action: "labeled", issue: { number: 7 }, label: { name: "bug" } });
+  await threads.send("issues", { action: "labeled", ...subject, label: { name: "bug" } });
   expect(await runsOf(id)).toHaveLength(1);
 });
 
