@@ -208,7 +208,7 @@ test("a result without a place is skipped; a fixed issue gets labels alone", asy
 test.for([{}, { number: 7 }])("a repository's former name gets the result, whose label starts no run: %o", async (place) => {
   const { github, threads, automate, answer, outcome, runsOf } = await start();
   const { name } = await github.addRepository("acme", "website");
-  const subject = { repository: { full_name: `acme/${name}` }, issue: { number: 7, title: "Login fails", body: "" } };
+  const subject = { repository: { full_name: `acme/${name}` }, issue: { number: 7, title: "Login fails", body: "Since today." } };
   const id = await automate({ post: "comment", labels: ["bug"], repository: "acme/website", ...place });
   threads.add(7);
   await threads.send("issues", { action: "opened", ...subject });
