@@ -6200,7 +6200,7 @@ type PullRequestMerge struct {
 	// One of `merge.methods` of the pull request; by default the first.
 	Method *MergeMethod `json:"method,omitzero"`
 	// If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`. The next push of
-	// the session to the branch turns it off.
+	// the session to the branch turns it off. So does a rewind that undoes a pushed commit, which fails with `CONFLICT` if it stays on.
 	//
 	// Default: `false`.
 	Auto *bool `json:"auto,omitzero"`

@@ -203,7 +203,7 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
   const history = new HistoryService(storage);
   const streams = new EventStreams(broadcaster, storage.sessionEvents);
   const files = new FilesService(storage, (sessionId) => versionBlobs(storage.layout, sessionId));
-  const rewinds = new RewindService({ storage, checkpoints: parts.git.checkpoints, copies, logger });
+  const rewinds = new RewindService({ ...parts.git, storage, copies, logger });
   const restoring = new RestoreService({ storage, files, rewinds, logger });
   const questions = new SideQuestions({ ...parts, storage, logger, now });
   const conversations = new ConversationsService({ ...parts, storage, copies, mcpServers, questions, defaultsOf: settings.defaultsOf });

@@ -88,6 +88,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
   };
 
   directory.keepWhile((sessionId) => pullRequests.isBusy(sessionId));
+  git.rewindGuards.add((...args) => pullRequests.beforeRewind(...args));
 
   const clones = createClones(context, parts, { ...remoteParts, github, pullRequests, trust });
   launchSettings.add(conventions.provide);

@@ -13,6 +13,7 @@ import { type Query, upToDateQuery } from "../history/history.ts";
 import type { CopyRemover } from "../homes/copy-remover.ts";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { SessionCall } from "../session-call.ts";
+import type { SessionGit } from "../session-git.ts";
 import { workspaceOf } from "../session-record.ts";
 import type { SessionServices } from "../session-services.ts";
 import { CheckpointScope } from "./checkpoint-scope.ts";
@@ -30,7 +31,7 @@ import {
   wasLastTurnInterrupted,
 } from "./rewind-queries.ts";
 
-export interface RewindServiceOptions extends Pick<SessionServices, "storage" | "logger"> {
+export interface RewindServiceOptions extends Pick<SessionServices, "storage" | "logger">, Pick<SessionGit, "rewindGuards"> {
   readonly checkpoints: Pick<Checkpoints, "storeOf" | "take" | "restore">;
   readonly copies: Pick<CopyRemover, "after">;
 }
@@ -119,6 +120,7 @@ export class RewindService {
   async #apply(call: SessionCall, query: Query, start: TurnStart, plan: WorkspacePlan, onAppended: () => Promise<void>): Promise<void> {
     const { session } = call;
     const { tenantId, userId } = call.membership;
+    if (plan.repository !== null) for (const guard of this.#options.rewindGuards) await guard(tenantId, session, plan.repository);
     const { paths, unnamed } = await leftFiles(plan);
     const last = await PrivatePaths.read(this.#options.storage.layout, session.record.id);
     const permissions = await privateFiles(plan, await formerPermissions(query, start.seq - 1), last.all);

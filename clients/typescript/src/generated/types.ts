@@ -4510,7 +4510,7 @@ export interface JournalData {
     base: GitReference;
     method: MergeMethod;
   };
-  /** A member has turned off the automatic merge, or the gateway has done so for a push. */
+  /** A member has turned off the automatic merge, or the gateway has done so for a push or a rewind. */
   "pull_request.auto_merge_cancelled": {
     /** Number of the pull request within its repository. */
     number: number;
@@ -6626,7 +6626,7 @@ export interface PullRequestMerge {
   method?: MergeMethod;
   /**
    * If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`. The next push of
-   * the session to the branch turns it off.
+   * the session to the branch turns it off. So does a rewind that undoes a pushed commit, which fails with `CONFLICT` if it stays on.
    */
   auto?: boolean;
 }

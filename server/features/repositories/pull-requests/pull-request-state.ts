@@ -1,4 +1,4 @@
-import type { MergeMethod, MergeStatus, PullRequestCheck, SessionPullRequest } from "../../../../generated/gateway/types.ts";
+import type { ErrorCode, MergeMethod, MergeStatus, PullRequestCheck, SessionPullRequest } from "../../../../generated/gateway/types.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
 import { OBJECT_ID } from "../../../sessions/git/checkpoint.ts";
@@ -7,6 +7,8 @@ import { orElse } from "../failures.ts";
 import { summarize, supersededFailures, type Thread, visibleThreads } from "./feedback/feedback.ts";
 import type { CodeHost, HostedCheck, HostedPullRequest } from "./hosts/code-host.ts";
 import { blockedBy } from "./hosts/merge-blockers.ts";
+
+const LASTING_ERRORS: readonly ErrorCode[] = ["INTEGRATION_REFUSED", "INTEGRATION_NOT_CONNECTED", "NOT_FOUND", "INVALID_STATE"];
 
 /** The parts of a pull request that take further requests. Each is undefined if it cannot be read. */
 export interface Details {
@@ -55,15 +57,29 @@ export async function readCurrentState(
   return { ...(await withChecks(host, found, isCurrent ? found.commit : known.commit, known)), revision, author };
 }
 
-/** Returns the open pull request of a session's branch, or else a merged one that it has missed. Earlier work may have had the same name. */
+/** Returns the `checksProblem` for a failure to read a pull request; undefined unless it lasts until somebody acts. Pure. */
+export function lastingProblem(error: unknown): string | undefined {
+  const isLasting = error instanceof GatewayError && LASTING_ERRORS.includes(error.code);
+  return isLasting ? `The pull request cannot be read. ${error.message}` : undefined;
+}
+
+/**
+ * Returns the open pull request of a session's branch, or else a merged one that it has missed. Other work may have had the same name.
+ *
+ * @param readPushed see `SessionBranches.lastCommits`
+ */
 export async function newOfBranch(
   host: CodeHost,
   { createdAt, pullRequest }: SessionRecord,
   branch: string,
+  readPushed: () => Promise<string[]>,
 ): Promise<HostedPullRequest | undefined> {
   const [open] = await host.openFor(branch);
+  if (open !== undefined) return open;
   const isMissed = (merged: HostedPullRequest) => merged.number > (pullRequest?.number ?? 0) && Date.parse(merged.createdAt) >= createdAt;
-  return open ?? (await host.mergedFor(branch)).find(isMissed);
+  const missed = (await host.mergedFor(branch)).filter(isMissed);
+  const pushed = missed.length === 0 ? [] : await readPushed();
+  return missed.find(({ commit }) => pushed.length === 0 || pushed.includes(commit ?? ""));
 }
 
 /** Reads the details of an open pull request. */

@@ -9,6 +9,7 @@ import type { SessionKey } from "../../../sessions/directory/owner-calls.ts";
 import type { SessionRecords } from "../../../sessions/directory/session-directory.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { SEARCH_JOB, type Searched } from "../remotes/pull-request-search.ts";
+import { lastingProblem } from "./pull-request-state.ts";
 
 interface Watched {
   readonly sessionId: string;
@@ -60,7 +61,11 @@ export function watchJob({ records, read, refresh, now }: WatchOptions): JobDefi
         const known = record.pullRequest;
         delay = watchDelay(now() - Math.max(record.updatedAt, job.plannedAt));
         if (delay === null || record.archived || known?.number !== number || known.state !== "open") return;
-        const current = await read(tenantId, record, known);
+        const current = await read(tenantId, record, known).catch(async (error: unknown) => {
+          // The refresh stores the reason.
+          if (![undefined, known.checksProblem].includes(lastingProblem(error))) await refresh({ tenantId, sessionId }, signal);
+          throw error;
+        });
         if (!isDeepStrictEqual(current, known)) await refresh({ tenantId, sessionId }, signal);
         if (current.state !== "open") return;
       } catch (error) {

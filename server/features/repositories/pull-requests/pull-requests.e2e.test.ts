@@ -76,10 +76,12 @@ async function lifeOfPullRequest(host: TestHost): Promise<void> {
   const first = await commit(add("one"));
   const [created, same] = await Promise.all([1, 2].map(() => propose({ commit: first, draft: true })));
   expect(created).toMatchObject({ number: 1, state: "open", title: "Review", draft: true, head: branch, base: "main", commit: first });
+  expect(created?.merge).toMatchObject({ blocker: "draft" });
   expect(same).toMatchObject(created ?? {});
 
   const second = await commit(add("two"));
-  const updated = await propose({ commit: second, title: "Better", draft: false });
+  // The merge status changes while Gitea looks for conflicts.
+  const { merge: _changing, ...updated } = await propose({ commit: second, title: "Better", draft: false });
   expect(updated).toMatchObject({ number: 1, title: "Better", draft: false, commit: second, checks: [] });
   expect(await call("GET", `${path}/pull-request`)).toMatchObject(updated);
 
@@ -132,10 +134,10 @@ test(
 testWith("GITEA")("so is a pull request at a real Gitea", async () => lifeOfPullRequest(await startGitea(GITEA)), TIME_LIMIT_MS);
 
 test(
-  "a push of a member or of the agent first turns off the automatic merge, and fails if that stays on",
+  "a push of a member or of the agent, or its rewind, first turns off the automatic merge, and fails if that stays on",
   async () => {
     const { github, repository, ...host } = await startGithub();
-    const { call, path, branch, commit, propose } = await begin(host);
+    const { call, client, path, branch, commit, propose } = await begin(host);
     const enable = async (reviewed: string) =>
       expect(await call("POST", `${path}/pull-request/merge`, { commit: reviewed, auto: true })).toMatchObject({
         merge: { autoMerge: "enabled" },
@@ -144,9 +146,11 @@ test(
     const { commit: first } = await propose({ commit: await commit(add("one")) });
     await enable(first);
     expect(await call("POST", `${path}/push`, { commit: "1".repeat(40) })).toMatchObject({ code: "NOT_FOUND" });
-    github.routes.unshift(async (request) =>
-      request.path.endsWith("/pulls/1") ? { status: 404, body: { message: "Not Found" } } : undefined,
-    );
+    const hide = () =>
+      github.routes.unshift(async (request) =>
+        request.path.endsWith("/pulls/1") ? { status: 404, body: { message: "Not Found" } } : undefined,
+      );
+    hide();
     const second = await commit(`${add("two")} && ! git push -q origin HEAD`);
     expect([await call("POST", `${path}/push`, { commit: second }), state()]).toMatchObject([
       { detail: expect.stringContaining("automatic merge") },
@@ -158,6 +162,17 @@ test(
     await enable(second);
     const third = await commit(`${add("three")} && git push -q origin HEAD`);
     expect(state()).toEqual([third, null]);
+
+    await enable(third);
+    await commit(add("four"));
+    const [pushed, unpushed] = client.heard.filter((event) => event.type === "turn_started").slice(-2);
+    await call("POST", `${path}/rewind`, { turnId: unpushed?.turnId });
+    const rewind = () => call("POST", `${path}/rewind`, { turnId: pushed?.turnId });
+    hide();
+    expect([await rewind(), await commit("true"), state()]).toMatchObject([{ code: "CONFLICT" }, third, [third, "squash"]]);
+    github.routes.shift();
+    await rewind();
+    expect([await commit("true"), state()]).toEqual([second, [third, null]]);
   },
   TIME_LIMIT_MS,
 );

@@ -6,7 +6,7 @@ import { writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { CheckoutsOperations } from "./checkouts-operations.ts";
 import type { HostedPullRequest } from "./hosts/code-host.ts";
-import { readCurrentState, withChecks } from "./pull-request-state.ts";
+import { lastingProblem, readCurrentState, withChecks } from "./pull-request-state.ts";
 import { searchJob, watch, watchJob } from "./pull-request-watch.ts";
 import { PullRequestsOperations } from "./pull-requests-operations.ts";
 import { hosted, KNOWN, NEW, OLD, prepared } from "./testing/test-pull-requests.ts";
@@ -236,7 +236,9 @@ test("a watch refreshes a session only for a change, ends with the pull request,
   expect(await run({}, unavailable())).toEqual([120_000, 0]);
   expect(await run({ updatedAt: now - 2_000_000 }, unavailable())).toEqual([600_000, 0]);
   expect(await run({}, unavailable({ retryAfterMs: 900_000 }))).toEqual([900_000, 0]);
-  expect(await run({}, new GatewayError("INTEGRATION_REFUSED", ""))).toEqual([600_000, 0]);
+  const denial = new GatewayError("INTEGRATION_REFUSED", "Sign in.");
+  expect(await run({}, denial)).toEqual([600_000, 1]);
+  expect(await run({ pullRequest: { ...KNOWN, checksProblem: lastingProblem(denial) } }, denial)).toEqual([600_000, 0]);
   expect(await run({}, new GatewayError("SESSION_NOT_FOUND", ""))).toEqual([null, 0]);
   expect(await run({}, new Error("Fault."))).toEqual(["fault", 0]);
   expect(watch({ sessionId: "id", number: 2 }, false, now)).toMatchObject([
@@ -307,12 +309,14 @@ test("a session gets the open pull request of its branch, or the one that it beg
   expect(await run(() => Promise.reject(new GatewayError("INTEGRATION_NOT_CONNECTED", "")))).toEqual([undefined, 0]);
 });
 
-test("a session gets a pull request that was opened and merged unnoticed, but no earlier one of a branch with that name", async () => {
+test("a session gets a pull request that was opened and merged unnoticed, but no other one of a branch with that name", async () => {
   const { service, session, host } = prepared({ source: { branch: "own" }, createdAt: Date.parse("2026-03-12") });
   const merged = (createdAt: string) => [hosted({ state: "merged", createdAt })];
   const find = () => service.find("acme", stub(session.record), "own");
   host.mergedFor.mockResolvedValueOnce(merged("2026-03-11")).mockResolvedValue(merged("2026-03-13"));
   expect([await find(), await find()]).toMatchObject([null, { state: "merged" }]);
+  host.mergedFor.mockResolvedValueOnce([hosted({ state: "merged", createdAt: "2026-03-13", commit: NEW })]);
+  expect(await find()).toBeNull();
   Object.assign(session.record, { pullRequest: { ...KNOWN, state: "merged" } });
   expect(await find()).toBeNull();
 });
@@ -346,4 +350,18 @@ test("feedback is sent once, again after a reply or on request, and not if the t
   expect([await send(ids), await send()]).toEqual([expect.stringMatching(/^CONFLICT/), "passed"]);
   session.record.archived = true;
   expect(await send(ids)).toMatch(/^SESSION_ARCHIVED/);
+});
+
+test("a lasting failure to read a pull request is stored until a read succeeds", async () => {
+  const { service, session, host } = prepared({ pullRequest: KNOWN });
+  const refresh = () => service.refresh("acme", stub(session));
+  vi.spyOn(host, "read")
+    .mockRejectedValueOnce(new GatewayError("INTEGRATION_UNAVAILABLE", "Timed out."))
+    .mockRejectedValueOnce(new GatewayError("INTEGRATION_REFUSED", "Sign in."));
+  await expect(refresh()).rejects.toThrow("Timed out.");
+  expect(session.record.pullRequest).toEqual(KNOWN);
+  await expect(refresh()).rejects.toThrow("Sign in.");
+  expect(session.record.pullRequest).toEqual({ ...KNOWN, checksProblem: "The pull request cannot be read. Sign in." });
+  await refresh();
+  expect(session.record.pullRequest).not.toHaveProperty("checksProblem");
 });

@@ -16,16 +16,18 @@ import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
 import { expectCloned, reportingGitErrors } from "../../../sessions/changes/diffs.ts";
+import { isAncestor } from "../../../sessions/changes/store-queries.ts";
 import { sessionArchived, sessionNotFound } from "../../../sessions/errors.ts";
 import { OBJECT_ID } from "../../../sessions/git/checkpoint.ts";
 import { readHead } from "../../../sessions/git/read-head.ts";
 import { isReservedFor } from "../../../sessions/git/session-branch.ts";
+import type { RepositoryPlan } from "../../../sessions/restoring/repository-plan.ts";
 import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionGit } from "../../../sessions/session-git.ts";
 import { isReviewer } from "../../../sessions/session-kinds.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
-import { orElse } from "../failures.ts";
+import { nullIfGitFails, orElse } from "../failures.ts";
 import { type FolderServer, folderServers, pushServer } from "../folders/folder-servers.ts";
 import type { ProgramPush } from "../remotes/proxy/folder-relay.ts";
 import { BRANCHES } from "../remotes/proxy/ref-updates.ts";
@@ -47,6 +49,7 @@ import {
   awaitingChecks,
   type Details,
   keptFor,
+  lastingProblem,
   newOfBranch,
   readCurrentState,
   readDetails,
@@ -70,7 +73,7 @@ export interface PullRequestsOptions extends Pick<ModuleContext, "storage" | "no
   readonly remotes: Pick<Remotes, "ofSession">;
   readonly hosts: CodeHosts;
   readonly pusher: Pusher;
-  readonly branches: Pick<SessionBranches, "hasCreated">;
+  readonly branches: Pick<SessionBranches, "hasCreated" | "lastCommits">;
   readonly reader: FeedbackReader;
   readonly devMode: boolean;
 }
@@ -177,7 +180,13 @@ export class PullRequests {
       };
       reportStep(current === undefined ? "Opening the pull request" : "Updating the pull request");
       const hosted = current === undefined ? await host.create(head, fields) : await updated(host, current, fields);
-      const pullRequest = { ...(await withChecks(host, hosted, commit, known)), ...omitUndefined({ pushRemote }) };
+      let pullRequest: SessionPullRequest = { ...(await withChecks(host, hosted, commit, known)), ...omitUndefined({ pushRemote }) };
+      // After a push, the host may still report on the previous commit.
+      if (pullRequest.merge === undefined && hosted.commit === commit) {
+        const details = await readDetails(host, pullRequest, hosted.author);
+        pullRequest = awaitingChecks(withDetails(pullRequest, details), this.#expectedChecks(record, pullRequest));
+        this.#details.delete(record.id);
+      }
       await this.#store(membership.tenantId, session, pullRequest);
       await this.#watch(membership.tenantId, record, false);
       return { pullRequest, hosted, isNew: current === undefined };
@@ -197,7 +206,11 @@ export class PullRequests {
       const found = isSearched
         ? await this.find(tenantId, record, branch ?? (await this.#searchedBranch(tenantId, session))).catch(orElse(null))
         : null;
-      const current = await this.#reread(tenantId, session, found ?? knownOf(record));
+      const current = await this.#reread(tenantId, session, found ?? knownOf(record)).catch(async (error: unknown) => {
+        const [known, checksProblem] = [record.pullRequest, lastingProblem(error)];
+        if (known?.state === "open" && checksProblem !== undefined) await this.#store(tenantId, session, { ...known, checksProblem });
+        throw error;
+      });
       // The entry lets the session's thread in Slack or Linear show the link.
       if (found !== null) await this.#auditor(tenantId, record, BY_GATEWAY)("pull_request.found", { number: found.number });
       // The watch may have ended, after a long rest or while the pull request was closed.
@@ -233,7 +246,10 @@ export class PullRequests {
   async find(tenantId: string, record: SessionRecord, branch: string | undefined): Promise<SessionPullRequest | null> {
     const { host, pushRemote } = await this.#hostOf(await this.#remoteOf(tenantId, record), record);
     const began = record.pullRequest === null ? record.source?.pullRequest : undefined;
-    const ofBranch = branch === undefined ? undefined : await newOfBranch(host, record, branch);
+    const { branches, storage } = this.#options;
+    const readPushed = (name: string) =>
+      storage.files.sessions.read(tenantId, record.id, (layout) => branches.lastCommits(record.id, name, layout), ["branches"]);
+    const ofBranch = branch === undefined ? undefined : await newOfBranch(host, record, branch, () => readPushed(branch));
     const found = ofBranch ?? (began === undefined ? undefined : await host.read(began));
     if (found?.commit == null || !OBJECT_ID.test(found.commit)) return null;
     if (ofBranch === undefined && (found.state !== "open" || !isOfSource(found.url, record.source))) return null;
@@ -299,7 +315,18 @@ export class PullRequests {
       if (change.current.state === "open") await cancelAutoMerge(change);
     }).catch((error: unknown) => {
       if (!(error instanceof GatewayError)) throw error;
-      throw new GatewayError(error.code, `The automatic merge must be turned off before a push. ${error.message}`, error.data);
+      throw new GatewayError(error.code, `The automatic merge must be turned off first. ${error.message}`, error.data);
+    });
+  }
+
+  /** Turns off the automatic merge before a rewind undoes a commit of the pull request. @throws GatewayError CONFLICT if it stays on */
+  async beforeRewind(tenantId: string, session: SessionRuntime, { store, target, present }: RepositoryPlan): Promise<void> {
+    const known = session.record.pullRequest;
+    if (known?.state !== "open" || typeof target !== "object" || target.head === present?.head) return;
+    // Git fails for a commit of somebody else that the session has not fetched.
+    if (target.head !== null && (await isAncestor(store.git, known.commit, target.head).catch(nullIfGitFails))) return;
+    await this.stopAutoMerge(tenantId, session, known.head).catch((error: unknown) => {
+      throw error instanceof GatewayError ? new GatewayError("CONFLICT", error.message) : error;
     });
   }
 

@@ -188,11 +188,11 @@ test.each([{}, WITH_REPOSITORY])(
   },
 );
 
-test("an outdated record of a pull request gives no right to a branch whose name somebody has used again", async () => {
+test.each(["open", "merged"])("a pull request that is %s gives a right to its branch only at its commit", async (state) => {
   const { remote, branches } = await prepared(await answering());
   await branches.set("session", { remote }, "own", OLD ?? "");
   const refs = { branches: new Map([["own", NEW ?? ""]]), tags: [], head: "trunk" };
-  const session = (commit = "") => ({ id: "session", source: null, repository: null, pullRequest: { state: "open", head: "own", commit } });
+  const session = (commit = "") => ({ id: "session", source: null, repository: null, pullRequest: { state, head: "own", commit } });
   const mayWrite = (commit?: string) => branches.mayWrite(stub(session(commit)), { remote }, refs, "own").catch(() => false);
   expect([await mayWrite(NEW), await mayWrite(OLD)]).toEqual([true, false]);
 });

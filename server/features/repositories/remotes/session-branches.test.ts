@@ -22,6 +22,7 @@ test("a branch stays the session's if others add to it, but not if it was replac
       "fix",
     );
   await branches.set("a", place, "fix", own);
+  expect([await branches.lastCommits("a", "fix"), await branches.lastCommits("a", "other")]).toEqual([[own], []]);
   expect([await mayWrite({ fix: own }), await mayWrite({ fix: added })]).toEqual([true, true]);
   for (const tips of [{ fix: other }, { fix: "1".repeat(40) }, { fix: added, main: own }]) {
     expect(await mayWrite(tips), JSON.stringify(tips)).toBe(false);

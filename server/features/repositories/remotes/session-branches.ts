@@ -103,14 +103,19 @@ export class SessionBranches {
     const entry = (await this.#read(id)).find((each) => isEntryOf(each, place, name));
     if (entry === undefined) return false;
     const [, last = tip] = entry;
-    // A server closes the pull request of a branch that is deleted. The commit shows that its recorded state is not outdated.
-    if (last === tip || (pullRequest?.state === "open" && pullRequest.head === name && pullRequest.commit === tip)) return true;
+    // The commit shows that the branch is still that of the session's pull request.
+    if (last === tip || (pullRequest?.state !== "closed" && pullRequest?.head === name && pullRequest.commit === tip)) return true;
     return this.#continues(place, refs, last, tip);
   }
 
   /** Whether a name is reserved for a session, or it has created a branch of that name at any place. */
   async hasCreated(sessionId: string, name: string, layout = this.#layout): Promise<boolean> {
     return isReservedFor(sessionId, name) || (await this.#read(sessionId, layout)).some(([created]) => created === name);
+  }
+
+  /** Returns the commits that a session has last written to a branch, one for each place. None are recorded for a reserved name. */
+  async lastCommits(sessionId: string, name: string, layout = this.#layout): Promise<string[]> {
+    return (await this.#read(sessionId, layout)).flatMap(([created, commit]) => (created === name ? (commit ?? []) : []));
   }
 
   /**

@@ -13,7 +13,7 @@ export const GITEA_DRAFT: DraftMarker = { prefix: "WIP: ", pattern: /^(?:(?:\[wi
 
 /** A pull request as its host reports it. */
 export interface HostedPullRequest extends Omit<SessionPullRequest, "checks" | "commit" | "feedback" | "merge"> {
-  /** Null while the host has not determined it. */
+  /** Null while the host has not determined it. After a merge, it stays the same when the branch moves. */
   readonly commit: string | null;
   readonly body: string;
   readonly author: string;

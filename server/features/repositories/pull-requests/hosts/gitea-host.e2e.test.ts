@@ -66,13 +66,13 @@ testWith("GITEA")(
     expect((await status()).requestedReviewers).toEqual(["acme", "company/Owners"]);
     await expectHidden("review requests", "A requested review is missing.");
 
-    await protect({ required_approvals: 1, enable_status_check: true, status_check_contexts: ["test"] });
+    await protect({ enable_push: true, required_approvals: 1, enable_status_check: true, status_check_contexts: ["test"] });
     // Gitea looks for conflicts again after a change of the rules.
-    await expect.poll(() => status()).toMatchObject({ blocker: "checks", autoMerge: "available" });
+    await expect.poll(() => status()).toMatchObject({ blocker: "review", autoMerge: "available" });
     await expect(host.enableAutoMerge({ ...(await current()), commit: "0".repeat(40) })).rejects.toThrow("newer commit");
     await host.enableAutoMerge(await current());
     expect(await status()).toMatchObject({
-      message: "Required checks have not passed. Not started, or not visible to the token: test.",
+      message: "It needs an approval. Required checks have not passed. Not started, or not visible to the token: test.",
       autoMerge: "enabled",
     });
     await host.cancelAutoMerge(1);
@@ -82,8 +82,14 @@ testWith("GITEA")(
     for (let count = 0; count < 50; count++) await call("POST", `${REPOSITORY}/issues/1/comments`, { body: `Note ${count}` });
     await host.enableAutoMerge(await current());
     expect((await status()).autoMerge).toBe("enabled");
+    await add("newer", "main");
     await review("APPROVED");
-    await expect.poll(() => host.read(1)).toMatchObject({ state: "merged" });
+    await expect.poll(() => status()).toMatchObject({ blocker: "behind", message: expect.stringContaining("probably") });
+    await call("POST", `${REPOSITORY}/pulls/1/update`);
+    const { commit } = await current();
+    const pass = () => call("POST", `${REPOSITORY}/statuses/${commit}`, { context: "test", state: "success" });
+    // Gitea does not merge for a status that arrives while it looks for conflicts.
+    await expect.poll(() => pass().then(() => host.read(1)), { interval: 1000 }).toMatchObject({ state: "merged" });
     expect((await status()).requestedReviewers).toBeUndefined();
     await expect(host.deleteBranch("main")).rejects.toThrow(/does not permit this: .*default/);
     await host.deleteBranch(BRANCH);

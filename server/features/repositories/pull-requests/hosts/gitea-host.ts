@@ -16,7 +16,7 @@ import {
   splitTitle,
   toCheck,
 } from "./code-host.ts";
-import { HIDDEN_RULES, PROTECTION, revealedRules, unmetRule } from "./gitea-rules.ts";
+import { HIDDEN_RULES, likelyRule, PROTECTION, revealedRules, unmetRule } from "./gitea-rules.ts";
 import type { HostApi } from "./host-api.ts";
 import { type Blocked, blockedBy } from "./merge-blockers.ts";
 
@@ -58,6 +58,7 @@ const LINE_COMMENTS = z.array(
 const REPOSITORY = z.looseObject({ default_merge_style: z.string().optional() });
 const TIMELINE = z.array(z.object({ type: z.string() }).nullable()).nullable();
 const TIP = z.object({ commit: z.object({ id: z.string() }) });
+const REFS = z.array(z.object({ ref: z.string(), object: z.object({ sha: z.string() }) }));
 const PAGES = z.array(z.object({ id: z.int(), html_url: z.string() }));
 /** Styles of merging, with the setting of the repository that permits each. */
 const STYLES: readonly { readonly style: string; readonly method: MergeMethod; readonly setting: string }[] = [
@@ -132,10 +133,15 @@ export class GiteaHost implements CodeHost {
 
   async mergedFor(head: string): Promise<HostedPullRequest[]> {
     const closed = await this.#api.request(z.array(PULL_REQUEST), "GET", `${this.#url}/pulls?state=closed&sort=recentupdate&${PAGE}`);
-    return this.#ofBranch(
-      closed.filter(({ merged }) => merged),
-      head,
-    );
+    const merged = this.#ofBranch(closed, head).filter(({ state }) => state === "merged");
+    return Promise.all(merged.map((each) => this.#withMergedCommit(each)));
+  }
+
+  /** Gitea reports the current tip of the branch even after the merge. Only the ref of the pull request stays at the merged commit. */
+  async #withMergedCommit(merged: HostedPullRequest): Promise<HostedPullRequest> {
+    const name = `refs/pull/${merged.number}/head`;
+    const refs = await this.#api.request(REFS, "GET", `${this.#url}/git/${name}`).catch(orElse([], "NOT_FOUND"));
+    return { ...merged, commit: refs.find(({ ref }) => ref === name)?.object.sha ?? null };
   }
 
   #ofBranch(listed: z.infer<typeof PULL_REQUEST>[], head: string): HostedPullRequest[] {
@@ -145,7 +151,8 @@ export class GiteaHost implements CodeHost {
   }
 
   async read(number: number): Promise<HostedPullRequest> {
-    return toHostedPullRequest(await this.#api.request(PULL_REQUEST, "GET", `${this.#url}/pulls/${number}`));
+    const found = toHostedPullRequest(await this.#api.request(PULL_REQUEST, "GET", `${this.#url}/pulls/${number}`));
+    return found.state === "merged" ? this.#withMergedCommit(found) : found;
   }
 
   async create(branch: string, fields: PullRequestFields): Promise<HostedPullRequest> {
@@ -236,12 +243,12 @@ export class GiteaHost implements CodeHost {
     const methods = [...new Set((await this.#styles()).map(({ method }) => method))];
     const reviews = await this.#reviews(number);
     const requestedReviewers = awaitedReviewers(reviews, found.base.repo?.owner?.login);
+    const isScheduled = await this.#isScheduled(number).catch(orElse(null, "NOT_FOUND", "INTEGRATION_REFUSED"));
     const status = {
       methods,
-      ...(await this.#blocker(found, checks, reviews)),
+      ...(await this.#blocker(found, checks, reviews, isScheduled === true)),
       ...(requestedReviewers.length > 0 && { requestedReviewers }),
     };
-    const isScheduled = await this.#isScheduled(number).catch(orElse(null, "NOT_FOUND", "INTEGRATION_REFUSED"));
     if (isScheduled) return { ...status, autoMerge: "enabled" };
     return isScheduled === false && (status.blocker === "checks" || status.blocker === "review")
       ? { ...status, autoMerge: "available" }
@@ -296,6 +303,7 @@ export class GiteaHost implements CodeHost {
     found: z.infer<typeof PULL_REQUEST>,
     checks: readonly PullRequestCheck[],
     reviews: z.infer<typeof REVIEWS>,
+    isScheduled: boolean,
   ): Promise<Blocked> {
     if (toHostedPullRequest(found).draft) return blockedBy("draft");
     const isBehind = found.merge_base !== found.base.sha;
@@ -307,7 +315,9 @@ export class GiteaHost implements CodeHost {
     const hidden = name
       ? await this.#api.request(HIDDEN_RULES, "GET", `${this.#url}/branch_protections/${encodeURIComponent(name)}`)
       : revealedRules(this.#rejection?.number === found.number && this.#rejection.until > Date.now() ? this.#rejection.message : "");
-    return unmetRule({ ...rules, ...hidden }, { checks, reviews, isBehind });
+    const candidate = { checks, reviews, isBehind };
+    const unmet = unmetRule({ ...rules, ...hidden }, candidate);
+    return unmet.blocker === undefined && isScheduled && !name ? likelyRule(rules, candidate) : unmet;
   }
 
   /** Whether the automatic merge is on. Only the timeline shows that. */

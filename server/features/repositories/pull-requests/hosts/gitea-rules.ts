@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { PullRequestCheck } from "../../../../../generated/gateway/types.ts";
-import { type Blocked, blockedBy, CHANGES_REQUESTED, unmetChecks } from "./merge-blockers.ts";
+import { type Blocked, blockedBy, CHANGES_REQUESTED, combined, unmetChecks } from "./merge-blockers.ts";
 
 /** The protection of a branch, as every reader sees it. Only administrators get its name. */
 export const PROTECTION = z.object({
@@ -17,6 +17,8 @@ export const HIDDEN_RULES = z.object({
   block_on_official_review_requests: z.boolean(),
   block_on_outdated_branch: z.boolean(),
 });
+
+type Rules = z.infer<typeof PROTECTION> & z.infer<typeof HIDDEN_RULES>;
 
 /** The properties of a pull request that the rules are about. */
 interface MergeCandidate {
@@ -35,16 +37,23 @@ export function revealedRules(message: string): z.infer<typeof HIDDEN_RULES> {
   };
 }
 
-/** Names the first rule of a protected branch that a pull request does not meet. */
-export function unmetRule(
-  rules: z.infer<typeof PROTECTION> & z.infer<typeof HIDDEN_RULES>,
-  { checks, reviews, isBehind }: MergeCandidate,
-): Blocked {
+/** Names the rules of a protected branch that a pull request does not meet. */
+export function unmetRule(rules: Rules, { checks, reviews, isBehind }: MergeCandidate): Blocked {
   if (!rules.user_can_merge) return blockedBy("permission");
   // The update comes first, because it restarts the checks and can dismiss approvals.
   if (rules.block_on_outdated_branch && isBehind) return blockedBy("behind");
   const byChecks = rules.enable_status_check ? unmetPatterns(rules.status_check_contexts ?? [], checks) : {};
-  if (byChecks.blocker !== undefined) return byChecks;
+  return combined([unmetReviews(rules, reviews), byChecks]);
+}
+
+/** Names the hidden rule that may hold back an automatic merge. Gitea reports no reason for that. */
+export function likelyRule(visible: z.infer<typeof PROTECTION>, candidate: MergeCandidate): Blocked {
+  const strictest = { block_on_rejected_reviews: true, block_on_official_review_requests: true, block_on_outdated_branch: true };
+  const { blocker, message } = unmetRule({ ...visible, ...strictest, ignore_stale_approvals: true }, candidate);
+  return blockedBy(blocker, `Gitea has not merged it yet, probably for this reason: ${message}`);
+}
+
+function unmetReviews(rules: Rules, reviews: MergeCandidate["reviews"]): Blocked {
   const official = (state: string) => reviews.filter((each) => each.state === state && each.official && !each.dismissed);
   if (rules.block_on_rejected_reviews && official("REQUEST_CHANGES").length > 0) return CHANGES_REQUESTED;
   const needed = rules.required_approvals - official("APPROVED").filter(({ stale }) => !(stale && rules.ignore_stale_approvals)).length;

@@ -1,7 +1,7 @@
 import type { MergeBlocker, MergeMethod, MergeStatus, PullRequestCheck } from "../../../../../generated/gateway/types.ts";
 import { safeMessage } from "../../../../core/security/error-message.ts";
 import { omitUndefined } from "../../../../core/util/objects.ts";
-import { type Blocked, blockedBy, CHANGES_REQUESTED, isSatisfied, OPEN_THREADS, unmetChecks } from "./merge-blockers.ts";
+import { type Blocked, blockedBy, CHANGES_REQUESTED, combined, isSatisfied, OPEN_THREADS, unmetChecks } from "./merge-blockers.ts";
 
 /** Selection of `MergeFields`. The other events make a removal from the queue obsolete. */
 export const MERGE_FIELDS = `isMergeQueueEnabled isInMergeQueue reviewDecision reviewThreads(last: 100) { nodes { isResolved } }
@@ -117,20 +117,20 @@ function blockerOf(facts: MergeFacts): Blocked {
   // A queue updates the branch itself.
   if (state !== "blocked" && !(state === "behind" && facts.isMergeQueueEnabled)) return blockedBy(BLOCKERS[state]);
   const unmet = unmetRules(facts);
-  if (unmet.length > 0) return { ...unmet[0], message: unmet.map(({ message }) => message).join(" ") };
+  if (unmet.blocker !== undefined) return unmet;
   // The need to use the queue can be the only rule. Adding it there bypasses none.
   return facts.isMergeQueueEnabled ? {} : likelyBlocker(facts);
 }
 
-function unmetRules({ rules, baseRef, checks, reviewDecision, reviewThreads }: MergeFacts): Blocked[] {
+function unmetRules({ rules, baseRef, checks, reviewDecision, reviewThreads }: MergeFacts): Blocked {
   const mustResolve =
     baseRef?.refUpdateRule?.requiresConversationResolution || rules.some(({ parameters }) => parameters?.required_review_thread_resolution);
   const ofRulesets = rules.flatMap(({ parameters }) => parameters?.required_status_checks ?? []).map(({ context }) => context);
-  return [
+  return combined([
     mustResolve && reviewThreads?.nodes.some(({ isResolved }) => !isResolved) ? OPEN_THREADS : {},
     REVIEW_DECISIONS[reviewDecision ?? ""] ?? {},
     unmetChecks([...ofRulesets, ...(baseRef?.refUpdateRule?.requiredStatusCheckContexts ?? [])], checks),
-  ].filter(({ blocker }) => blocker !== undefined);
+  ]);
 }
 
 /** Explains a blocked merge that no visible rule accounts for. Not every token sees a classic protection. */

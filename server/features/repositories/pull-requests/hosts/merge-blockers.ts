@@ -26,6 +26,12 @@ export function blockedBy(blocker: MergeBlocker | undefined, message?: string): 
   return blocker === undefined ? {} : { blocker, message: message ?? BLOCKERS[blocker] };
 }
 
+/** Returns the first blocker, with the messages of all. */
+export function combined(results: readonly Blocked[]): Blocked {
+  const unmet = results.filter(({ blocker }) => blocker !== undefined);
+  return unmet.length === 0 ? {} : { ...unmet[0], message: unmet.map(({ message }) => message).join(" ") };
+}
+
 /** Whether a check meets a rule that requires it. */
 export function isSatisfied({ state, cancelled }: PullRequestCheck): boolean {
   return state === "passed" || (state === "skipped" && !cancelled);

@@ -2,6 +2,7 @@ import { vi } from "vitest";
 import type { SessionPullRequest } from "../../../../../generated/gateway/types.ts";
 import { stub } from "../../../../core/request/testing/access-checks.ts";
 import { Layout } from "../../../../core/storage/data-folder/layout.ts";
+import { sessionsInFolder } from "../../../../core/storage/file-store/session-files.ts";
 import { BY_GATEWAY } from "../../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../../core/storage/requests.ts";
 import { FeedbackReader } from "../feedback/feedback-reader.ts";
@@ -66,14 +67,19 @@ export function prepared(fields: object = {}, open: HostedPullRequest[] = [], ro
   } satisfies CodeHost;
   const push = vi.fn(async ({ commit }: PushRequest): Promise<Pushed> => ({ commit, branch: "own", previous: OLD }));
   const world = { now: 0, remote: { tenantId: "acme", kind: "gitea" } as object | null };
-  const storage = { layout: new Layout(root), transact: async (_database: unknown, given: Statement[]) => statements.push(...given) };
+  const layout = new Layout(root);
+  const storage = {
+    layout,
+    files: { sessions: sessionsInFolder(layout) },
+    transact: async (_database: unknown, given: Statement[]) => statements.push(...given),
+  };
   const service = new PullRequests({
     storage: stub(storage),
     git: { setFields: async (_tenantId, _sessionId, changed) => void Object.assign(record, changed) },
     remotes: stub({ ofSession: async () => world.remote }),
     hosts: stub({ of: async () => host }),
     pusher: stub({ push }),
-    branches: { hasCreated: async (_sessionId, name) => name !== "theirs" },
+    branches: { hasCreated: async (_sessionId, name) => name !== "theirs", lastCommits: async () => [OLD] },
     reader: new FeedbackReader(stub({})),
     devMode: false,
     now: () => world.now,

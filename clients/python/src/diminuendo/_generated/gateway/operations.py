@@ -4738,7 +4738,7 @@ class SessionPullRequestsOperations:
         - commit: The commit that the caller has reviewed, which must be the newest of the pull request.
         - method: One of `merge.methods` of the pull request; by default the first.
         - auto: If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`. The next push of
-          the session to the branch turns it off.
+          the session to the branch turns it off. So does a rewind that undoes a pushed commit, which fails with `CONFLICT` if it stays on.
         """
         request = Request(
             "POST",

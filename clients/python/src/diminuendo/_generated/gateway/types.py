@@ -8624,7 +8624,7 @@ class PullRequestMerge(TypedDict):
     """One of `merge.methods` of the pull request; by default the first."""
     auto: NotRequired[bool]
     """If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`. The next push of
-    the session to the branch turns it off.
+    the session to the branch turns it off. So does a rewind that undoes a pushed commit, which fails with `CONFLICT` if it stays on.
     """
 
 

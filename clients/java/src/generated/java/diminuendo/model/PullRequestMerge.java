@@ -9,7 +9,7 @@ import java.util.Objects;
  * @param commit The commit that the caller has reviewed, which must be the newest of the pull request.
  * @param method One of {@code merge.methods} of the pull request; by default the first. See {@link MergeMethod}. Optional.
  * @param auto If true and the server does not allow the merge yet, turns on its automatic merge. That requires {@code merge.autoMerge}. The next push of
- * the session to the branch turns it off.
+ * the session to the branch turns it off. So does a rewind that undoes a pushed commit, which fails with {@code CONFLICT} if it stays on.
  * <p>Default: {@code false}. Optional.
  */
 public record PullRequestMerge(
@@ -31,7 +31,7 @@ public record PullRequestMerge(
     public Builder method(String value) { this.method = value; return this; }
     /**
      * If true and the server does not allow the merge yet, turns on its automatic merge. That requires {@code merge.autoMerge}. The next push of
-     * the session to the branch turns it off.
+     * the session to the branch turns it off. So does a rewind that undoes a pushed commit, which fails with {@code CONFLICT} if it stays on.
      * <p>Default: {@code false}. Optional.
      */
     public Builder auto(boolean value) { this.auto = value; return this; }
