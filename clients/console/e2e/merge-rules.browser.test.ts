@@ -66,9 +66,9 @@ test("a pull request gets past a review, a failed check, a thread and a moved ba
   repository.commit("main");
   await poll();
   await step("Update from main").click();
-  await page.getByRole("dialog", { name: "Update the branch" }).getByText("Rebase", { exact: true }).click();
+  await page.getByRole("dialog", { name: "Update the branch" }).getByRole("radio", { name: "Rebase" }).check();
   await dialog.getByText("the next push replaces the commits").waitFor();
-  await dialog.getByText("Merge", { exact: true }).click();
+  await dialog.getByRole("radio", { name: "Merge" }).check();
   await dialog.getByRole("button", { name: "Update", exact: true }).click();
   await step("Update pull request").click();
   await dialog.getByRole("button", { name: "Update pull request" }).click();
