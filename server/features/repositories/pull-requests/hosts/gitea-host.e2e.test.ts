@@ -85,11 +85,18 @@ testWith("GITEA")(
     await add("newer", "main");
     await review("APPROVED");
     await expect.poll(() => status()).toMatchObject({ blocker: "behind", message: expect.stringContaining("probably") });
+    const { commit: outdated } = await current();
     await call("POST", `${REPOSITORY}/pulls/1/update`);
+    await expect.poll(() => host.branchCommit(BRANCH)).not.toBe(outdated);
     const { commit } = await current();
+    // Gitea moves the ref of the pull request in the background, and no longer does so after the merge.
+    await expect.poll(() => call("GET", `${REPOSITORY}/git/refs/pull/1/head`)).toContain(commit);
     const pass = () => call("POST", `${REPOSITORY}/statuses/${commit}`, { context: "test", state: "success" });
     // Gitea does not merge for a status that arrives while it looks for conflicts.
     await expect.poll(() => pass().then(() => host.read(1)), { interval: 1000 }).toMatchObject({ state: "merged" });
+    await add("unmerged");
+    await expect.poll(() => host.branchCommit(BRANCH)).not.toBe(commit);
+    expect([await host.read(1), await host.mergedFor(BRANCH)]).toMatchObject([{ commit }, [{ commit }]]);
     expect((await status()).requestedReviewers).toBeUndefined();
     await expect(host.deleteBranch("main")).rejects.toThrow(/does not permit this: .*default/);
     await host.deleteBranch(BRANCH);

@@ -10,7 +10,7 @@ import type { TestHost } from "./mock-hosts.ts";
 
 export interface RealGitea extends TestHost {
   /** Calls the API, by default as the owner of the repository, and expects a success. */
-  call(method: string, path: string, body?: object, token?: string): Promise<void>;
+  call(method: string, path: string, body?: object, token?: string): Promise<string>;
   /** Creates an account that may write to the repository, and returns its token. */
   addCollaborator(name: string): Promise<string>;
 }
@@ -62,7 +62,9 @@ ENABLED = false
   const call = async (method: string, path: string, body?: object, caller = token) => {
     const headers = { authorization: `token ${caller}`, "content-type": "application/json" };
     const response = await fetch(`${url}/api/v1${path}`, { method, headers, body: body ? JSON.stringify(body) : null });
-    expect(response.ok, await response.text()).toBe(true);
+    const text = await response.text();
+    expect(response.ok, text).toBe(true);
+    return text;
   };
   await expect.poll(() => call("GET", "/user").then(() => true)).toBe(true);
   await call("POST", "/user/repos", { name: "website", private: true, auto_init: true, readme: "Default", default_branch: "main" });
