@@ -2,13 +2,18 @@ import { expect, test } from "vitest";
 import { companyPullRequest } from "../../testing/company-pull-request.ts";
 import { CommandProcess } from "../testing/command-process.ts";
 
-test("sessions ship names what a pull request waits for, and the commands that take it to the merge", async () => {
-  const { url, id, repository, pull } = await companyPullRequest();
-  const run = async (name: string, ...args: string[]) => {
+/** Returns a function that runs a command for a session, expects it to succeed, and returns what it has printed. */
+function succeeding(url: string, id: string) {
+  return async (name: string, ...args: string[]) => {
     const { code, output, errors } = await new CommandProcess(["sessions", name, id, ...args, "--url", url]).result;
     expect(code, errors).toBe(0);
     return output + errors;
   };
+}
+
+test("sessions ship names what a pull request waits for, and the commands that take it to the merge", async () => {
+  const { url, id, repository, pull } = await companyPullRequest();
+  const run = succeeding(url, id);
   expect(await run("ship")).toMatch(/approval.*sessions request-review.*--auto/s);
   await run("request-review", "grace");
   expect([...pull.requestedReviewers]).toEqual(["grace"]);
@@ -52,4 +57,16 @@ test("sessions ship reports a denied token, a commit that the session lacks, and
   expect(await run("ship", "--yes")).toMatch(/^0 .*#1 is merged.*sessions archive/s);
   await run("delete-branch");
   expect(await run("ship", "--yes")).toMatch(/^0 .*#1 is merged.*sessions archive/s);
+});
+
+test("a rewind of all commits turns off auto-merge, and the command that ship names removes them from the branch", async () => {
+  const { url, id, repository, pull } = await companyPullRequest();
+  const run = succeeding(url, id);
+  await run("merge", "--auto");
+  await run("rewind", "--yes");
+  expect(pull.autoMerge).toBeNull();
+  const replacing = ["--how", "push", "--replaces", pull.commit];
+  expect(await run("ship")).toContain(replacing.join(" "));
+  await run("ship", ...replacing);
+  expect(repository.branches().get(pull.head)).toBe(repository.branches().get("main"));
 });

@@ -92,7 +92,7 @@ export const COMMANDS = [
       if (replaces !== undefined && (way === "merge" || way === "apply" || way === "commit" || !/^[0-9a-f]{40}$/.test(replaces)))
         throw new UsageError("--replaces takes the 40 digits that a rejected push or branch has named.");
       const commits = way !== "apply" && (all ? changes.hasUncommitted : hasWork(changes));
-      if (!commits && way !== "apply" && (way === "commit" || changes.commits.length === 0))
+      if (!commits && way !== "apply" && (way === "commit" || (changes.commits.length === 0 && replaces === undefined)))
         throw new CommandError("The session has no work to commit or deliver.");
       if (way === "push" || way === "pull_request") checkPublished(changes, Boolean(all));
       if (!commits && message !== undefined) report("There is nothing to commit, so --message is not used.");
