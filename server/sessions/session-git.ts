@@ -7,19 +7,14 @@ import type { Checkpoints } from "./git/checkpoints.ts";
 import type { GitSandboxes } from "./git/git-sandboxes.ts";
 import { audienceOf, type Broadcaster } from "./log/broadcaster.ts";
 import { SetupFiles } from "./reduction/setup-files.ts";
-import type { RepositoryPlan } from "./restoring/repository-plan.ts";
 import type { SessionRuntime } from "./runtime/session-runtime.ts";
 import { type GitFields, toSession } from "./session-record.ts";
 import { setSessionFields } from "./session-store.ts";
-
-/** A step before a rewind changes a repository. A rejection prevents the rewind. */
-export type RewindGuard = (tenantId: string, session: SessionRuntime, plan: RepositoryPlan) => Promise<void>;
 
 /** Services for the repositories of sessions. */
 export interface SessionGit {
   readonly sandboxes: GitSandboxes;
   readonly checkpoints: Checkpoints;
-  readonly rewindGuards: Set<RewindGuard>;
   /** Repeats the set-up command if its results were removed. Call it before programs of the workspace run without the agent. */
   rebuild(session: SessionRuntime): Promise<void>;
   /**

@@ -154,7 +154,6 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
     git: {
       sandboxes,
       checkpoints,
-      rewindGuards: new Set(),
       rebuild: rebuilder(storage, launchSettings),
       setFields: gitFieldSetter(storage, directory, broadcaster),
     },

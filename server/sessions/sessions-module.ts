@@ -49,7 +49,7 @@ import type { OAuthSecrets } from "./mcp/oauth-grant.ts";
 import { TenantMcpServers } from "./mcp/tenant-mcp-servers.ts";
 import { FileSaver } from "./restoring/file-saver.ts";
 import { RestoreService } from "./restoring/restore-service.ts";
-import { RewindService, RewindsOperations } from "./restoring/rewind-service.ts";
+import { RewindService, type RewindServiceOptions, RewindsOperations } from "./restoring/rewind-service.ts";
 import type { SessionParts } from "./session-parts.ts";
 import type { PreparedRepositories } from "./session-repositories.ts";
 import { AgentSignIns, AgentSignInsOperations, type SignInKeeper } from "./sign-ins/agent-sign-ins.ts";
@@ -81,7 +81,8 @@ interface Needs {
   readonly people: { readonly members: MemberNames & BackgroundSessionsOptions["members"] };
   readonly settings: Pick<SessionsServiceOptions, "defaultsOf" | "defaultVisibility"> &
     Pick<SessionRemoverOptions & SessionForkerOptions, "configuration">;
-  readonly repositories: Pick<SessionsServiceOptions, "repositories"> & { readonly preparedClones: PreparedRepositories };
+  readonly repositories: Pick<SessionsServiceOptions, "repositories"> &
+    Pick<RewindServiceOptions, "pullRequests"> & { readonly preparedClones: PreparedRepositories };
   readonly credentials: {
     readonly store: {
       find(tenantId: string, name: string): Promise<string | null>;
@@ -99,7 +100,7 @@ interface Needs {
 /** Serves sessions with their turns, history and files, and the list of agents. */
 export function sessionsModule({ storage, platform, gateways, config, logger, now }: ModuleContext, needs: Needs) {
   const { parts, developerTenant, people, settings } = needs;
-  const { repositories, preparedClones } = needs.repositories;
+  const { repositories, preparedClones, pullRequests } = needs.repositories;
   const { store: credentials, personal, signIns: signInKeeper } = needs.credentials;
   const { catalogues, podium, broadcaster, activity, credits, directory, list, owners, launchSettings } = parts;
   const { layout } = storage;
@@ -203,7 +204,7 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
   const history = new HistoryService(storage);
   const streams = new EventStreams(broadcaster, storage.sessionEvents);
   const files = new FilesService(storage, (sessionId) => versionBlobs(storage.layout, sessionId));
-  const rewinds = new RewindService({ ...parts.git, storage, copies, logger });
+  const rewinds = new RewindService({ storage, checkpoints: parts.git.checkpoints, pullRequests, copies, logger });
   const restoring = new RestoreService({ storage, files, rewinds, logger });
   const questions = new SideQuestions({ ...parts, storage, logger, now });
   const conversations = new ConversationsService({ ...parts, storage, copies, mcpServers, questions, defaultsOf: settings.defaultsOf });

@@ -88,7 +88,6 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
   };
 
   directory.keepWhile((sessionId) => pullRequests.isBusy(sessionId));
-  git.rewindGuards.add((...args) => pullRequests.beforeRewind(...args));
 
   const clones = createClones(context, parts, { ...remoteParts, github, pullRequests, trust });
   launchSettings.add(conventions.provide);
@@ -102,6 +101,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     filler: clones.filler,
     registry: { store, registration },
     diffs: changes.diffs,
+    pullRequests,
     proposals: unattendedProposals({ ...services, commits, pullRequests, members: needs.people.members }),
     operations: {
       repositories: new RepositoriesOperations(services),
@@ -146,6 +146,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     repositories: SessionRepositories;
     preparedClones: PreparedClones;
     diffs: Diffs;
+    pullRequests: PullRequests;
     proposals: UnattendedProposals;
   };
 }

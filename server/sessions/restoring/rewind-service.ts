@@ -13,12 +13,11 @@ import { type Query, upToDateQuery } from "../history/history.ts";
 import type { CopyRemover } from "../homes/copy-remover.ts";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { SessionCall } from "../session-call.ts";
-import type { SessionGit } from "../session-git.ts";
 import { workspaceOf } from "../session-record.ts";
 import type { SessionServices } from "../session-services.ts";
 import { CheckpointScope } from "./checkpoint-scope.ts";
 import { persisted } from "./persisted.ts";
-import { planRepository } from "./repository-plan.ts";
+import { planRepository, type RepositoryPlan } from "./repository-plan.ts";
 import { RepositoryRewinder } from "./repository-rewinder.ts";
 import { affectedCommits, affectedFiles, changesRepository, leftFiles, privateFiles, type WorkspacePlan } from "./rewind-effects.ts";
 import { CLOCK_LAG_MS, planRewind } from "./rewind-plan.ts";
@@ -31,7 +30,9 @@ import {
   wasLastTurnInterrupted,
 } from "./rewind-queries.ts";
 
-export interface RewindServiceOptions extends Pick<SessionServices, "storage" | "logger">, Pick<SessionGit, "rewindGuards"> {
+export interface RewindServiceOptions extends Pick<SessionServices, "storage" | "logger"> {
+  /** A rejection prevents the rewind. */
+  readonly pullRequests: { beforeRewind(tenantId: string, session: SessionRuntime, plan: RepositoryPlan): Promise<void> };
   readonly checkpoints: Pick<Checkpoints, "storeOf" | "take" | "restore">;
   readonly copies: Pick<CopyRemover, "after">;
 }
@@ -120,7 +121,7 @@ export class RewindService {
   async #apply(call: SessionCall, query: Query, start: TurnStart, plan: WorkspacePlan, onAppended: () => Promise<void>): Promise<void> {
     const { session } = call;
     const { tenantId, userId } = call.membership;
-    if (plan.repository !== null) for (const guard of this.#options.rewindGuards) await guard(tenantId, session, plan.repository);
+    if (plan.repository !== null) await this.#options.pullRequests.beforeRewind(tenantId, session, plan.repository);
     const { paths, unnamed } = await leftFiles(plan);
     const last = await PrivatePaths.read(this.#options.storage.layout, session.record.id);
     const permissions = await privateFiles(plan, await formerPermissions(query, start.seq - 1), last.all);
