@@ -1,13 +1,14 @@
 import { execFile } from "node:child_process";
 import { createServer } from "node:https";
 import { promisify } from "node:util";
-import { expect, test } from "vitest";
+import { expect } from "vitest";
+import { testWith } from "../../../scripts/test/needs.ts";
 import { companyCertificate, listening } from "../../test/fixtures/company-network.ts";
 
 const FETCH = new URL("../../../packages/network/fetch.ts", import.meta.url);
 
 // Only on Linux does a variable name the certificates of the system.
-test.runIf(process.platform === "linux")(
+testWith("Linux")(
   "a process and a thread trust the system's and the extra authorities, and no other",
   async () => {
     const [trusted, other] = [await companyCertificate(), await companyCertificate()];

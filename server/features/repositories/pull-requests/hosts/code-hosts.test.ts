@@ -196,7 +196,8 @@ test("Gitea's pull requests are those of the repository's own branch, and the ne
   const pull = { number: 1, html_url: PAGE, title: "WIP: Title", state: "open", merged: false, created_at: "then" };
   const open = { ...pull, head: branch("own"), base: branch("main") };
   let answer: unknown = [open, { ...open, head: branch("own", 2) }, { ...open, head: branch("other") }];
-  const { api, requests } = apiWith(() => answer);
+  const refs = [{ ref: "refs/pull/1/head", object: { sha: "merged-commit" } }];
+  const { api, requests } = apiWith((url) => (url.includes("/git/refs/") ? refs : answer));
   const host = new GiteaHost(api, "https://git.example/root", "acme/shop");
   expect(await host.openFor("own")).toEqual([
     { ...FIELDS, number: 1, url: PAGE, state: "open", head: "own", commit: null, body: "", author: "ghost", createdAt: "then" },
@@ -213,7 +214,7 @@ test("Gitea's pull requests are those of the repository's own branch, and the ne
     ["PATCH", `${pulls}/1`, { title: "Title", body: "Why", base: "main" }],
   ]);
   answer = [true, false].map((merged) => ({ ...open, state: "closed", merged, head: { ...branch("own"), ref: "refs/pull/1/head" } }));
-  expect(await host.mergedFor("own")).toMatchObject([{ state: "merged" }]);
+  expect(await host.mergedFor("own")).toMatchObject([{ state: "merged", commit: "merged-commit" }]);
   const reports = ["success", "error", "failure", "warning", "skipped", "pending"];
   answer = [
     ...reports.map((status, id) => ({ id, context: status, status, target_url: "/page" })),
