@@ -8757,10 +8757,20 @@ else {
 var valid1 = true;
 const len0 = data0.length;
 for(let i0=0; i0<len0; i0++){
+let data1 = data0[i0];
 const _errs3 = errors;
-if(typeof data0[i0] !== "string"){
-validate_whole_CheckSelection.errors = [{instancePath:instancePath+"/names/" + i0,schemaPath:"#/properties/names/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(data1.length > 1000 && func_0044e423799d(data1) > 1000){
+validate_whole_CheckSelection.errors = [{instancePath:instancePath+"/names/" + i0,schemaPath:"spec://protocol/#/$defs/CheckName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 1000 characters"}];
 return false;
+}
+}
+else {
+validate_whole_CheckSelection.errors = [{instancePath:instancePath+"/names/" + i0,schemaPath:"spec://protocol/#/$defs/CheckName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
 }
 var valid1 = _errs3 === errors;
 if(!valid1){

@@ -81,7 +81,7 @@ const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
 
 const schema_3ee2a09774ee = {"type":"string","enum":["stdio","http","sse"]};
 
-const schema_497bc9de3d35 = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.conversation_started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.changes_discarded":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.changes_restored":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.files_lost":{"type":"object","properties":{"afterSeq":{"$ref":"spec://protocol/#/$defs/Count"},"lostEvents":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterSeq"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"isEmpty":{"type":"boolean"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"},"continues":{"type":"boolean"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"},"pause":{"type":"string","enum":["timed","held"]}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"host_grant.created":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"host_grant.deleted":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"pull_request.merged":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"},"isQueued":{"type":"boolean"}},"required":["number","commit","base","method","isQueued"]},"pull_request.auto_merge_enabled":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"}},"required":["number","commit","base","method"]},"pull_request.auto_merge_cancelled":{"type":"object","properties":{"number":{"type":"integer","minimum":1}},"required":["number"]},"pull_request.found":{"type":"object","properties":{"number":{"type":"integer","minimum":1}},"required":["number"]},"pull_request.replied":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"threadId":{"$ref":"spec://protocol/#/$defs/FeedbackId"}},"required":["number","threadId"]},"pull_request.thread_resolved":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"threadId":{"$ref":"spec://protocol/#/$defs/FeedbackId"}},"required":["number","threadId"]},"pull_request.review_requested":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"reviewers":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ReviewerName"}}},"required":["number","reviewers"]},"pull_request.checks_restarted":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"names":{"type":"array","items":{"type":"string"}}},"required":["number","commit","names"]},"pull_request.branch_deleted":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["number","commit","head"]},"branch.renamed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["name"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"review.created":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.ready":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.failed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.changed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.sent":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.retested":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.stopped":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.started":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.created":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"visitor.revoked":{"$ref":"spec://protocol/#/$defs/RoomTokenRevocation"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"storage.freed":{"type":"object","properties":{"freedBytes":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["freedBytes"]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.conversation_started","session.file_restored","session.file_saved","session.changes_discarded","session.changes_restored","session.files_lost","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","host_grant.created","host_grant.deleted","pull_request.proposed","pull_request.merged","pull_request.auto_merge_enabled","pull_request.auto_merge_cancelled","pull_request.found","pull_request.replied","pull_request.thread_resolved","pull_request.review_requested","pull_request.checks_restarted","pull_request.branch_deleted","branch.renamed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","review.created","review.ready","review.failed","review.changed","review.sent","review.retested","review.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","mcp_connection.started","mcp_connection.created","mcp_connection.deleted","member.erased","room.changed","room.deleted","visitor.revoked","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","storage.freed","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
+const schema_4229a5347a73 = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.conversation_started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.changes_discarded":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.changes_restored":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.files_lost":{"type":"object","properties":{"afterSeq":{"$ref":"spec://protocol/#/$defs/Count"},"lostEvents":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterSeq"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"isEmpty":{"type":"boolean"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"},"continues":{"type":"boolean"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"},"pause":{"type":"string","enum":["timed","held"]}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"host_grant.created":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"host_grant.deleted":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"pull_request.merged":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"},"isQueued":{"type":"boolean"}},"required":["number","commit","base","method","isQueued"]},"pull_request.auto_merge_enabled":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"}},"required":["number","commit","base","method"]},"pull_request.auto_merge_cancelled":{"type":"object","properties":{"number":{"type":"integer","minimum":1}},"required":["number"]},"pull_request.found":{"type":"object","properties":{"number":{"type":"integer","minimum":1}},"required":["number"]},"pull_request.replied":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"threadId":{"$ref":"spec://protocol/#/$defs/FeedbackId"}},"required":["number","threadId"]},"pull_request.thread_resolved":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"threadId":{"$ref":"spec://protocol/#/$defs/FeedbackId"}},"required":["number","threadId"]},"pull_request.review_requested":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"reviewers":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ReviewerName"},"maxItems":15}},"required":["number","reviewers"]},"pull_request.checks_restarted":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"checks":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["number","commit","checks"]},"pull_request.branch_deleted":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["number","commit","head"]},"branch.renamed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["name"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"review.created":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.ready":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.failed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.changed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.sent":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.retested":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.stopped":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.started":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.created":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"visitor.revoked":{"$ref":"spec://protocol/#/$defs/RoomTokenRevocation"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"storage.freed":{"type":"object","properties":{"freedBytes":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["freedBytes"]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.conversation_started","session.file_restored","session.file_saved","session.changes_discarded","session.changes_restored","session.files_lost","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","host_grant.created","host_grant.deleted","pull_request.proposed","pull_request.merged","pull_request.auto_merge_enabled","pull_request.auto_merge_cancelled","pull_request.found","pull_request.replied","pull_request.thread_resolved","pull_request.review_requested","pull_request.checks_restarted","pull_request.branch_deleted","branch.renamed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","review.created","review.ready","review.failed","review.changed","review.sent","review.retested","review.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","mcp_connection.started","mcp_connection.created","mcp_connection.deleted","member.erased","room.changed","room.deleted","visitor.revoked","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","storage.freed","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
 
 const schema_5696378187a1 = {"type":"string","enum":["INVALID_JSON","INVALID_MESSAGE","INVALID_REQUEST","METHOD_NOT_FOUND","REQUEST_CANCELLED","MESSAGE_TOO_LARGE","UNAUTHENTICATED","AUTH_FAILED","AUTH_TIMEOUT","AUTH_RATE_LIMITED","FORBIDDEN","STEP_UP_REQUIRED","RATE_LIMITED","PROTOCOL_VERSION_MISMATCH","SESSION_NOT_FOUND","SESSION_ARCHIVED","INVALID_STATE","TURN_IN_PROGRESS","NO_ACTIVE_TURN","QUESTION_NOT_FOUND","FILE_NOT_FOUND","ITERATION_NOT_FOUND","PATH_OUTSIDE_WORKSPACE","FILE_TOO_LARGE","RANGE_NOT_SATISFIABLE","QUOTA_EXCEEDED","UNSUPPORTED_MEDIA_TYPE","OBJECTS_UNAVAILABLE","QUEUE_FULL","TURN_NOT_QUEUED","TURN_STOPPED","TURN_TIMED_OUT","OUTPUT_INVALID","AGENT_NOT_FOUND","AGENT_UNAVAILABLE","AGENT_FAILED","UPSTREAM_TIMEOUT","GATEWAY_RESTARTED","INSUFFICIENT_CREDITS","BUDGET_EXCEEDED","ROOM_NOT_FOUND","ROOM_EXISTS","ROOM_FULL","JOIN_DENIED","EVENT_NOT_ALLOWED","VALIDATION_FAILED","MEMBER_NOT_FOUND","LAST_OWNER","TENANT_SUSPENDED","TENANT_ARCHIVED","NOT_FOUND","CONFLICT","VERSION_CONFLICT","PRECONDITION_FAILED","INTEGRATION_NOT_CONNECTED","INTEGRATION_REFUSED","INTEGRATION_UNAVAILABLE","CONFIG_UNAVAILABLE","COMPACTED","SLOW_CONSUMER","SHUTTING_DOWN","OWNER_UNAVAILABLE","OUTCOME_UNKNOWN","INTERNAL"]};
 
@@ -10864,7 +10864,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delive
 return false;
 }
 if(!((((data35 === "branch") || (data35 === "merge")) || (data35 === "apply")) || (data35 === "push"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_497bc9de3d35.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_4229a5347a73.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid30 = _errs88 === errors;
@@ -11151,7 +11151,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed
 return false;
 }
 if(!((((data48 === "end_turn") || (data48 === "max_tokens")) || (data48 === "max_turn_requests")) || (data48 === "refusal"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_497bc9de3d35.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_4229a5347a73.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid41 = _errs121 === errors;
@@ -11377,7 +11377,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/pa
 return false;
 }
 if(!((data60 === "timed") || (data60 === "held"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/pause",schemaPath:"#/properties/turn.failed/properties/pause/enum",keyword:"enum",params:{allowedValues: schema_497bc9de3d35.properties["turn.failed"].properties.pause.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/pause",schemaPath:"#/properties/turn.failed/properties/pause/enum",keyword:"enum",params:{allowedValues: schema_4229a5347a73.properties["turn.failed"].properties.pause.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid47 = _errs147 === errors;
@@ -13581,6 +13581,11 @@ let data174 = data172.reviewers;
 const _errs389 = errors;
 if(errors === _errs389){
 if(Array.isArray(data174)){
+if(data174.length > 15){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.review_requested/reviewers",schemaPath:"#/properties/pull_request.review_requested/properties/reviewers/maxItems",keyword:"maxItems",params:{limit: 15},message:"must NOT have more than 15 items"}];
+return false;
+}
+else {
 var valid109 = true;
 const len0 = data174.length;
 for(let i0=0; i0<len0; i0++){
@@ -13608,6 +13613,7 @@ return false;
 var valid109 = _errs391 === errors;
 if(!valid109){
 break;
+}
 }
 }
 }
@@ -13641,7 +13647,7 @@ const _errs394 = errors;
 if(errors === _errs394){
 if(data176 && typeof data176 == "object" && !Array.isArray(data176)){
 let missing46;
-if((((data176.number === undefined) && (missing46 = "number")) || ((data176.commit === undefined) && (missing46 = "commit"))) || ((data176.names === undefined) && (missing46 = "names"))){
+if((((data176.number === undefined) && (missing46 = "number")) || ((data176.commit === undefined) && (missing46 = "commit"))) || ((data176.checks === undefined) && (missing46 = "checks"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.checks_restarted",schemaPath:"#/properties/pull_request.checks_restarted/required",keyword:"required",params:{missingProperty: missing46},message:"must have required property '"+missing46+"'"}];
 return false;
 }
@@ -13689,28 +13695,20 @@ else {
 var valid111 = true;
 }
 if(valid111){
-if(data176.names !== undefined){
-let data179 = data176.names;
+if(data176.checks !== undefined){
+let data179 = data176.checks;
 const _errs401 = errors;
-if(errors === _errs401){
-if(Array.isArray(data179)){
-var valid113 = true;
-const len1 = data179.length;
-for(let i1=0; i1<len1; i1++){
-const _errs403 = errors;
-if(typeof data179[i1] !== "string"){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.checks_restarted/names/" + i1,schemaPath:"#/properties/pull_request.checks_restarted/properties/names/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+const _errs402 = errors;
+if(!(((typeof data179 == "number") && (!(data179 % 1) && !isNaN(data179))) && (isFinite(data179)))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.checks_restarted/checks",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-var valid113 = _errs403 === errors;
-if(!valid113){
-break;
-}
-}
-}
-else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.checks_restarted/names",schemaPath:"#/properties/pull_request.checks_restarted/properties/names/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+if(errors === _errs402){
+if((typeof data179 == "number") && (isFinite(data179))){
+if(data179 < 0 || isNaN(data179)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.checks_restarted/checks",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
+}
 }
 }
 var valid111 = _errs401 === errors;
@@ -13734,44 +13732,44 @@ var valid0 = true;
 }
 if(valid0){
 if(data["pull_request.branch_deleted"] !== undefined){
-let data181 = data["pull_request.branch_deleted"];
-const _errs405 = errors;
-if(errors === _errs405){
-if(data181 && typeof data181 == "object" && !Array.isArray(data181)){
+let data180 = data["pull_request.branch_deleted"];
+const _errs404 = errors;
+if(errors === _errs404){
+if(data180 && typeof data180 == "object" && !Array.isArray(data180)){
 let missing47;
-if((((data181.number === undefined) && (missing47 = "number")) || ((data181.commit === undefined) && (missing47 = "commit"))) || ((data181.head === undefined) && (missing47 = "head"))){
+if((((data180.number === undefined) && (missing47 = "number")) || ((data180.commit === undefined) && (missing47 = "commit"))) || ((data180.head === undefined) && (missing47 = "head"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.branch_deleted",schemaPath:"#/properties/pull_request.branch_deleted/required",keyword:"required",params:{missingProperty: missing47},message:"must have required property '"+missing47+"'"}];
 return false;
 }
 else {
-if(data181.number !== undefined){
-let data182 = data181.number;
-const _errs407 = errors;
-if(!(((typeof data182 == "number") && (!(data182 % 1) && !isNaN(data182))) && (isFinite(data182)))){
+if(data180.number !== undefined){
+let data181 = data180.number;
+const _errs406 = errors;
+if(!(((typeof data181 == "number") && (!(data181 % 1) && !isNaN(data181))) && (isFinite(data181)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.branch_deleted/number",schemaPath:"#/properties/pull_request.branch_deleted/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs407){
-if((typeof data182 == "number") && (isFinite(data182))){
-if(data182 < 1 || isNaN(data182)){
+if(errors === _errs406){
+if((typeof data181 == "number") && (isFinite(data181))){
+if(data181 < 1 || isNaN(data181)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.branch_deleted/number",schemaPath:"#/properties/pull_request.branch_deleted/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-var valid114 = _errs407 === errors;
+var valid114 = _errs406 === errors;
 }
 else {
 var valid114 = true;
 }
 if(valid114){
-if(data181.commit !== undefined){
-let data183 = data181.commit;
+if(data180.commit !== undefined){
+let data182 = data180.commit;
+const _errs408 = errors;
 const _errs409 = errors;
-const _errs410 = errors;
-if(errors === _errs410){
-if(typeof data183 === "string"){
-if(!pattern_1401a3e7c43e.test(data183)){
+if(errors === _errs409){
+if(typeof data182 === "string"){
+if(!pattern_1401a3e7c43e.test(data182)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.branch_deleted/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -13781,29 +13779,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.b
 return false;
 }
 }
-var valid114 = _errs409 === errors;
+var valid114 = _errs408 === errors;
 }
 else {
 var valid114 = true;
 }
 if(valid114){
-if(data181.head !== undefined){
-let data184 = data181.head;
+if(data180.head !== undefined){
+let data183 = data180.head;
+const _errs411 = errors;
 const _errs412 = errors;
-const _errs413 = errors;
-if(errors === _errs413){
-if(typeof data184 === "string"){
-if(data184.length > 250 && func_0044e423799d(data184) > 250){
+if(errors === _errs412){
+if(typeof data183 === "string"){
+if(data183.length > 250 && func_0044e423799d(data183) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.branch_deleted/head",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data184.length < 1){
+if(data183.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.branch_deleted/head",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data184)){
+if(!pattern_4ba7c4dde302.test(data183)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.branch_deleted/head",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -13815,7 +13813,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.b
 return false;
 }
 }
-var valid114 = _errs412 === errors;
+var valid114 = _errs411 === errors;
 }
 else {
 var valid114 = true;
@@ -13829,39 +13827,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.b
 return false;
 }
 }
-var valid0 = _errs405 === errors;
+var valid0 = _errs404 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["branch.renamed"] !== undefined){
-let data185 = data["branch.renamed"];
-const _errs415 = errors;
-if(errors === _errs415){
-if(data185 && typeof data185 == "object" && !Array.isArray(data185)){
+let data184 = data["branch.renamed"];
+const _errs414 = errors;
+if(errors === _errs414){
+if(data184 && typeof data184 == "object" && !Array.isArray(data184)){
 let missing48;
-if((data185.name === undefined) && (missing48 = "name")){
+if((data184.name === undefined) && (missing48 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed",schemaPath:"#/properties/branch.renamed/required",keyword:"required",params:{missingProperty: missing48},message:"must have required property '"+missing48+"'"}];
 return false;
 }
 else {
-if(data185.name !== undefined){
-let data186 = data185.name;
-const _errs418 = errors;
-if(errors === _errs418){
-if(typeof data186 === "string"){
-if(data186.length > 250 && func_0044e423799d(data186) > 250){
+if(data184.name !== undefined){
+let data185 = data184.name;
+const _errs417 = errors;
+if(errors === _errs417){
+if(typeof data185 === "string"){
+if(data185.length > 250 && func_0044e423799d(data185) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data186.length < 1){
+if(data185.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data186)){
+if(!pattern_4ba7c4dde302.test(data185)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -13881,15 +13879,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed
 return false;
 }
 }
-var valid0 = _errs415 === errors;
+var valid0 = _errs414 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["comparison.created"] !== undefined){
-const _errs420 = errors;
+const _errs419 = errors;
 if(!(validate_type_ComparisonEntry(data["comparison.created"], {instancePath:instancePath+"/comparison.created",parentData:data,parentDataProperty:"comparison.created",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs419 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["comparison.ready"] !== undefined){
+const _errs420 = errors;
+if(!(validate_type_ComparisonEntry(data["comparison.ready"], {instancePath:instancePath+"/comparison.ready",parentData:data,parentDataProperty:"comparison.ready",rootData}))){
 vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
@@ -13899,10 +13909,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comparison.ready"] !== undefined){
+if(data["comparison.feedback_sent"] !== undefined){
 const _errs421 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.ready"], {instancePath:instancePath+"/comparison.ready",parentData:data,parentDataProperty:"comparison.ready",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
+if(!(validate_type_AttemptEntry(data["comparison.feedback_sent"], {instancePath:instancePath+"/comparison.feedback_sent",parentData:data,parentDataProperty:"comparison.feedback_sent",rootData}))){
+vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs421 === errors;
@@ -13911,10 +13921,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comparison.feedback_sent"] !== undefined){
+if(data["comparison.retested"] !== undefined){
 const _errs422 = errors;
-if(!(validate_type_AttemptEntry(data["comparison.feedback_sent"], {instancePath:instancePath+"/comparison.feedback_sent",parentData:data,parentDataProperty:"comparison.feedback_sent",rootData}))){
-vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
+if(!(validate_type_ComparisonEntry(data["comparison.retested"], {instancePath:instancePath+"/comparison.retested",parentData:data,parentDataProperty:"comparison.retested",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs422 === errors;
@@ -13923,10 +13933,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comparison.retested"] !== undefined){
+if(data["comparison.kept"] !== undefined){
 const _errs423 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.retested"], {instancePath:instancePath+"/comparison.retested",parentData:data,parentDataProperty:"comparison.retested",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
+if(!(validate_type_AttemptEntry(data["comparison.kept"], {instancePath:instancePath+"/comparison.kept",parentData:data,parentDataProperty:"comparison.kept",rootData}))){
+vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs423 === errors;
@@ -13935,10 +13945,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comparison.kept"] !== undefined){
+if(data["comparison.stopped"] !== undefined){
 const _errs424 = errors;
-if(!(validate_type_AttemptEntry(data["comparison.kept"], {instancePath:instancePath+"/comparison.kept",parentData:data,parentDataProperty:"comparison.kept",rootData}))){
-vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
+if(!(validate_type_ComparisonEntry(data["comparison.stopped"], {instancePath:instancePath+"/comparison.stopped",parentData:data,parentDataProperty:"comparison.stopped",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs424 === errors;
@@ -13947,10 +13957,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comparison.stopped"] !== undefined){
+if(data["review.created"] !== undefined){
 const _errs425 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.stopped"], {instancePath:instancePath+"/comparison.stopped",parentData:data,parentDataProperty:"comparison.stopped",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
+if(!(validate_type_ReviewEntry(data["review.created"], {instancePath:instancePath+"/review.created",parentData:data,parentDataProperty:"review.created",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs425 === errors;
@@ -13959,9 +13969,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.created"] !== undefined){
+if(data["review.ready"] !== undefined){
 const _errs426 = errors;
-if(!(validate_type_ReviewEntry(data["review.created"], {instancePath:instancePath+"/review.created",parentData:data,parentDataProperty:"review.created",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.ready"], {instancePath:instancePath+"/review.ready",parentData:data,parentDataProperty:"review.ready",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -13971,9 +13981,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.ready"] !== undefined){
+if(data["review.failed"] !== undefined){
 const _errs427 = errors;
-if(!(validate_type_ReviewEntry(data["review.ready"], {instancePath:instancePath+"/review.ready",parentData:data,parentDataProperty:"review.ready",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.failed"], {instancePath:instancePath+"/review.failed",parentData:data,parentDataProperty:"review.failed",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -13983,9 +13993,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.failed"] !== undefined){
+if(data["review.changed"] !== undefined){
 const _errs428 = errors;
-if(!(validate_type_ReviewEntry(data["review.failed"], {instancePath:instancePath+"/review.failed",parentData:data,parentDataProperty:"review.failed",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.changed"], {instancePath:instancePath+"/review.changed",parentData:data,parentDataProperty:"review.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -13995,9 +14005,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.changed"] !== undefined){
+if(data["review.sent"] !== undefined){
 const _errs429 = errors;
-if(!(validate_type_ReviewEntry(data["review.changed"], {instancePath:instancePath+"/review.changed",parentData:data,parentDataProperty:"review.changed",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.sent"], {instancePath:instancePath+"/review.sent",parentData:data,parentDataProperty:"review.sent",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -14007,9 +14017,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.sent"] !== undefined){
+if(data["review.retested"] !== undefined){
 const _errs430 = errors;
-if(!(validate_type_ReviewEntry(data["review.sent"], {instancePath:instancePath+"/review.sent",parentData:data,parentDataProperty:"review.sent",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.retested"], {instancePath:instancePath+"/review.retested",parentData:data,parentDataProperty:"review.retested",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -14019,9 +14029,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.retested"] !== undefined){
+if(data["review.stopped"] !== undefined){
 const _errs431 = errors;
-if(!(validate_type_ReviewEntry(data["review.retested"], {instancePath:instancePath+"/review.retested",parentData:data,parentDataProperty:"review.retested",rootData}))){
+if(!(validate_type_ReviewEntry(data["review.stopped"], {instancePath:instancePath+"/review.stopped",parentData:data,parentDataProperty:"review.stopped",rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
 errors = vErrors.length;
 }
@@ -14031,45 +14041,33 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.stopped"] !== undefined){
-const _errs432 = errors;
-if(!(validate_type_ReviewEntry(data["review.stopped"], {instancePath:instancePath+"/review.stopped",parentData:data,parentDataProperty:"review.stopped",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs432 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
 if(data["agent.changed"] !== undefined){
-let data200 = data["agent.changed"];
-const _errs433 = errors;
-if(errors === _errs433){
-if(data200 && typeof data200 == "object" && !Array.isArray(data200)){
+let data199 = data["agent.changed"];
+const _errs432 = errors;
+if(errors === _errs432){
+if(data199 && typeof data199 == "object" && !Array.isArray(data199)){
 let missing49;
-if((data200.agentType === undefined) && (missing49 = "agentType")){
+if((data199.agentType === undefined) && (missing49 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed",schemaPath:"#/properties/agent.changed/required",keyword:"required",params:{missingProperty: missing49},message:"must have required property '"+missing49+"'"}];
 return false;
 }
 else {
-if(data200.agentType !== undefined){
-let data201 = data200.agentType;
-const _errs436 = errors;
-if(errors === _errs436){
-if(typeof data201 === "string"){
-if(data201.length > 64 && func_0044e423799d(data201) > 64){
+if(data199.agentType !== undefined){
+let data200 = data199.agentType;
+const _errs435 = errors;
+if(errors === _errs435){
+if(typeof data200 === "string"){
+if(data200.length > 64 && func_0044e423799d(data200) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data201.length < 1){
+if(data200.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data201)){
+if(!pattern_2cc762e757a6.test(data200)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -14089,39 +14087,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed"
 return false;
 }
 }
-var valid0 = _errs433 === errors;
+var valid0 = _errs432 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["agent.deleted"] !== undefined){
-let data202 = data["agent.deleted"];
-const _errs438 = errors;
-if(errors === _errs438){
-if(data202 && typeof data202 == "object" && !Array.isArray(data202)){
+let data201 = data["agent.deleted"];
+const _errs437 = errors;
+if(errors === _errs437){
+if(data201 && typeof data201 == "object" && !Array.isArray(data201)){
 let missing50;
-if((data202.agentType === undefined) && (missing50 = "agentType")){
+if((data201.agentType === undefined) && (missing50 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted",schemaPath:"#/properties/agent.deleted/required",keyword:"required",params:{missingProperty: missing50},message:"must have required property '"+missing50+"'"}];
 return false;
 }
 else {
-if(data202.agentType !== undefined){
-let data203 = data202.agentType;
-const _errs441 = errors;
-if(errors === _errs441){
-if(typeof data203 === "string"){
-if(data203.length > 64 && func_0044e423799d(data203) > 64){
+if(data201.agentType !== undefined){
+let data202 = data201.agentType;
+const _errs440 = errors;
+if(errors === _errs440){
+if(typeof data202 === "string"){
+if(data202.length > 64 && func_0044e423799d(data202) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data203.length < 1){
+if(data202.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data203)){
+if(!pattern_2cc762e757a6.test(data202)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -14141,39 +14139,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted"
 return false;
 }
 }
-var valid0 = _errs438 === errors;
+var valid0 = _errs437 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.changed"] !== undefined){
-let data204 = data["mcp_server.changed"];
-const _errs443 = errors;
-if(errors === _errs443){
-if(data204 && typeof data204 == "object" && !Array.isArray(data204)){
+let data203 = data["mcp_server.changed"];
+const _errs442 = errors;
+if(errors === _errs442){
+if(data203 && typeof data203 == "object" && !Array.isArray(data203)){
 let missing51;
-if((data204.name === undefined) && (missing51 = "name")){
+if((data203.name === undefined) && (missing51 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing51},message:"must have required property '"+missing51+"'"}];
 return false;
 }
 else {
-if(data204.name !== undefined){
-let data205 = data204.name;
-const _errs446 = errors;
-if(errors === _errs446){
-if(typeof data205 === "string"){
-if(data205.length > 64 && func_0044e423799d(data205) > 64){
+if(data203.name !== undefined){
+let data204 = data203.name;
+const _errs445 = errors;
+if(errors === _errs445){
+if(typeof data204 === "string"){
+if(data204.length > 64 && func_0044e423799d(data204) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data205.length < 1){
+if(data204.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data205)){
+if(!pattern_4557c6f7301c.test(data204)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -14193,39 +14191,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.cha
 return false;
 }
 }
-var valid0 = _errs443 === errors;
+var valid0 = _errs442 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.deleted"] !== undefined){
-let data206 = data["mcp_server.deleted"];
-const _errs448 = errors;
-if(errors === _errs448){
-if(data206 && typeof data206 == "object" && !Array.isArray(data206)){
+let data205 = data["mcp_server.deleted"];
+const _errs447 = errors;
+if(errors === _errs447){
+if(data205 && typeof data205 == "object" && !Array.isArray(data205)){
 let missing52;
-if((data206.name === undefined) && (missing52 = "name")){
+if((data205.name === undefined) && (missing52 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing52},message:"must have required property '"+missing52+"'"}];
 return false;
 }
 else {
-if(data206.name !== undefined){
-let data207 = data206.name;
-const _errs451 = errors;
-if(errors === _errs451){
-if(typeof data207 === "string"){
-if(data207.length > 64 && func_0044e423799d(data207) > 64){
+if(data205.name !== undefined){
+let data206 = data205.name;
+const _errs450 = errors;
+if(errors === _errs450){
+if(typeof data206 === "string"){
+if(data206.length > 64 && func_0044e423799d(data206) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data207.length < 1){
+if(data206.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data207)){
+if(!pattern_4557c6f7301c.test(data206)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -14245,39 +14243,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.del
 return false;
 }
 }
-var valid0 = _errs448 === errors;
+var valid0 = _errs447 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_connection.started"] !== undefined){
-let data208 = data["mcp_connection.started"];
-const _errs453 = errors;
-if(errors === _errs453){
-if(data208 && typeof data208 == "object" && !Array.isArray(data208)){
+let data207 = data["mcp_connection.started"];
+const _errs452 = errors;
+if(errors === _errs452){
+if(data207 && typeof data207 == "object" && !Array.isArray(data207)){
 let missing53;
-if((data208.name === undefined) && (missing53 = "name")){
+if((data207.name === undefined) && (missing53 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started",schemaPath:"#/properties/mcp_connection.started/required",keyword:"required",params:{missingProperty: missing53},message:"must have required property '"+missing53+"'"}];
 return false;
 }
 else {
-if(data208.name !== undefined){
-let data209 = data208.name;
-const _errs456 = errors;
-if(errors === _errs456){
-if(typeof data209 === "string"){
-if(data209.length > 64 && func_0044e423799d(data209) > 64){
+if(data207.name !== undefined){
+let data208 = data207.name;
+const _errs455 = errors;
+if(errors === _errs455){
+if(typeof data208 === "string"){
+if(data208.length > 64 && func_0044e423799d(data208) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data209.length < 1){
+if(data208.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data209)){
+if(!pattern_4557c6f7301c.test(data208)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -14297,39 +14295,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection
 return false;
 }
 }
-var valid0 = _errs453 === errors;
+var valid0 = _errs452 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_connection.created"] !== undefined){
-let data210 = data["mcp_connection.created"];
-const _errs458 = errors;
-if(errors === _errs458){
-if(data210 && typeof data210 == "object" && !Array.isArray(data210)){
+let data209 = data["mcp_connection.created"];
+const _errs457 = errors;
+if(errors === _errs457){
+if(data209 && typeof data209 == "object" && !Array.isArray(data209)){
 let missing54;
-if((data210.name === undefined) && (missing54 = "name")){
+if((data209.name === undefined) && (missing54 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created",schemaPath:"#/properties/mcp_connection.created/required",keyword:"required",params:{missingProperty: missing54},message:"must have required property '"+missing54+"'"}];
 return false;
 }
 else {
-if(data210.name !== undefined){
-let data211 = data210.name;
-const _errs461 = errors;
-if(errors === _errs461){
-if(typeof data211 === "string"){
-if(data211.length > 64 && func_0044e423799d(data211) > 64){
+if(data209.name !== undefined){
+let data210 = data209.name;
+const _errs460 = errors;
+if(errors === _errs460){
+if(typeof data210 === "string"){
+if(data210.length > 64 && func_0044e423799d(data210) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data211.length < 1){
+if(data210.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data211)){
+if(!pattern_4557c6f7301c.test(data210)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -14349,39 +14347,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection
 return false;
 }
 }
-var valid0 = _errs458 === errors;
+var valid0 = _errs457 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_connection.deleted"] !== undefined){
-let data212 = data["mcp_connection.deleted"];
-const _errs463 = errors;
-if(errors === _errs463){
-if(data212 && typeof data212 == "object" && !Array.isArray(data212)){
+let data211 = data["mcp_connection.deleted"];
+const _errs462 = errors;
+if(errors === _errs462){
+if(data211 && typeof data211 == "object" && !Array.isArray(data211)){
 let missing55;
-if((data212.name === undefined) && (missing55 = "name")){
+if((data211.name === undefined) && (missing55 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted",schemaPath:"#/properties/mcp_connection.deleted/required",keyword:"required",params:{missingProperty: missing55},message:"must have required property '"+missing55+"'"}];
 return false;
 }
 else {
-if(data212.name !== undefined){
-let data213 = data212.name;
-const _errs466 = errors;
-if(errors === _errs466){
-if(typeof data213 === "string"){
-if(data213.length > 64 && func_0044e423799d(data213) > 64){
+if(data211.name !== undefined){
+let data212 = data211.name;
+const _errs465 = errors;
+if(errors === _errs465){
+if(typeof data212 === "string"){
+if(data212.length > 64 && func_0044e423799d(data212) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data213.length < 1){
+if(data212.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data213)){
+if(!pattern_4557c6f7301c.test(data212)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -14401,30 +14399,42 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection
 return false;
 }
 }
-var valid0 = _errs463 === errors;
+var valid0 = _errs462 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.erased"] !== undefined){
-let data214 = data["member.erased"];
-const _errs468 = errors;
-if(errors === _errs468){
-if(!(data214 && typeof data214 == "object" && !Array.isArray(data214))){
+let data213 = data["member.erased"];
+const _errs467 = errors;
+if(errors === _errs467){
+if(!(data213 && typeof data213 == "object" && !Array.isArray(data213))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.erased",schemaPath:"#/properties/member.erased/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs468 === errors;
+var valid0 = _errs467 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["room.changed"] !== undefined){
-const _errs470 = errors;
+const _errs469 = errors;
 if(!(validate_type_ConfigurationData(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs469 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["room.deleted"] !== undefined){
+const _errs470 = errors;
+if(!(validate_type_ConfigurationData(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -14434,10 +14444,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["room.deleted"] !== undefined){
+if(data["visitor.revoked"] !== undefined){
 const _errs471 = errors;
-if(!(validate_type_ConfigurationData(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+if(!(validate_type_RoomTokenRevocation(data["visitor.revoked"], {instancePath:instancePath+"/visitor.revoked",parentData:data,parentDataProperty:"visitor.revoked",rootData}))){
+vErrors = vErrors === null ? validate_type_RoomTokenRevocation.errors : vErrors.concat(validate_type_RoomTokenRevocation.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs471 === errors;
@@ -14446,11 +14456,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["visitor.revoked"] !== undefined){
+if(data["api_key.created"] !== undefined){
+let data217 = data["api_key.created"];
 const _errs472 = errors;
-if(!(validate_type_RoomTokenRevocation(data["visitor.revoked"], {instancePath:instancePath+"/visitor.revoked",parentData:data,parentDataProperty:"visitor.revoked",rootData}))){
-vErrors = vErrors === null ? validate_type_RoomTokenRevocation.errors : vErrors.concat(validate_type_RoomTokenRevocation.errors);
-errors = vErrors.length;
+if(errors === _errs472){
+if(!(data217 && typeof data217 == "object" && !Array.isArray(data217))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs472 === errors;
 }
@@ -14458,114 +14471,111 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.created"] !== undefined){
-let data218 = data["api_key.created"];
-const _errs473 = errors;
-if(errors === _errs473){
-if(!(data218 && typeof data218 == "object" && !Array.isArray(data218))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs473 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
 if(data["api_key.changed"] !== undefined){
-let data219 = data["api_key.changed"];
-const _errs475 = errors;
-if(errors === _errs475){
-if(!(data219 && typeof data219 == "object" && !Array.isArray(data219))){
+let data218 = data["api_key.changed"];
+const _errs474 = errors;
+if(errors === _errs474){
+if(!(data218 && typeof data218 == "object" && !Array.isArray(data218))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs475 === errors;
+var valid0 = _errs474 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["api_key.rotated"] !== undefined){
-let data220 = data["api_key.rotated"];
-const _errs477 = errors;
-if(errors === _errs477){
-if(!(data220 && typeof data220 == "object" && !Array.isArray(data220))){
+let data219 = data["api_key.rotated"];
+const _errs476 = errors;
+if(errors === _errs476){
+if(!(data219 && typeof data219 == "object" && !Array.isArray(data219))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs477 === errors;
+var valid0 = _errs476 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["api_key.deleted"] !== undefined){
-let data221 = data["api_key.deleted"];
-const _errs479 = errors;
-if(errors === _errs479){
-if(!(data221 && typeof data221 == "object" && !Array.isArray(data221))){
+let data220 = data["api_key.deleted"];
+const _errs478 = errors;
+if(errors === _errs478){
+if(!(data220 && typeof data220 == "object" && !Array.isArray(data220))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs479 === errors;
+var valid0 = _errs478 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["role.created"] !== undefined){
-let data222 = data["role.created"];
-const _errs481 = errors;
-if(errors === _errs481){
-if(!(data222 && typeof data222 == "object" && !Array.isArray(data222))){
+let data221 = data["role.created"];
+const _errs480 = errors;
+if(errors === _errs480){
+if(!(data221 && typeof data221 == "object" && !Array.isArray(data221))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs481 === errors;
+var valid0 = _errs480 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["role.changed"] !== undefined){
-let data223 = data["role.changed"];
-const _errs483 = errors;
-if(errors === _errs483){
-if(!(data223 && typeof data223 == "object" && !Array.isArray(data223))){
+let data222 = data["role.changed"];
+const _errs482 = errors;
+if(errors === _errs482){
+if(!(data222 && typeof data222 == "object" && !Array.isArray(data222))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs483 === errors;
+var valid0 = _errs482 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["role.deleted"] !== undefined){
-let data224 = data["role.deleted"];
-const _errs485 = errors;
-if(errors === _errs485){
-if(!(data224 && typeof data224 == "object" && !Array.isArray(data224))){
+let data223 = data["role.deleted"];
+const _errs484 = errors;
+if(errors === _errs484){
+if(!(data223 && typeof data223 == "object" && !Array.isArray(data223))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs485 === errors;
+var valid0 = _errs484 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["job.dead"] !== undefined){
-const _errs487 = errors;
+const _errs486 = errors;
 if(!(validate_type_JobEntryData(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs486 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["job.cancelled"] !== undefined){
+const _errs487 = errors;
+if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
 vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
 errors = vErrors.length;
 }
@@ -14575,9 +14585,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.cancelled"] !== undefined){
+if(data["job.retried"] !== undefined){
 const _errs488 = errors;
-if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
+if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
 vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
 errors = vErrors.length;
 }
@@ -14587,11 +14597,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.retried"] !== undefined){
+if(data["sign_in_provider.created"] !== undefined){
+let data227 = data["sign_in_provider.created"];
 const _errs489 = errors;
-if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
+if(errors === _errs489){
+if(!(data227 && typeof data227 == "object" && !Array.isArray(data227))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs489 === errors;
 }
@@ -14599,144 +14612,141 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.created"] !== undefined){
-let data228 = data["sign_in_provider.created"];
-const _errs490 = errors;
-if(errors === _errs490){
-if(!(data228 && typeof data228 == "object" && !Array.isArray(data228))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs490 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
 if(data["sign_in_provider.changed"] !== undefined){
-let data229 = data["sign_in_provider.changed"];
-const _errs492 = errors;
-if(errors === _errs492){
-if(!(data229 && typeof data229 == "object" && !Array.isArray(data229))){
+let data228 = data["sign_in_provider.changed"];
+const _errs491 = errors;
+if(errors === _errs491){
+if(!(data228 && typeof data228 == "object" && !Array.isArray(data228))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs492 === errors;
+var valid0 = _errs491 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["sign_in_provider.deleted"] !== undefined){
-let data230 = data["sign_in_provider.deleted"];
-const _errs494 = errors;
-if(errors === _errs494){
-if(!(data230 && typeof data230 == "object" && !Array.isArray(data230))){
+let data229 = data["sign_in_provider.deleted"];
+const _errs493 = errors;
+if(errors === _errs493){
+if(!(data229 && typeof data229 == "object" && !Array.isArray(data229))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs494 === errors;
+var valid0 = _errs493 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_user.created"] !== undefined){
-let data231 = data["directory_user.created"];
-const _errs496 = errors;
-if(errors === _errs496){
-if(!(data231 && typeof data231 == "object" && !Array.isArray(data231))){
+let data230 = data["directory_user.created"];
+const _errs495 = errors;
+if(errors === _errs495){
+if(!(data230 && typeof data230 == "object" && !Array.isArray(data230))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.created",schemaPath:"#/properties/directory_user.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs496 === errors;
+var valid0 = _errs495 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_user.changed"] !== undefined){
-let data232 = data["directory_user.changed"];
-const _errs498 = errors;
-if(errors === _errs498){
-if(!(data232 && typeof data232 == "object" && !Array.isArray(data232))){
+let data231 = data["directory_user.changed"];
+const _errs497 = errors;
+if(errors === _errs497){
+if(!(data231 && typeof data231 == "object" && !Array.isArray(data231))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.changed",schemaPath:"#/properties/directory_user.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs498 === errors;
+var valid0 = _errs497 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_user.deleted"] !== undefined){
-let data233 = data["directory_user.deleted"];
-const _errs500 = errors;
-if(errors === _errs500){
-if(!(data233 && typeof data233 == "object" && !Array.isArray(data233))){
+let data232 = data["directory_user.deleted"];
+const _errs499 = errors;
+if(errors === _errs499){
+if(!(data232 && typeof data232 == "object" && !Array.isArray(data232))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.deleted",schemaPath:"#/properties/directory_user.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs500 === errors;
+var valid0 = _errs499 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_group.created"] !== undefined){
-let data234 = data["directory_group.created"];
-const _errs502 = errors;
-if(errors === _errs502){
-if(!(data234 && typeof data234 == "object" && !Array.isArray(data234))){
+let data233 = data["directory_group.created"];
+const _errs501 = errors;
+if(errors === _errs501){
+if(!(data233 && typeof data233 == "object" && !Array.isArray(data233))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.created",schemaPath:"#/properties/directory_group.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs502 === errors;
+var valid0 = _errs501 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_group.changed"] !== undefined){
-let data235 = data["directory_group.changed"];
-const _errs504 = errors;
-if(errors === _errs504){
-if(!(data235 && typeof data235 == "object" && !Array.isArray(data235))){
+let data234 = data["directory_group.changed"];
+const _errs503 = errors;
+if(errors === _errs503){
+if(!(data234 && typeof data234 == "object" && !Array.isArray(data234))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.changed",schemaPath:"#/properties/directory_group.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs504 === errors;
+var valid0 = _errs503 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_group.deleted"] !== undefined){
-let data236 = data["directory_group.deleted"];
-const _errs506 = errors;
-if(errors === _errs506){
-if(!(data236 && typeof data236 == "object" && !Array.isArray(data236))){
+let data235 = data["directory_group.deleted"];
+const _errs505 = errors;
+if(errors === _errs505){
+if(!(data235 && typeof data235 == "object" && !Array.isArray(data235))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.deleted",schemaPath:"#/properties/directory_group.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs506 === errors;
+var valid0 = _errs505 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credential.changed"] !== undefined){
-const _errs508 = errors;
+const _errs507 = errors;
 if(!(validate_type_ConfigurationData(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs507 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["credential.deleted"] !== undefined){
+const _errs508 = errors;
+if(!(validate_type_ConfigurationData(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -14746,41 +14756,29 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["credential.deleted"] !== undefined){
-const _errs509 = errors;
-if(!(validate_type_ConfigurationData(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs509 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
 if(data["credential.key_rotated"] !== undefined){
-let data239 = data["credential.key_rotated"];
-const _errs510 = errors;
-if(errors === _errs510){
-if(data239 && typeof data239 == "object" && !Array.isArray(data239)){
+let data238 = data["credential.key_rotated"];
+const _errs509 = errors;
+if(errors === _errs509){
+if(data238 && typeof data238 == "object" && !Array.isArray(data238)){
 let missing56;
-if(((data239.keyId === undefined) && (missing56 = "keyId")) || ((data239.count === undefined) && (missing56 = "count"))){
+if(((data238.keyId === undefined) && (missing56 = "keyId")) || ((data238.count === undefined) && (missing56 = "count"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing56},message:"must have required property '"+missing56+"'"}];
 return false;
 }
 else {
-if(data239.keyId !== undefined){
-let data240 = data239.keyId;
+if(data238.keyId !== undefined){
+let data239 = data238.keyId;
+const _errs511 = errors;
 const _errs512 = errors;
-const _errs513 = errors;
-if(errors === _errs513){
-if(typeof data240 === "string"){
-if(data240.length > 64 && func_0044e423799d(data240) > 64){
+if(errors === _errs512){
+if(typeof data239 === "string"){
+if(data239.length > 64 && func_0044e423799d(data239) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data240.length < 1){
+if(data239.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -14791,29 +14789,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid133 = _errs512 === errors;
+var valid133 = _errs511 === errors;
 }
 else {
 var valid133 = true;
 }
 if(valid133){
-if(data239.count !== undefined){
-let data241 = data239.count;
+if(data238.count !== undefined){
+let data240 = data238.count;
+const _errs514 = errors;
 const _errs515 = errors;
-const _errs516 = errors;
-if(!(((typeof data241 == "number") && (!(data241 % 1) && !isNaN(data241))) && (isFinite(data241)))){
+if(!(((typeof data240 == "number") && (!(data240 % 1) && !isNaN(data240))) && (isFinite(data240)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs516){
-if((typeof data241 == "number") && (isFinite(data241))){
-if(data241 < 0 || isNaN(data241)){
+if(errors === _errs515){
+if((typeof data240 == "number") && (isFinite(data240))){
+if(data240 < 0 || isNaN(data240)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid133 = _errs515 === errors;
+var valid133 = _errs514 === errors;
 }
 else {
 var valid133 = true;
@@ -14826,39 +14824,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid0 = _errs510 === errors;
+var valid0 = _errs509 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.changed"] !== undefined){
-let data242 = data["personal_credential.changed"];
-const _errs518 = errors;
-if(errors === _errs518){
-if(data242 && typeof data242 == "object" && !Array.isArray(data242)){
+let data241 = data["personal_credential.changed"];
+const _errs517 = errors;
+if(errors === _errs517){
+if(data241 && typeof data241 == "object" && !Array.isArray(data241)){
 let missing57;
-if((data242.name === undefined) && (missing57 = "name")){
+if((data241.name === undefined) && (missing57 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed",schemaPath:"#/properties/personal_credential.changed/required",keyword:"required",params:{missingProperty: missing57},message:"must have required property '"+missing57+"'"}];
 return false;
 }
 else {
-if(data242.name !== undefined){
-let data243 = data242.name;
-const _errs521 = errors;
-if(errors === _errs521){
-if(typeof data243 === "string"){
-if(data243.length > 100 && func_0044e423799d(data243) > 100){
+if(data241.name !== undefined){
+let data242 = data241.name;
+const _errs520 = errors;
+if(errors === _errs520){
+if(typeof data242 === "string"){
+if(data242.length > 100 && func_0044e423799d(data242) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data243.length < 1){
+if(data242.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data243)){
+if(!pattern_f950d5ebe423.test(data242)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -14878,39 +14876,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs518 === errors;
+var valid0 = _errs517 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.deleted"] !== undefined){
-let data244 = data["personal_credential.deleted"];
-const _errs523 = errors;
-if(errors === _errs523){
-if(data244 && typeof data244 == "object" && !Array.isArray(data244)){
+let data243 = data["personal_credential.deleted"];
+const _errs522 = errors;
+if(errors === _errs522){
+if(data243 && typeof data243 == "object" && !Array.isArray(data243)){
 let missing58;
-if((data244.name === undefined) && (missing58 = "name")){
+if((data243.name === undefined) && (missing58 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted",schemaPath:"#/properties/personal_credential.deleted/required",keyword:"required",params:{missingProperty: missing58},message:"must have required property '"+missing58+"'"}];
 return false;
 }
 else {
-if(data244.name !== undefined){
-let data245 = data244.name;
-const _errs526 = errors;
-if(errors === _errs526){
-if(typeof data245 === "string"){
-if(data245.length > 100 && func_0044e423799d(data245) > 100){
+if(data243.name !== undefined){
+let data244 = data243.name;
+const _errs525 = errors;
+if(errors === _errs525){
+if(typeof data244 === "string"){
+if(data244.length > 100 && func_0044e423799d(data244) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data245.length < 1){
+if(data244.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data245)){
+if(!pattern_f950d5ebe423.test(data244)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -14930,39 +14928,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs523 === errors;
+var valid0 = _errs522 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.started"] !== undefined){
-let data246 = data["personal_sign_in.started"];
-const _errs528 = errors;
-if(errors === _errs528){
-if(data246 && typeof data246 == "object" && !Array.isArray(data246)){
+let data245 = data["personal_sign_in.started"];
+const _errs527 = errors;
+if(errors === _errs527){
+if(data245 && typeof data245 == "object" && !Array.isArray(data245)){
 let missing59;
-if((data246.agentType === undefined) && (missing59 = "agentType")){
+if((data245.agentType === undefined) && (missing59 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started",schemaPath:"#/properties/personal_sign_in.started/required",keyword:"required",params:{missingProperty: missing59},message:"must have required property '"+missing59+"'"}];
 return false;
 }
 else {
-if(data246.agentType !== undefined){
-let data247 = data246.agentType;
-const _errs531 = errors;
-if(errors === _errs531){
-if(typeof data247 === "string"){
-if(data247.length > 64 && func_0044e423799d(data247) > 64){
+if(data245.agentType !== undefined){
+let data246 = data245.agentType;
+const _errs530 = errors;
+if(errors === _errs530){
+if(typeof data246 === "string"){
+if(data246.length > 64 && func_0044e423799d(data246) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data247.length < 1){
+if(data246.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data247)){
+if(!pattern_2cc762e757a6.test(data246)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -14982,39 +14980,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs528 === errors;
+var valid0 = _errs527 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.created"] !== undefined){
-let data248 = data["personal_sign_in.created"];
-const _errs533 = errors;
-if(errors === _errs533){
-if(data248 && typeof data248 == "object" && !Array.isArray(data248)){
+let data247 = data["personal_sign_in.created"];
+const _errs532 = errors;
+if(errors === _errs532){
+if(data247 && typeof data247 == "object" && !Array.isArray(data247)){
 let missing60;
-if((data248.agentType === undefined) && (missing60 = "agentType")){
+if((data247.agentType === undefined) && (missing60 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created",schemaPath:"#/properties/personal_sign_in.created/required",keyword:"required",params:{missingProperty: missing60},message:"must have required property '"+missing60+"'"}];
 return false;
 }
 else {
-if(data248.agentType !== undefined){
-let data249 = data248.agentType;
-const _errs536 = errors;
-if(errors === _errs536){
-if(typeof data249 === "string"){
-if(data249.length > 64 && func_0044e423799d(data249) > 64){
+if(data247.agentType !== undefined){
+let data248 = data247.agentType;
+const _errs535 = errors;
+if(errors === _errs535){
+if(typeof data248 === "string"){
+if(data248.length > 64 && func_0044e423799d(data248) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data249.length < 1){
+if(data248.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data249)){
+if(!pattern_2cc762e757a6.test(data248)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -15034,39 +15032,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs533 === errors;
+var valid0 = _errs532 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.deleted"] !== undefined){
-let data250 = data["personal_sign_in.deleted"];
-const _errs538 = errors;
-if(errors === _errs538){
-if(data250 && typeof data250 == "object" && !Array.isArray(data250)){
+let data249 = data["personal_sign_in.deleted"];
+const _errs537 = errors;
+if(errors === _errs537){
+if(data249 && typeof data249 == "object" && !Array.isArray(data249)){
 let missing61;
-if((data250.agentType === undefined) && (missing61 = "agentType")){
+if((data249.agentType === undefined) && (missing61 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",schemaPath:"#/properties/personal_sign_in.deleted/required",keyword:"required",params:{missingProperty: missing61},message:"must have required property '"+missing61+"'"}];
 return false;
 }
 else {
-if(data250.agentType !== undefined){
-let data251 = data250.agentType;
-const _errs541 = errors;
-if(errors === _errs541){
-if(typeof data251 === "string"){
-if(data251.length > 64 && func_0044e423799d(data251) > 64){
+if(data249.agentType !== undefined){
+let data250 = data249.agentType;
+const _errs540 = errors;
+if(errors === _errs540){
+if(typeof data250 === "string"){
+if(data250.length > 64 && func_0044e423799d(data250) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data251.length < 1){
+if(data250.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data251)){
+if(!pattern_2cc762e757a6.test(data250)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -15086,60 +15084,72 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs538 === errors;
+var valid0 = _errs537 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["integration.connected"] !== undefined){
-let data252 = data["integration.connected"];
-const _errs543 = errors;
-if(errors === _errs543){
-if(!(data252 && typeof data252 == "object" && !Array.isArray(data252))){
+let data251 = data["integration.connected"];
+const _errs542 = errors;
+if(errors === _errs542){
+if(!(data251 && typeof data251 == "object" && !Array.isArray(data251))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs543 === errors;
+var valid0 = _errs542 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["integration.changed"] !== undefined){
-let data253 = data["integration.changed"];
-const _errs545 = errors;
-if(errors === _errs545){
-if(!(data253 && typeof data253 == "object" && !Array.isArray(data253))){
+let data252 = data["integration.changed"];
+const _errs544 = errors;
+if(errors === _errs544){
+if(!(data252 && typeof data252 == "object" && !Array.isArray(data252))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs545 === errors;
+var valid0 = _errs544 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["integration.disconnected"] !== undefined){
-let data254 = data["integration.disconnected"];
-const _errs547 = errors;
-if(errors === _errs547){
-if(!(data254 && typeof data254 == "object" && !Array.isArray(data254))){
+let data253 = data["integration.disconnected"];
+const _errs546 = errors;
+if(errors === _errs546){
+if(!(data253 && typeof data253 == "object" && !Array.isArray(data253))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs547 === errors;
+var valid0 = _errs546 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["issue.created"] !== undefined){
-const _errs549 = errors;
+const _errs548 = errors;
 if(!(validate_type_GithubItemData(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs548 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["comment.created"] !== undefined){
+const _errs549 = errors;
+if(!(validate_type_GithubItemData(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
 vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
 errors = vErrors.length;
 }
@@ -15149,9 +15159,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comment.created"] !== undefined){
+if(data["pull_request.created"] !== undefined){
 const _errs550 = errors;
-if(!(validate_type_GithubItemData(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
+if(!(validate_type_GithubItemData(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
 vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
 errors = vErrors.length;
 }
@@ -15161,11 +15171,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["pull_request.created"] !== undefined){
+if(data["webhook.created"] !== undefined){
+let data257 = data["webhook.created"];
 const _errs551 = errors;
-if(!(validate_type_GithubItemData(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
+if(errors === _errs551){
+if(!(data257 && typeof data257 == "object" && !Array.isArray(data257))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs551 === errors;
 }
@@ -15173,91 +15186,76 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.created"] !== undefined){
-let data258 = data["webhook.created"];
-const _errs552 = errors;
-if(errors === _errs552){
-if(!(data258 && typeof data258 == "object" && !Array.isArray(data258))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs552 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
 if(data["webhook.changed"] !== undefined){
-let data259 = data["webhook.changed"];
-const _errs554 = errors;
-if(errors === _errs554){
-if(!(data259 && typeof data259 == "object" && !Array.isArray(data259))){
+let data258 = data["webhook.changed"];
+const _errs553 = errors;
+if(errors === _errs553){
+if(!(data258 && typeof data258 == "object" && !Array.isArray(data258))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs554 === errors;
+var valid0 = _errs553 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.rotated"] !== undefined){
-let data260 = data["webhook.rotated"];
-const _errs556 = errors;
-if(errors === _errs556){
-if(!(data260 && typeof data260 == "object" && !Array.isArray(data260))){
+let data259 = data["webhook.rotated"];
+const _errs555 = errors;
+if(errors === _errs555){
+if(!(data259 && typeof data259 == "object" && !Array.isArray(data259))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs556 === errors;
+var valid0 = _errs555 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.disabled"] !== undefined){
-let data261 = data["webhook.disabled"];
-const _errs558 = errors;
-if(errors === _errs558){
-if(data261 && typeof data261 == "object" && !Array.isArray(data261)){
+let data260 = data["webhook.disabled"];
+const _errs557 = errors;
+if(errors === _errs557){
+if(data260 && typeof data260 == "object" && !Array.isArray(data260)){
 let missing62;
-if(((data261.reason === undefined) && (missing62 = "reason")) || ((data261.owner === undefined) && (missing62 = "owner"))){
+if(((data260.reason === undefined) && (missing62 = "reason")) || ((data260.owner === undefined) && (missing62 = "owner"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing62},message:"must have required property '"+missing62+"'"}];
 return false;
 }
 else {
-if(data261.reason !== undefined){
-let data262 = data261.reason;
-const _errs560 = errors;
-if(typeof data262 !== "string"){
+if(data260.reason !== undefined){
+let data261 = data260.reason;
+const _errs559 = errors;
+if(typeof data261 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data262 === "gone") || (data262 === "failing"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_497bc9de3d35.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
+if(!((data261 === "gone") || (data261 === "failing"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_4229a5347a73.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid146 = _errs560 === errors;
+var valid146 = _errs559 === errors;
 }
 else {
 var valid146 = true;
 }
 if(valid146){
-if(data261.owner !== undefined){
-let data263 = data261.owner;
+if(data260.owner !== undefined){
+let data262 = data260.owner;
+const _errs561 = errors;
 const _errs562 = errors;
-const _errs563 = errors;
-if(errors === _errs563){
-if(typeof data263 === "string"){
-if(data263.length > 255 && func_0044e423799d(data263) > 255){
+if(errors === _errs562){
+if(typeof data262 === "string"){
+if(data262.length > 255 && func_0044e423799d(data262) > 255){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data263.length < 1){
+if(data262.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -15268,7 +15266,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid146 = _errs562 === errors;
+var valid146 = _errs561 === errors;
 }
 else {
 var valid146 = true;
@@ -15281,63 +15279,63 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid0 = _errs558 === errors;
+var valid0 = _errs557 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.tested"] !== undefined){
-let data264 = data["webhook.tested"];
-const _errs565 = errors;
-if(errors === _errs565){
-if(!(data264 && typeof data264 == "object" && !Array.isArray(data264))){
+let data263 = data["webhook.tested"];
+const _errs564 = errors;
+if(errors === _errs564){
+if(!(data263 && typeof data263 == "object" && !Array.isArray(data263))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.tested",schemaPath:"#/properties/webhook.tested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs565 === errors;
+var valid0 = _errs564 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.deleted"] !== undefined){
-let data265 = data["webhook.deleted"];
-const _errs567 = errors;
-if(errors === _errs567){
-if(!(data265 && typeof data265 == "object" && !Array.isArray(data265))){
+let data264 = data["webhook.deleted"];
+const _errs566 = errors;
+if(errors === _errs566){
+if(!(data264 && typeof data264 == "object" && !Array.isArray(data264))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.deleted",schemaPath:"#/properties/webhook.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs567 === errors;
+var valid0 = _errs566 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["storage.freed"] !== undefined){
-let data266 = data["storage.freed"];
-const _errs569 = errors;
-if(errors === _errs569){
-if(data266 && typeof data266 == "object" && !Array.isArray(data266)){
+let data265 = data["storage.freed"];
+const _errs568 = errors;
+if(errors === _errs568){
+if(data265 && typeof data265 == "object" && !Array.isArray(data265)){
 let missing63;
-if((data266.freedBytes === undefined) && (missing63 = "freedBytes")){
+if((data265.freedBytes === undefined) && (missing63 = "freedBytes")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed",schemaPath:"#/properties/storage.freed/required",keyword:"required",params:{missingProperty: missing63},message:"must have required property '"+missing63+"'"}];
 return false;
 }
 else {
-if(data266.freedBytes !== undefined){
-let data267 = data266.freedBytes;
-const _errs572 = errors;
-if(!(((typeof data267 == "number") && (!(data267 % 1) && !isNaN(data267))) && (isFinite(data267)))){
+if(data265.freedBytes !== undefined){
+let data266 = data265.freedBytes;
+const _errs571 = errors;
+if(!(((typeof data266 == "number") && (!(data266 % 1) && !isNaN(data266))) && (isFinite(data266)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed/freedBytes",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs572){
-if((typeof data267 == "number") && (isFinite(data267))){
-if(data267 < 0 || isNaN(data267)){
+if(errors === _errs571){
+if((typeof data266 == "number") && (isFinite(data266))){
+if(data266 < 0 || isNaN(data266)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed/freedBytes",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
@@ -15351,29 +15349,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed"
 return false;
 }
 }
-var valid0 = _errs569 === errors;
+var valid0 = _errs568 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.granted"] !== undefined){
-let data268 = data["credits.granted"];
-const _errs574 = errors;
-if(errors === _errs574){
-if(data268 && typeof data268 == "object" && !Array.isArray(data268)){
+let data267 = data["credits.granted"];
+const _errs573 = errors;
+if(errors === _errs573){
+if(data267 && typeof data267 == "object" && !Array.isArray(data267)){
 let missing64;
-if((data268.amount === undefined) && (missing64 = "amount")){
+if((data267.amount === undefined) && (missing64 = "amount")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing64},message:"must have required property '"+missing64+"'"}];
 return false;
 }
 else {
-if(data268.amount !== undefined){
-let data269 = data268.amount;
-const _errs577 = errors;
-if(errors === _errs577){
-if(typeof data269 === "string"){
-if(!pattern_be135fba95f1.test(data269)){
+if(data267.amount !== undefined){
+let data268 = data267.amount;
+const _errs576 = errors;
+if(errors === _errs576){
+if(typeof data268 === "string"){
+if(!pattern_be135fba95f1.test(data268)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -15391,46 +15389,46 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.grante
 return false;
 }
 }
-var valid0 = _errs574 === errors;
+var valid0 = _errs573 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.changed"] !== undefined){
-let data270 = data["budget.changed"];
-const _errs579 = errors;
-if(errors === _errs579){
-if(!(data270 && typeof data270 == "object" && !Array.isArray(data270))){
+let data269 = data["budget.changed"];
+const _errs578 = errors;
+if(errors === _errs578){
+if(!(data269 && typeof data269 == "object" && !Array.isArray(data269))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.changed",schemaPath:"#/properties/budget.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs579 === errors;
+var valid0 = _errs578 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.exceeded"] !== undefined){
-let data271 = data["budget.exceeded"];
-const _errs581 = errors;
-if(errors === _errs581){
-if(data271 && typeof data271 == "object" && !Array.isArray(data271)){
+let data270 = data["budget.exceeded"];
+const _errs580 = errors;
+if(errors === _errs580){
+if(data270 && typeof data270 == "object" && !Array.isArray(data270)){
 let missing65;
-if((data271.period === undefined) && (missing65 = "period")){
+if((data270.period === undefined) && (missing65 = "period")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing65},message:"must have required property '"+missing65+"'"}];
 return false;
 }
 else {
-if(data271.period !== undefined){
-let data272 = data271.period;
-if(typeof data272 !== "string"){
+if(data270.period !== undefined){
+let data271 = data270.period;
+if(typeof data271 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data272 === "day") || (data272 === "month"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_497bc9de3d35.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
+if(!((data271 === "day") || (data271 === "month"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_4229a5347a73.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 }
@@ -15441,108 +15439,108 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceede
 return false;
 }
 }
-var valid0 = _errs581 === errors;
+var valid0 = _errs580 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.created"] !== undefined){
-let data273 = data["automation.created"];
-const _errs585 = errors;
-if(errors === _errs585){
-if(!(data273 && typeof data273 == "object" && !Array.isArray(data273))){
+let data272 = data["automation.created"];
+const _errs584 = errors;
+if(errors === _errs584){
+if(!(data272 && typeof data272 == "object" && !Array.isArray(data272))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs585 === errors;
+var valid0 = _errs584 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.changed"] !== undefined){
-let data274 = data["automation.changed"];
-const _errs587 = errors;
-if(errors === _errs587){
-if(!(data274 && typeof data274 == "object" && !Array.isArray(data274))){
+let data273 = data["automation.changed"];
+const _errs586 = errors;
+if(errors === _errs586){
+if(!(data273 && typeof data273 == "object" && !Array.isArray(data273))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs587 === errors;
+var valid0 = _errs586 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.paused"] !== undefined){
-let data275 = data["automation.paused"];
-const _errs589 = errors;
-if(errors === _errs589){
-if(!(data275 && typeof data275 == "object" && !Array.isArray(data275))){
+let data274 = data["automation.paused"];
+const _errs588 = errors;
+if(errors === _errs588){
+if(!(data274 && typeof data274 == "object" && !Array.isArray(data274))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs589 === errors;
+var valid0 = _errs588 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.resumed"] !== undefined){
-let data276 = data["automation.resumed"];
-const _errs591 = errors;
-if(errors === _errs591){
-if(!(data276 && typeof data276 == "object" && !Array.isArray(data276))){
+let data275 = data["automation.resumed"];
+const _errs590 = errors;
+if(errors === _errs590){
+if(!(data275 && typeof data275 == "object" && !Array.isArray(data275))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs591 === errors;
+var valid0 = _errs590 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.deleted"] !== undefined){
-let data277 = data["automation.deleted"];
-const _errs593 = errors;
-if(errors === _errs593){
-if(!(data277 && typeof data277 == "object" && !Array.isArray(data277))){
+let data276 = data["automation.deleted"];
+const _errs592 = errors;
+if(errors === _errs592){
+if(!(data276 && typeof data276 == "object" && !Array.isArray(data276))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs593 === errors;
+var valid0 = _errs592 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.created"] !== undefined){
-let data278 = data["automation_run.created"];
-const _errs595 = errors;
-if(errors === _errs595){
-if(data278 && typeof data278 == "object" && !Array.isArray(data278)){
+let data277 = data["automation_run.created"];
+const _errs594 = errors;
+if(errors === _errs594){
+if(data277 && typeof data277 == "object" && !Array.isArray(data277)){
 let missing66;
-if(((data278.runId === undefined) && (missing66 = "runId")) || ((data278.cause === undefined) && (missing66 = "cause"))){
+if(((data277.runId === undefined) && (missing66 = "runId")) || ((data277.cause === undefined) && (missing66 = "cause"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing66},message:"must have required property '"+missing66+"'"}];
 return false;
 }
 else {
-if(data278.runId !== undefined){
-let data279 = data278.runId;
+if(data277.runId !== undefined){
+let data278 = data277.runId;
+const _errs596 = errors;
 const _errs597 = errors;
-const _errs598 = errors;
-if(typeof data279 === "string"){
-func_223810ecdb56(data279, data278, "runId");
+if(typeof data278 === "string"){
+func_223810ecdb56(data278, data277, "runId");
 }
-if(errors === _errs598){
-if(typeof data279 === "string"){
-if(!pattern_7048d6116204.test(data279)){
+if(errors === _errs597){
+if(typeof data278 === "string"){
+if(!pattern_7048d6116204.test(data278)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15552,24 +15550,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid153 = _errs597 === errors;
+var valid153 = _errs596 === errors;
 }
 else {
 var valid153 = true;
 }
 if(valid153){
-if(data278.cause !== undefined){
-let data280 = data278.cause;
-const _errs600 = errors;
-if(typeof data280 !== "string"){
+if(data277.cause !== undefined){
+let data279 = data277.cause;
+const _errs599 = errors;
+if(typeof data279 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((data280 === "schedule") || (data280 === "interval")) || (data280 === "event")) || (data280 === "webhook")) || (data280 === "user"))){
+if(!(((((data279 === "schedule") || (data279 === "interval")) || (data279 === "event")) || (data279 === "webhook")) || (data279 === "user"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema_1cc7928049bb.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid153 = _errs600 === errors;
+var valid153 = _errs599 === errors;
 }
 else {
 var valid153 = true;
@@ -15582,33 +15580,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs595 === errors;
+var valid0 = _errs594 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.held"] !== undefined){
-let data281 = data["automation_run.held"];
-const _errs603 = errors;
-if(errors === _errs603){
-if(data281 && typeof data281 == "object" && !Array.isArray(data281)){
+let data280 = data["automation_run.held"];
+const _errs602 = errors;
+if(errors === _errs602){
+if(data280 && typeof data280 == "object" && !Array.isArray(data280)){
 let missing67;
-if(((data281.runId === undefined) && (missing67 = "runId")) || ((data281.heldBy === undefined) && (missing67 = "heldBy"))){
+if(((data280.runId === undefined) && (missing67 = "runId")) || ((data280.heldBy === undefined) && (missing67 = "heldBy"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held",schemaPath:"#/properties/automation_run.held/required",keyword:"required",params:{missingProperty: missing67},message:"must have required property '"+missing67+"'"}];
 return false;
 }
 else {
-if(data281.runId !== undefined){
-let data282 = data281.runId;
+if(data280.runId !== undefined){
+let data281 = data280.runId;
+const _errs604 = errors;
 const _errs605 = errors;
-const _errs606 = errors;
-if(typeof data282 === "string"){
-func_223810ecdb56(data282, data281, "runId");
+if(typeof data281 === "string"){
+func_223810ecdb56(data281, data280, "runId");
 }
-if(errors === _errs606){
-if(typeof data282 === "string"){
-if(!pattern_7048d6116204.test(data282)){
+if(errors === _errs605){
+if(typeof data281 === "string"){
+if(!pattern_7048d6116204.test(data281)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15618,24 +15616,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid156 = _errs605 === errors;
+var valid156 = _errs604 === errors;
 }
 else {
 var valid156 = true;
 }
 if(valid156){
-if(data281.heldBy !== undefined){
-let data283 = data281.heldBy;
-const _errs608 = errors;
-if(typeof data283 !== "string"){
+if(data280.heldBy !== undefined){
+let data282 = data280.heldBy;
+const _errs607 = errors;
+if(typeof data282 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data283 === "pause") || (data283 === "dailyLimit")) || (data283 === "overload"))){
+if(!(((data282 === "pause") || (data282 === "dailyLimit")) || (data282 === "overload"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/enum",keyword:"enum",params:{allowedValues: schema_d557c4e0fc15.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid156 = _errs608 === errors;
+var valid156 = _errs607 === errors;
 }
 else {
 var valid156 = true;
@@ -15648,15 +15646,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs603 === errors;
+var valid0 = _errs602 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.released"] !== undefined){
-const _errs611 = errors;
+const _errs610 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.released"], {instancePath:instancePath+"/automation_run.released",parentData:data,parentDataProperty:"automation_run.released",rootData}))){
+vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs610 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation_run.started"] !== undefined){
+const _errs611 = errors;
+if(!(validate_type_AutomationRunData(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
@@ -15666,9 +15676,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.started"] !== undefined){
+if(data["automation_run.waiting"] !== undefined){
 const _errs612 = errors;
-if(!(validate_type_AutomationRunData(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
+if(!(validate_type_AutomationRunData(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
@@ -15678,39 +15688,27 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.waiting"] !== undefined){
-const _errs613 = errors;
-if(!(validate_type_AutomationRunData(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
-vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs613 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
 if(data["automation_run.decided"] !== undefined){
-let data287 = data["automation_run.decided"];
-const _errs614 = errors;
-if(errors === _errs614){
-if(data287 && typeof data287 == "object" && !Array.isArray(data287)){
+let data286 = data["automation_run.decided"];
+const _errs613 = errors;
+if(errors === _errs613){
+if(data286 && typeof data286 == "object" && !Array.isArray(data286)){
 let missing68;
-if(((data287.runId === undefined) && (missing68 = "runId")) || ((data287.approved === undefined) && (missing68 = "approved"))){
+if(((data286.runId === undefined) && (missing68 = "runId")) || ((data286.approved === undefined) && (missing68 = "approved"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing68},message:"must have required property '"+missing68+"'"}];
 return false;
 }
 else {
-if(data287.runId !== undefined){
-let data288 = data287.runId;
+if(data286.runId !== undefined){
+let data287 = data286.runId;
+const _errs615 = errors;
 const _errs616 = errors;
-const _errs617 = errors;
-if(typeof data288 === "string"){
-func_223810ecdb56(data288, data287, "runId");
+if(typeof data287 === "string"){
+func_223810ecdb56(data287, data286, "runId");
 }
-if(errors === _errs617){
-if(typeof data288 === "string"){
-if(!pattern_7048d6116204.test(data288)){
+if(errors === _errs616){
+if(typeof data287 === "string"){
+if(!pattern_7048d6116204.test(data287)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15720,19 +15718,19 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid159 = _errs616 === errors;
+var valid159 = _errs615 === errors;
 }
 else {
 var valid159 = true;
 }
 if(valid159){
-if(data287.approved !== undefined){
-const _errs619 = errors;
-if(typeof data287.approved !== "boolean"){
+if(data286.approved !== undefined){
+const _errs618 = errors;
+if(typeof data286.approved !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/approved",schemaPath:"#/properties/automation_run.decided/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid159 = _errs619 === errors;
+var valid159 = _errs618 === errors;
 }
 else {
 var valid159 = true;
@@ -15745,45 +15743,45 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs614 === errors;
+var valid0 = _errs613 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.succeeded"] !== undefined){
-const _errs621 = errors;
+const _errs620 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.succeeded"], {instancePath:instancePath+"/automation_run.succeeded",parentData:data,parentDataProperty:"automation_run.succeeded",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs621 === errors;
+var valid0 = _errs620 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.posted"] !== undefined){
-let data291 = data["automation_run.posted"];
-const _errs622 = errors;
-if(errors === _errs622){
-if(data291 && typeof data291 == "object" && !Array.isArray(data291)){
+let data290 = data["automation_run.posted"];
+const _errs621 = errors;
+if(errors === _errs621){
+if(data290 && typeof data290 == "object" && !Array.isArray(data290)){
 let missing69;
-if(((data291.runId === undefined) && (missing69 = "runId")) || ((data291.url === undefined) && (missing69 = "url"))){
+if(((data290.runId === undefined) && (missing69 = "runId")) || ((data290.url === undefined) && (missing69 = "url"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted",schemaPath:"#/properties/automation_run.posted/required",keyword:"required",params:{missingProperty: missing69},message:"must have required property '"+missing69+"'"}];
 return false;
 }
 else {
-if(data291.runId !== undefined){
-let data292 = data291.runId;
+if(data290.runId !== undefined){
+let data291 = data290.runId;
+const _errs623 = errors;
 const _errs624 = errors;
-const _errs625 = errors;
-if(typeof data292 === "string"){
-func_223810ecdb56(data292, data291, "runId");
+if(typeof data291 === "string"){
+func_223810ecdb56(data291, data290, "runId");
 }
-if(errors === _errs625){
-if(typeof data292 === "string"){
-if(!pattern_7048d6116204.test(data292)){
+if(errors === _errs624){
+if(typeof data291 === "string"){
+if(!pattern_7048d6116204.test(data291)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15793,18 +15791,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid161 = _errs624 === errors;
+var valid161 = _errs623 === errors;
 }
 else {
 var valid161 = true;
 }
 if(valid161){
-if(data291.url !== undefined){
-let data293 = data291.url;
-const _errs627 = errors;
-if(errors === _errs627){
-if(typeof data293 === "string"){
-if(data293.length > 2000 && func_0044e423799d(data293) > 2000){
+if(data290.url !== undefined){
+let data292 = data290.url;
+const _errs626 = errors;
+if(errors === _errs626){
+if(typeof data292 === "string"){
+if(data292.length > 2000 && func_0044e423799d(data292) > 2000){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/url",schemaPath:"#/properties/automation_run.posted/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
@@ -15814,7 +15812,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid161 = _errs627 === errors;
+var valid161 = _errs626 === errors;
 }
 else {
 var valid161 = true;
@@ -15827,33 +15825,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs622 === errors;
+var valid0 = _errs621 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.failed"] !== undefined){
-let data294 = data["automation_run.failed"];
-const _errs629 = errors;
-if(errors === _errs629){
-if(data294 && typeof data294 == "object" && !Array.isArray(data294)){
+let data293 = data["automation_run.failed"];
+const _errs628 = errors;
+if(errors === _errs628){
+if(data293 && typeof data293 == "object" && !Array.isArray(data293)){
 let missing70;
-if(((data294.runId === undefined) && (missing70 = "runId")) || ((data294.code === undefined) && (missing70 = "code"))){
+if(((data293.runId === undefined) && (missing70 = "runId")) || ((data293.code === undefined) && (missing70 = "code"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing70},message:"must have required property '"+missing70+"'"}];
 return false;
 }
 else {
-if(data294.runId !== undefined){
-let data295 = data294.runId;
+if(data293.runId !== undefined){
+let data294 = data293.runId;
+const _errs630 = errors;
 const _errs631 = errors;
-const _errs632 = errors;
-if(typeof data295 === "string"){
-func_223810ecdb56(data295, data294, "runId");
+if(typeof data294 === "string"){
+func_223810ecdb56(data294, data293, "runId");
 }
-if(errors === _errs632){
-if(typeof data295 === "string"){
-if(!pattern_7048d6116204.test(data295)){
+if(errors === _errs631){
+if(typeof data294 === "string"){
+if(!pattern_7048d6116204.test(data294)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15863,24 +15861,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid163 = _errs631 === errors;
+var valid163 = _errs630 === errors;
 }
 else {
 var valid163 = true;
 }
 if(valid163){
-if(data294.code !== undefined){
-let data296 = data294.code;
-const _errs634 = errors;
-if(typeof data296 !== "string"){
+if(data293.code !== undefined){
+let data295 = data293.code;
+const _errs633 = errors;
+if(typeof data295 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data296 === "INVALID_JSON") || (data296 === "INVALID_MESSAGE")) || (data296 === "INVALID_REQUEST")) || (data296 === "METHOD_NOT_FOUND")) || (data296 === "REQUEST_CANCELLED")) || (data296 === "MESSAGE_TOO_LARGE")) || (data296 === "UNAUTHENTICATED")) || (data296 === "AUTH_FAILED")) || (data296 === "AUTH_TIMEOUT")) || (data296 === "AUTH_RATE_LIMITED")) || (data296 === "FORBIDDEN")) || (data296 === "STEP_UP_REQUIRED")) || (data296 === "RATE_LIMITED")) || (data296 === "PROTOCOL_VERSION_MISMATCH")) || (data296 === "SESSION_NOT_FOUND")) || (data296 === "SESSION_ARCHIVED")) || (data296 === "INVALID_STATE")) || (data296 === "TURN_IN_PROGRESS")) || (data296 === "NO_ACTIVE_TURN")) || (data296 === "QUESTION_NOT_FOUND")) || (data296 === "FILE_NOT_FOUND")) || (data296 === "ITERATION_NOT_FOUND")) || (data296 === "PATH_OUTSIDE_WORKSPACE")) || (data296 === "FILE_TOO_LARGE")) || (data296 === "RANGE_NOT_SATISFIABLE")) || (data296 === "QUOTA_EXCEEDED")) || (data296 === "UNSUPPORTED_MEDIA_TYPE")) || (data296 === "OBJECTS_UNAVAILABLE")) || (data296 === "QUEUE_FULL")) || (data296 === "TURN_NOT_QUEUED")) || (data296 === "TURN_STOPPED")) || (data296 === "TURN_TIMED_OUT")) || (data296 === "OUTPUT_INVALID")) || (data296 === "AGENT_NOT_FOUND")) || (data296 === "AGENT_UNAVAILABLE")) || (data296 === "AGENT_FAILED")) || (data296 === "UPSTREAM_TIMEOUT")) || (data296 === "GATEWAY_RESTARTED")) || (data296 === "INSUFFICIENT_CREDITS")) || (data296 === "BUDGET_EXCEEDED")) || (data296 === "ROOM_NOT_FOUND")) || (data296 === "ROOM_EXISTS")) || (data296 === "ROOM_FULL")) || (data296 === "JOIN_DENIED")) || (data296 === "EVENT_NOT_ALLOWED")) || (data296 === "VALIDATION_FAILED")) || (data296 === "MEMBER_NOT_FOUND")) || (data296 === "LAST_OWNER")) || (data296 === "TENANT_SUSPENDED")) || (data296 === "TENANT_ARCHIVED")) || (data296 === "NOT_FOUND")) || (data296 === "CONFLICT")) || (data296 === "VERSION_CONFLICT")) || (data296 === "PRECONDITION_FAILED")) || (data296 === "INTEGRATION_NOT_CONNECTED")) || (data296 === "INTEGRATION_REFUSED")) || (data296 === "INTEGRATION_UNAVAILABLE")) || (data296 === "CONFIG_UNAVAILABLE")) || (data296 === "COMPACTED")) || (data296 === "SLOW_CONSUMER")) || (data296 === "SHUTTING_DOWN")) || (data296 === "OWNER_UNAVAILABLE")) || (data296 === "OUTCOME_UNKNOWN")) || (data296 === "INTERNAL"))){
+if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data295 === "INVALID_JSON") || (data295 === "INVALID_MESSAGE")) || (data295 === "INVALID_REQUEST")) || (data295 === "METHOD_NOT_FOUND")) || (data295 === "REQUEST_CANCELLED")) || (data295 === "MESSAGE_TOO_LARGE")) || (data295 === "UNAUTHENTICATED")) || (data295 === "AUTH_FAILED")) || (data295 === "AUTH_TIMEOUT")) || (data295 === "AUTH_RATE_LIMITED")) || (data295 === "FORBIDDEN")) || (data295 === "STEP_UP_REQUIRED")) || (data295 === "RATE_LIMITED")) || (data295 === "PROTOCOL_VERSION_MISMATCH")) || (data295 === "SESSION_NOT_FOUND")) || (data295 === "SESSION_ARCHIVED")) || (data295 === "INVALID_STATE")) || (data295 === "TURN_IN_PROGRESS")) || (data295 === "NO_ACTIVE_TURN")) || (data295 === "QUESTION_NOT_FOUND")) || (data295 === "FILE_NOT_FOUND")) || (data295 === "ITERATION_NOT_FOUND")) || (data295 === "PATH_OUTSIDE_WORKSPACE")) || (data295 === "FILE_TOO_LARGE")) || (data295 === "RANGE_NOT_SATISFIABLE")) || (data295 === "QUOTA_EXCEEDED")) || (data295 === "UNSUPPORTED_MEDIA_TYPE")) || (data295 === "OBJECTS_UNAVAILABLE")) || (data295 === "QUEUE_FULL")) || (data295 === "TURN_NOT_QUEUED")) || (data295 === "TURN_STOPPED")) || (data295 === "TURN_TIMED_OUT")) || (data295 === "OUTPUT_INVALID")) || (data295 === "AGENT_NOT_FOUND")) || (data295 === "AGENT_UNAVAILABLE")) || (data295 === "AGENT_FAILED")) || (data295 === "UPSTREAM_TIMEOUT")) || (data295 === "GATEWAY_RESTARTED")) || (data295 === "INSUFFICIENT_CREDITS")) || (data295 === "BUDGET_EXCEEDED")) || (data295 === "ROOM_NOT_FOUND")) || (data295 === "ROOM_EXISTS")) || (data295 === "ROOM_FULL")) || (data295 === "JOIN_DENIED")) || (data295 === "EVENT_NOT_ALLOWED")) || (data295 === "VALIDATION_FAILED")) || (data295 === "MEMBER_NOT_FOUND")) || (data295 === "LAST_OWNER")) || (data295 === "TENANT_SUSPENDED")) || (data295 === "TENANT_ARCHIVED")) || (data295 === "NOT_FOUND")) || (data295 === "CONFLICT")) || (data295 === "VERSION_CONFLICT")) || (data295 === "PRECONDITION_FAILED")) || (data295 === "INTEGRATION_NOT_CONNECTED")) || (data295 === "INTEGRATION_REFUSED")) || (data295 === "INTEGRATION_UNAVAILABLE")) || (data295 === "CONFIG_UNAVAILABLE")) || (data295 === "COMPACTED")) || (data295 === "SLOW_CONSUMER")) || (data295 === "SHUTTING_DOWN")) || (data295 === "OWNER_UNAVAILABLE")) || (data295 === "OUTCOME_UNKNOWN")) || (data295 === "INTERNAL"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema_5696378187a1.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid163 = _errs634 === errors;
+var valid163 = _errs633 === errors;
 }
 else {
 var valid163 = true;
@@ -15893,16 +15891,28 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs629 === errors;
+var valid0 = _errs628 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.cancelled"] !== undefined){
-const _errs637 = errors;
+const _errs636 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.cancelled"], {instancePath:instancePath+"/automation_run.cancelled",parentData:data,parentDataProperty:"automation_run.cancelled",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs636 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["export.created"] !== undefined){
+const _errs637 = errors;
+if(!(validate_type_NewExport(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
+vErrors = vErrors === null ? validate_type_NewExport.errors : vErrors.concat(validate_type_NewExport.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs637 === errors;
@@ -15911,10 +15921,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["export.created"] !== undefined){
+if(data["export.completed"] !== undefined){
 const _errs638 = errors;
-if(!(validate_type_NewExport(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
-vErrors = vErrors === null ? validate_type_NewExport.errors : vErrors.concat(validate_type_NewExport.errors);
+if(!(validate_type_TransferEntryData(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
+vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs638 === errors;
@@ -15923,11 +15933,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["export.completed"] !== undefined){
+if(data["export.failed"] !== undefined){
+let data299 = data["export.failed"];
 const _errs639 = errors;
-if(!(validate_type_TransferEntryData(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
-vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
-errors = vErrors.length;
+if(errors === _errs639){
+if(!(data299 && typeof data299 == "object" && !Array.isArray(data299))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs639 === errors;
 }
@@ -15935,42 +15948,27 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["export.failed"] !== undefined){
-let data300 = data["export.failed"];
-const _errs640 = errors;
-if(errors === _errs640){
-if(!(data300 && typeof data300 == "object" && !Array.isArray(data300))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs640 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
 if(data["import.created"] !== undefined){
-let data301 = data["import.created"];
-const _errs642 = errors;
-if(errors === _errs642){
-if(data301 && typeof data301 == "object" && !Array.isArray(data301)){
+let data300 = data["import.created"];
+const _errs641 = errors;
+if(errors === _errs641){
+if(data300 && typeof data300 == "object" && !Array.isArray(data300)){
 let missing71;
-if(((data301.fileId === undefined) && (missing71 = "fileId")) || ((data301.dryRun === undefined) && (missing71 = "dryRun"))){
+if(((data300.fileId === undefined) && (missing71 = "fileId")) || ((data300.dryRun === undefined) && (missing71 = "dryRun"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing71},message:"must have required property '"+missing71+"'"}];
 return false;
 }
 else {
-if(data301.fileId !== undefined){
-let data302 = data301.fileId;
+if(data300.fileId !== undefined){
+let data301 = data300.fileId;
+const _errs643 = errors;
 const _errs644 = errors;
-const _errs645 = errors;
-if(typeof data302 === "string"){
-func_223810ecdb56(data302, data301, "fileId");
+if(typeof data301 === "string"){
+func_223810ecdb56(data301, data300, "fileId");
 }
-if(errors === _errs645){
-if(typeof data302 === "string"){
-if(!pattern_7048d6116204.test(data302)){
+if(errors === _errs644){
+if(typeof data301 === "string"){
+if(!pattern_7048d6116204.test(data301)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15980,19 +15978,19 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created
 return false;
 }
 }
-var valid166 = _errs644 === errors;
+var valid166 = _errs643 === errors;
 }
 else {
 var valid166 = true;
 }
 if(valid166){
-if(data301.dryRun !== undefined){
-const _errs647 = errors;
-if(typeof data301.dryRun !== "boolean"){
+if(data300.dryRun !== undefined){
+const _errs646 = errors;
+if(typeof data300.dryRun !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/dryRun",schemaPath:"#/properties/import.created/properties/dryRun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid166 = _errs647 === errors;
+var valid166 = _errs646 === errors;
 }
 else {
 var valid166 = true;
@@ -16005,34 +16003,34 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created
 return false;
 }
 }
-var valid0 = _errs642 === errors;
+var valid0 = _errs641 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.completed"] !== undefined){
-const _errs649 = errors;
+const _errs648 = errors;
 if(!(validate_type_TransferEntryData(data["import.completed"], {instancePath:instancePath+"/import.completed",parentData:data,parentDataProperty:"import.completed",rootData}))){
 vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs649 === errors;
+var valid0 = _errs648 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.failed"] !== undefined){
-let data305 = data["import.failed"];
-const _errs650 = errors;
-if(errors === _errs650){
-if(!(data305 && typeof data305 == "object" && !Array.isArray(data305))){
+let data304 = data["import.failed"];
+const _errs649 = errors;
+if(errors === _errs649){
+if(!(data304 && typeof data304 == "object" && !Array.isArray(data304))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.failed",schemaPath:"#/properties/import.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs650 === errors;
+var valid0 = _errs649 === errors;
 }
 else {
 var valid0 = true;

@@ -29,6 +29,8 @@ export const SCALARS = {
    * name or task, and `{id}` the first 8 characters of its ID.
    */
   BranchPattern: { minLength: 1, maxLength: 100 },
+  /** Name of a check of a pull request. */
+  CheckName: { maxLength: 1000 },
   /** Event ID chosen by the sender, to make a retry safe. Within `roomRetention`, a room takes one event of a sender for each value. */
   ClientEventId: { pattern: "^[ -~]*$", minLength: 1, maxLength: 64 },
   /** ID by which an application is registered at an issuer. */

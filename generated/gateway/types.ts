@@ -2256,10 +2256,13 @@ export interface ChangesRestored {
   userId: UserId;
 }
 
+/** Name of a check of a pull request. */
+export type CheckName = string;
+
 /** Request body for running checks again. */
 export interface CheckSelection {
   /** Names of the checks. By default all that have `canRerun`. */
-  names?: string[];
+  names?: CheckName[];
 }
 
 /** State of the repository in a session's workspace. */
@@ -5666,8 +5669,8 @@ export interface JournalData {
     /** Number of the pull request within its repository. */
     number: number;
     commit: GitObjectId;
-    /** Names of the checks. */
-    names: string[];
+    /** Number of the checks. */
+    checks: Count;
   };
   /** A member has deleted the branch of the session's merged pull request. */
   "pull_request.branch_deleted": {

@@ -181,12 +181,16 @@ model ReviewerSelection {
   reviewers: ReviewerName[];
 }
 
+/** Name of a check of a pull request. */
+@maxLength(1000)
+scalar CheckName extends string;
+
 /** Request body for running checks again. */
 model CheckSelection {
   /** Names of the checks. By default all that have `canRerun`. */
   @minItems(1)
   @maxItems(1000)
-  names?: string[];
+  names?: CheckName[];
 }
 
 @route("/api/v1/sessions/{sessionId}")
@@ -475,6 +479,7 @@ model PullRequestEntries {
     ...OfPullRequest;
 
     /** People and teams that were asked. */
+    @maxItems(15)
     reviewers: ReviewerName[];
   };
 
@@ -484,8 +489,8 @@ model PullRequestEntries {
 
     commit: GitObjectId;
 
-    /** Names of the checks. */
-    names: string[];
+    /** Number of the checks. */
+    checks: Count;
   };
 
   /** A member has deleted the branch of the session's merged pull request. */

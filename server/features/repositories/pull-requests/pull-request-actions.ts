@@ -110,7 +110,7 @@ export async function rerunChecks({ host, current, reread, audit }: Change, name
       const isUnchanged = after.checks.some((check) => check.canRerun && ids.includes(checkId(after, check)));
       return !isUnchanged && [undefined, problem].includes(after.checksProblem);
     });
-    await audit("pull_request.checks_restarted", { number, commit, names: group.map(({ name }) => name) });
+    await audit("pull_request.checks_restarted", { number, commit, checks: group.length });
   }
 }
 

@@ -82,6 +82,7 @@ from .types import (
     CatchUpPolicy,
     ChangedFile,
     ChangedFilePage,
+    CheckName,
     Checkout,
     ClientEventId,
     ClientId,
@@ -4885,7 +4886,7 @@ class SyncSessionPullRequestsOperations:
         *,
         session_id: SessionId,
         idempotency_key: Optional[str] = None,
-        names: Optional[Sequence[str]] = None,
+        names: Optional[Sequence[CheckName]] = None,
     ) -> SessionPullRequest:
         """Runs failed or cancelled checks of the session's pull request again. Fails with `INVALID_STATE` if a named check lacks `canRerun`,
         if no check has it, if the pull request is not open, or if the server does not show the new run.

@@ -4629,11 +4629,14 @@ ChangedFilePage = TypedDict(
 )
 """A page of the files that differ between two trees, sorted by path."""
 
+CheckName: TypeAlias = str
+"""Name of a check of a pull request."""
+
 
 class CheckSelection(TypedDict):
     """Request body for running checks again."""
 
-    names: NotRequired[list[str]]
+    names: NotRequired[list[CheckName]]
     """Names of the checks. By default all that have `canRerun`."""
 
 
