@@ -1,4 +1,4 @@
-import { z } from "zod";
+import type { z } from "zod";
 import { GatewayError, invalidField } from "../../../../core/request/gateway-error.ts";
 import { safeMessage } from "../../../../core/security/error-message.ts";
 import { HostNotPermittedError, restrictedFetch } from "../../../../core/security/restricted-fetch.ts";
@@ -14,6 +14,10 @@ const BOUNDS = { timeoutMs: 15_000, maxBytes: 8 * 1024 * 1024 };
 /** Time to wait if a host limits requests without saying how long, and the maximum that it can ask for, in s. */
 const DEFAULT_WAIT_S = 60;
 const MAX_WAIT_S = 3600;
+
+type Parser<Answer> = Pick<z.ZodType<Answer>, "safeParse">;
+/** Like `z.unknown()`, which would load zod at the start of the gateway. */
+const ANY_ANSWER: Parser<unknown> = { safeParse: (data) => ({ success: true, data }) };
 
 export interface HostApiOptions {
   /** Name of the service in messages. */
@@ -48,7 +52,7 @@ export class HostApi {
 
   /** Sends a change whose result the caller reads back. */
   async change(method: string, url: string, body?: object): Promise<void> {
-    await this.#send(z.unknown(), method, url, body);
+    await this.#send(ANY_ANSWER, method, url, body);
   }
 
   /** Reads all pages of a list. @param url has a query, to which `page` is added */
@@ -70,7 +74,7 @@ export class HostApi {
     return this.#withoutToken(await response.text());
   }
 
-  async #send<Answer>(schema: z.ZodType<Answer>, method: string, url: string, body?: object) {
+  async #send<Answer>(schema: Parser<Answer>, method: string, url: string, body?: object) {
     const { service } = this.#options;
     const headers = { accept: "application/json", ...(body && { "content-type": "application/json" }) };
     const response = await this.#authorized((authorization) =>
