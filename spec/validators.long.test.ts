@@ -67,6 +67,8 @@ const GATEWAY_DEFAULTS: [string, string, unknown][] = [
   ["NewDiscard", "ignoreWhitespace", false],
   ["NewUndo", "overwrite", false],
   ["NewPush", "pushBack", false],
+  ["PullRequestMerge", "auto", false],
+  ["ThreadReply", "resolve", false],
   ["AcpPromptMeta", "whenBusy", "reject"],
   ["NotificationSettings", "channels", {}],
   ["NotificationSettings", "timeZone", "UTC"],

@@ -80,17 +80,23 @@ testWith("GITEA")(
     expect(await status()).toMatchObject({ message: "It needs an approval.", autoMerge: "available" });
     // More events than fit on a page of the timeline.
     for (let count = 0; count < 50; count++) await call("POST", `${REPOSITORY}/issues/1/comments`, { body: `Note ${count}` });
-    await host.enableAutoMerge(await current());
-    expect((await status()).autoMerge).toBe("enabled");
     await add("newer", "main");
     await review("APPROVED");
+    // Gitea notices the new base in the background, and would merge until then. The wrong commit prevents that.
+    await expect.poll(async () => admin.merge({ ...(await current()), commit: "0".repeat(40) }).catch(String)).toContain("behind");
+    // It rejects the request while it looks for conflicts.
+    const schedule = () => expect.poll(async () => host.enableAutoMerge(await current()).catch(String)).toBeUndefined();
+    await schedule();
+    expect((await status()).autoMerge).toBe("enabled");
     await expect.poll(() => status()).toMatchObject({ blocker: "behind", message: expect.stringContaining("probably") });
+    await host.cancelAutoMerge(1);
     const { commit: outdated } = await current();
     await call("POST", `${REPOSITORY}/pulls/1/update`);
     await expect.poll(() => host.branchCommit(BRANCH)).not.toBe(outdated);
     const { commit } = await current();
     // Gitea moves the ref of the pull request in the background, and no longer does so after the merge.
     await expect.poll(() => call("GET", `${REPOSITORY}/git/refs/pull/1/head`)).toContain(commit);
+    await schedule();
     const pass = () => call("POST", `${REPOSITORY}/statuses/${commit}`, { context: "test", state: "success" });
     // Gitea does not merge for a status that arrives while it looks for conflicts.
     await expect.poll(() => pass().then(() => host.read(1)), { interval: 1000 }).toMatchObject({ state: "merged" });
