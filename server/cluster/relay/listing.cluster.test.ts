@@ -17,6 +17,8 @@ test.each([
     await client.runTurn(id, "Hello");
     ids.push(id);
   }
+  // A search waits only briefly for its index, and then reports an incomplete result.
+  await expect.poll(async () => JSON.parse(await textOf(gateways[0], "GET", `${list}limit=1`)).complete).not.toBe(false);
   const listed: string[] = [];
   for (let query = "", pages = 0; pages === 0 || query !== ""; pages++) {
     const { items, nextCursor } = JSON.parse(await textOf(gateways[pages % 2 === 0 ? 0 : 1], "GET", `${list}limit=2${query}`));
