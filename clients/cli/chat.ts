@@ -86,10 +86,11 @@ async function enter(client: DiminuendoClient, options: ChatOptions): Promise<Jo
     ...(settings === undefined ? {} : { settings }),
     ...readMcpConfig(options.mcpConfig),
   };
-  // Lets the agent start while the person types the first task. The creation reports what is wrong with the request.
-  if (process.stdin.isTTY) await rest.preparedSession.prepare({ body }).catch(() => undefined);
+  // Lets the set-up run and the agent start while the person types. The creation reports what is wrong with the request.
+  if (process.stdin.isTTY) await rest.preparedSession.prepare({ body: { ...body, prepareSetup: true } }).catch(() => undefined);
   const { session } = await client.createSession(body);
-  return client.join(session.id);
+  // The set-up command of a prepared session may have failed already.
+  return client.join(session.id, process.stdin.isTTY ? { afterSeq: 0 } : {});
 }
 
 async function talk(

@@ -406,7 +406,8 @@ func (s *SessionsService) Fork(ctx context.Context, sessionID string, body Fork,
 type PreparedSessionService struct{ client *Client }
 
 // Prepare prepares the session that the caller is about to create. Call it while a person types the first task. The server may clone the
-// repository and start the agent in the background, but runs no program of the repository. Fails as creating the session would.
+// repository and start the agent in the background, but runs no program of the repository unless `prepareSetup` is true. Fails as
+// creating the session would.
 //
 // A user has one prepared session, which nobody can see. A request with the same fields keeps it for another `preparedSessionLifetime`,
 // and one with other fields replaces it. The user's next new session with the same fields takes it over, unless the repository or the

@@ -337,6 +337,10 @@ export const MCP_TOOLS: readonly McpTool[] = [
               "pattern": "^[A-Za-z0-9][A-Za-z0-9_-]*$"
             },
             "maxItems": 20
+          },
+          "prepareSetup": {
+            "description": "If true, preparing the session may also run the saved set-up command of its repository. Its effects outside of the workspace remain if\nthe session is discarded, and it may see a provisional name of the branch. Creating a session ignores this field.",
+            "type": "boolean"
           }
         },
         "required": [],
@@ -1025,6 +1029,10 @@ export const MCP_TOOLS: readonly McpTool[] = [
               "pattern": "^[A-Za-z0-9][A-Za-z0-9_-]*$"
             },
             "maxItems": 20
+          },
+          "prepareSetup": {
+            "description": "If true, preparing the session may also run the saved set-up command of its repository. Its effects outside of the workspace remain if\nthe session is discarded, and it may see a provisional name of the branch. Creating a session ignores this field.",
+            "type": "boolean"
           },
           "whenBusy": {
             "description": "Behaviour if another turn is running or queued: fail with `TURN_IN_PROGRESS`, queue the turn, or stop the running turn and\nrun this one next.",

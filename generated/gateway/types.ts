@@ -7104,6 +7104,11 @@ export interface NewSession {
    * with `INVALID_MESSAGE` if one of them does not exist, or if the agent cannot use it.
    */
   mcpServerNames?: McpServerName[];
+  /**
+   * If true, preparing the session may also run the saved set-up command of its repository. Its effects outside of the workspace remain if
+   * the session is discarded, and it may see a provisional name of the branch. Creating a session ignores this field.
+   */
+  prepareSetup?: boolean;
 }
 
 /** Request body for opening a preview. It has either `port` or `path`. */
@@ -11350,6 +11355,11 @@ export interface TurnRequest {
    * with `INVALID_MESSAGE` if one of them does not exist, or if the agent cannot use it.
    */
   mcpServerNames?: McpServerName[];
+  /**
+   * If true, preparing the session may also run the saved set-up command of its repository. Its effects outside of the workspace remain if
+   * the session is discarded, and it may see a provisional name of the branch. Creating a session ignores this field.
+   */
+  prepareSetup?: boolean;
   /**
    * Behaviour if another turn is running or queued: fail with `TURN_IN_PROGRESS`, queue the turn, or stop the running turn and
    * run this one next.

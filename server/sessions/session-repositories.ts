@@ -52,8 +52,12 @@ export interface PreparedRepositories {
   stateOf(tenantId: string, session: Pick<SessionRecord, "source" | "repository">): Promise<string | null>;
   /** Stores the uncommitted files that the session begins with, if any. @throws GatewayError */
   keepUncommitted(session: SessionRuntime): Promise<void>;
-  /** Clones the repository, if there is one. Resolves with whether the agent can then start without running a program of it. */
-  clone(session: SessionRuntime): Promise<boolean>;
+  /**
+   * Clones the repository, if there is one. Resolves with whether the agent can then start without running a program of it.
+   *
+   * @param runsSetup whether its set-up command may run nevertheless
+   */
+  clone(session: SessionRuntime, runsSetup: boolean): Promise<boolean>;
   /** Renames the session's branch in its record and its clone, which may still be running. @throws GitError */
   renameBranch(session: SessionRuntime, name: string): Promise<void>;
 }

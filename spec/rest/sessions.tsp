@@ -66,6 +66,12 @@ model NewSession {
   instructions?: SessionInstructions;
 
   ...NewSessionMcpServers;
+
+  /**
+   * If true, preparing the session may also run the saved set-up command of its repository. Its effects outside of the workspace remain if
+   * the session is discarded, and it may see a provisional name of the branch. Creating a session ignores this field.
+   */
+  prepareSetup?: boolean;
 }
 
 /** Request body for changing a session. Omitted fields stay unchanged. */

@@ -1,24 +1,25 @@
-import { readdir, writeFile } from "node:fs/promises";
+import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import type { Session } from "../../../generated/gateway/types.ts";
 import { readRows, registryPath } from "../../test/fixtures/disk-state.ts";
 import { commitFiles, createRepository, registerRepository } from "../../test/fixtures/git-repository.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { startClones } from "./clones/testing/test-clones.ts";
 import { WorkspaceFiller } from "./clones/workspace-filler.ts";
 
-async function startPreparing() {
+async function startPreparing(settings: { setupCommand?: string } = {}) {
   const { gateway, shell } = await startClones();
   const folder = await createRepository({ ".gitignore": ".env\n" });
   await writeFile(join(folder, ".env"), "1");
-  const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: folder, copyFiles: [".env"] });
+  const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: folder, copyFiles: [".env"], ...settings });
   const body = { agentType: "shell", source: { repositoryId } };
   const call = (method: string, path: string, given?: object) => gateway.request(method, `/api/v1/${path}`, given && { body: given });
   const rows = (sql: string) => readRows<{ id: string; status: string }>(registryPath(gateway.dataDir, gateway.tenantId("dev")), sql);
   const hidden = (condition = "TRUE") => rows(`SELECT id, status FROM sessions WHERE is_copying = 1 AND ${condition}`);
-  const prepare = async (condition: string) => {
+  const prepare = async (condition: string, fields = {}) => {
     await expect.poll(() => hidden()).toEqual([]);
-    expect((await call("PUT", "prepared-session", body)).status).toBe(204);
+    expect((await call("PUT", "prepared-session", { ...body, ...fields })).status).toBe(204);
     await expect.poll(() => hidden(condition)).toHaveLength(1);
     return hidden()[0]?.id;
   };
@@ -62,4 +63,36 @@ test("a new session takes over a clone that is still running, which gets its bra
   released.resolve();
   expect(await shell(session.id, "git branch --show-current")).toBe(session.source?.branch);
   expect(spy).toHaveBeenCalledOnce();
+});
+
+/** Prepares with a set-up command that records its process ID, and fails once it is released. */
+async function startSetup() {
+  const place = await temporaryFolder();
+  const setupCommand = `echo $$ >> ${place}/runs; until test -e ${place}/released; do sleep 0.05; done; exit 3`;
+  const runs = async () => (await readFile(join(place, "runs"), "utf8").catch(() => "")).match(/\d+/g)?.map(Number) ?? [];
+  return { ...(await startPreparing({ setupCommand })), runs, release: () => writeFile(join(place, "released"), "") };
+}
+
+test.each(["running", "failed"])("a set-up command that is %s at the creation runs once, and the session has its result", async (state) => {
+  const { shell, call, prepare, create, runs, release } = await startSetup();
+  if (state === "failed") await release();
+  const id = await prepare(state === "failed" ? "status = 'ready'" : "TRUE", { prepareSetup: true });
+  await expect.poll(runs).toHaveLength(1);
+  const session = await create();
+  const [branch] = await Promise.all([shell(session.id, "git branch --show-current"), release()]);
+  expect([session.id, branch, (await runs()).length]).toEqual([id, session.source?.branch, 1]);
+  expect(await (await call("GET", `sessions/${id}/events`)).text()).toMatch(/"process\.exited"[^}]*"exitCode":3/);
+});
+
+test("a set-up command runs early only on request, and ends with its prepared session", async () => {
+  const { gateway, call, prepare, create, runs } = await startSetup();
+  const unasked = await prepare("source ->> 'state' = 'ready'");
+  expect(await create()).toMatchObject({ id: unasked, status: "inactive" });
+  const id = await prepare("TRUE", { prepareSetup: true });
+  await expect.poll(runs).toHaveLength(1);
+  await call("DELETE", "prepared-session");
+  await expect.poll(() => readdir(join(gateway.dataDir, "sessions"))).not.toContain(id);
+  const [pid, ...others] = await runs();
+  expect(others).toEqual([]);
+  expect(() => process.kill(Number(pid), 0)).toThrow("ESRCH");
 });

@@ -61,11 +61,11 @@ export class PreparedClones implements PreparedRepositories {
     if (source?.includeUncommitted) await session.besideTurns(() => this.#options.clones.keepUncommitted(session.log.tenantId, id, source));
   }
 
-  async clone({ record: { id, source, repository }, log: { tenantId }, deletion }: SessionRuntime): Promise<boolean> {
+  async clone({ record: { id, source, repository }, log: { tenantId }, deletion }: SessionRuntime, runsSetup: boolean): Promise<boolean> {
     const { storage, queue } = this.#options;
     if ((source ?? repository) === null) return true;
     if (deletion !== null || (await queue.run(tenantId, id, true)) !== null) return false;
-    return (await readSetup(storage.layout, id)) === null && !(await namesPrograms(storage.layout.workspace(id)));
+    return (runsSetup || (await readSetup(storage.layout, id)) === null) && !(await namesPrograms(storage.layout.workspace(id)));
   }
 
   renameBranch({ record, log }: SessionRuntime, name: string): Promise<void> {

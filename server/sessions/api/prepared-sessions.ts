@@ -57,6 +57,8 @@ interface Draft {
 interface Preparation {
   readonly call: SessionCall;
   readonly plan: SessionPlan;
+  /** Whether the set-up command may run. */
+  readonly runsSetup: boolean;
   readonly expiry: NodeJS.Timeout;
   /** Resolves with null if nothing was prepared. */
   readonly draft: Promise<Draft | null>;
@@ -123,16 +125,18 @@ export class PreparedSessions {
   }
 
   /** Prepares a session in the background, or keeps the caller's if it has the same plan. */
-  prepare(call: SessionCall, plan: SessionPlan): void {
+  prepare(call: SessionCall, plan: SessionPlan, runsSetup: boolean): void {
     const owner = ownerOf(call);
     const former = this.#preparations.get(owner);
-    if (former !== undefined && isSameStart(former.plan, plan)) return void former.expiry.refresh();
+    if (former?.runsSetup === runsSetup && isSameStart(former.plan, plan)) return void former.expiry.refresh();
     this.discard(call);
     if (this.#preparations.size >= MAX_PREPARED || this.#options.gateways.isDraining) return;
     const expiry = setTimeout(() => this.discard(call), LIMITS.preparedSessionLifetime).unref();
     const isWanted = () => this.#preparations.get(owner)?.expiry === expiry;
-    const draft = this.#work.run(owner, async () => (isWanted() ? this.#build(call, plan) : null)).catch(this.#failed(call, null));
-    this.#preparations.set(owner, { call, plan, expiry, draft });
+    const draft = this.#work
+      .run(owner, async () => (isWanted() ? this.#build(call, plan, runsSetup) : null))
+      .catch(this.#failed(call, null));
+    this.#preparations.set(owner, { call, plan, runsSetup, expiry, draft });
   }
 
   /** Removes the caller's prepared session in the background. */
@@ -175,12 +179,13 @@ export class PreparedSessions {
     return canRun({ role: config.role, labels: config.workerLabels }, (await demandOf(tenantId, session)).labels);
   }
 
-  async #build(call: SessionCall, plan: SessionPlan): Promise<Draft | null> {
+  async #build(call: SessionCall, plan: SessionPlan, runsSetup: boolean): Promise<Draft | null> {
     const { storage, directory, catalogues, clones } = this.#options;
     const { tenantId } = call.membership;
     const { agentType, source, repository } = plan.session;
-    // Other agents start at once, or at a cost. MCP servers are stored with the creation.
-    const startsAgent = (await catalogues.of(tenantId, agentType)).entries.get(agentType)?.runtime === "acp" && !plan.hasServers;
+    const runtime = (await catalogues.of(tenantId, agentType)).entries.get(agentType)?.runtime;
+    // Other agents start at a cost, or at once except for the set-up command. MCP servers are stored with the creation.
+    const startsAgent = (runtime === "acp" || (runtime === "ensemble" && runsSetup && source !== null)) && !plan.hasServers;
     if (!startsAgent && (source ?? repository) === null) return null;
     if (!(await this.#canRun(tenantId, plan.session))) return null;
     const [entry] = await storage.query<{ newest: number | null }>({ kind: "registry", tenantId }, NEWEST_ENTRY, []);
@@ -201,9 +206,9 @@ export class PreparedSessions {
     const stored = Promise.all([session.log.whenPersisted(), clones.keepUncommitted(session)]);
     const isStored = stored.then(() => true, this.#failed(call, false));
     const start = async () => {
-      const mayStart = (await isStored) && (await clones.clone(session)) && startsAgent && this.#options.agentLimit.hasRoom;
+      const mayStart = (await isStored) && (await clones.clone(session, runsSetup)) && startsAgent && this.#options.agentLimit.hasRoom;
       // If it has been created meanwhile, it may have left the memory.
-      if (mayStart) await (await directory.find(tenantId, id)).agent.activate();
+      if (mayStart) (await directory.find(tenantId, id)).agent.startAhead();
     };
     start().catch(this.#failed(call, undefined));
     return { session, sequence: entry?.newest ?? 0, state, isStored };

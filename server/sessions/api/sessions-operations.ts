@@ -192,7 +192,8 @@ export class PreparedSessionOperations implements rest.PreparedSessionOperations
 
   async prepare({ body }: rest.PreparedSessionPrepareInput, call: SessionCall) {
     await this.#prepared.route(call);
-    this.#prepared.prepare(call, await this.#sessions.plan(body, call, undefined, (session) => this.#prepared.place(call, session)));
+    const plan = await this.#sessions.plan(body, call, undefined, (session) => this.#prepared.place(call, session));
+    this.#prepared.prepare(call, plan, body.prepareSetup === true);
     return { status: 204 } as const;
   }
 

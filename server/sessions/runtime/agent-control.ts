@@ -48,6 +48,13 @@ export class AgentControl {
     }
   }
 
+  /** Starts the agent for a turn that is expected. Stopping that turn abandons the start, and with it the set-up command. */
+  startAhead(): void {
+    this.#options.log.assertNotStalled();
+    this.#options.assertPlaced();
+    this.#options.loop.dispatch({ kind: "activate", isAhead: true });
+  }
+
   /**
    * Changes settings of the agent, starting the agent if necessary. Resolves when the changes are committed. Changes nothing if one of
    * them is invalid.

@@ -30,6 +30,11 @@ test("the agent of a prepared session starts no turn", () => {
   expect(play(...started, { kind: "prepared", isPrepared: false }, activity).events[0]?.type).toBe("turn_started");
 });
 
+test("stopping a turn abandons a start that began ahead of it", () => {
+  const { effects } = play({ kind: "activate", isAhead: true }, { kind: "accepted", turn: TURN }, { kind: "stop", userId: "ann" });
+  expect(effects).toContainEqual({ kind: "abandon" });
+});
+
 test("text of a steer message before the agent is ready is added to the prompt", () => {
   const { effects } = play({ kind: "accepted", turn: TURN }, { kind: "steer", content: "Softly.", userId: "ann" }, { kind: "activated" });
   expect(effects).toEqual([{ kind: "prompt", turn: { ...TURN, text: "Mend it.\n\nSoftly." } }]);

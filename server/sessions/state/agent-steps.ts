@@ -44,11 +44,11 @@ export function startUnpromptedTurn(
   promptActive(builder);
 }
 
-/** Starts the agent on request, independently of any turn. */
-export function activate(builder: StepBuilder): void {
+/** Starts the agent on request, independently of any turn. @param isAhead whether the start belongs to the next turn instead */
+export function activate(builder: StepBuilder, isAhead = false): void {
   if (builder.state.closing !== null) return;
   if (isDown(builder.state)) startAgent(builder);
-  if (builder.state.status === "activating") builder.set({ isAgentWanted: true });
+  if (builder.state.status === "activating" && !isAhead) builder.set({ isAgentWanted: true });
 }
 
 /** Progress of the start of an agent. */

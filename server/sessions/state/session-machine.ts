@@ -73,7 +73,7 @@ export type Input =
   /** The agent reported how much of its subscription is used. */
   | { readonly kind: "limits"; readonly limits: readonly UsageLimit[] }
   /** Start the agent, independently of any turn. */
-  | { readonly kind: "activate" }
+  | { readonly kind: "activate"; readonly isAhead?: boolean }
   /** The agent is still starting. `output` is what its program has written since the last `starting`. */
   | ({ readonly kind: "starting" } & StartReport)
   | { readonly kind: "activated" }
@@ -171,7 +171,7 @@ function apply(builder: StepBuilder, input: Input, now: number, context: PauseCo
     case "limits":
       break;
     case "activate":
-      activate(builder);
+      activate(builder, input.isAhead);
       break;
     case "starting":
       reportStart(builder, input);

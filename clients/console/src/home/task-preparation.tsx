@@ -64,7 +64,7 @@ async function prepare(body: TaskOptions): Promise<void> {
   const options = JSON.stringify(body);
   if (sent?.options === options && Date.now() - sent.time < RENEW_MS) return;
   sent = { options, time: Date.now() };
-  await preparedSession.prepare({ body });
+  await preparedSession.prepare({ body: { ...body, prepareSetup: true } });
 }
 
 async function discard(): Promise<void> {

@@ -805,6 +805,7 @@ class SyncSessionsOperations:
         instructions: Optional[SessionInstructions] = None,
         mcp_servers: Optional[Mapping[str, McpServerConfig]] = None,
         mcp_server_names: Optional[Sequence[McpServerName]] = None,
+        prepare_setup: Optional[bool] = None,
     ) -> Versioned[Session]:
         """Creates a session. Its agent starts with the first turn, unless the session was prepared. Fails with `AGENT_NOT_FOUND` if the agent type is unknown.
 
@@ -832,6 +833,8 @@ class SyncSessionsOperations:
           `INVALID_MESSAGE` if the agent cannot use one of them.
         - mcp_server_names: Names of the tenant's MCP servers that the session has, in addition to `mcpServers`. Requires the permission `session:write`. Fails
           with `INVALID_MESSAGE` if one of them does not exist, or if the agent cannot use it.
+        - prepare_setup: If true, preparing the session may also run the saved set-up command of its repository. Its effects outside of the workspace remain if
+          the session is discarded, and it may see a provisional name of the branch. Creating a session ignores this field.
         """
         request = Request(
             "POST",
@@ -858,6 +861,7 @@ class SyncSessionsOperations:
                     "instructions": instructions,
                     "mcpServers": mcp_servers,
                     "mcpServerNames": mcp_server_names,
+                    "prepareSetup": prepare_setup,
                 },
                 {
                     "repository": repository,
@@ -1600,9 +1604,11 @@ class SyncPreparedSessionOperations:
         instructions: Optional[SessionInstructions] = None,
         mcp_servers: Optional[Mapping[str, McpServerConfig]] = None,
         mcp_server_names: Optional[Sequence[McpServerName]] = None,
+        prepare_setup: Optional[bool] = None,
     ) -> None:
         """Prepares the session that the caller is about to create. Call it while a person types the first task. The server may clone the
-        repository and start the agent in the background, but runs no program of the repository. Fails as creating the session would.
+        repository and start the agent in the background, but runs no program of the repository unless `prepareSetup` is true. Fails as
+        creating the session would.
 
         A user has one prepared session, which nobody can see. A request with the same fields keeps it for another `preparedSessionLifetime`,
         and one with other fields replaces it. The user's next new session with the same fields takes it over, unless the repository or the
@@ -1630,6 +1636,8 @@ class SyncPreparedSessionOperations:
           `INVALID_MESSAGE` if the agent cannot use one of them.
         - mcp_server_names: Names of the tenant's MCP servers that the session has, in addition to `mcpServers`. Requires the permission `session:write`. Fails
           with `INVALID_MESSAGE` if one of them does not exist, or if the agent cannot use it.
+        - prepare_setup: If true, preparing the session may also run the saved set-up command of its repository. Its effects outside of the workspace remain if
+          the session is discarded, and it may see a provisional name of the branch. Creating a session ignores this field.
         """
         request = Request(
             "PUT",
@@ -1649,6 +1657,7 @@ class SyncPreparedSessionOperations:
                     "instructions": instructions,
                     "mcpServers": mcp_servers,
                     "mcpServerNames": mcp_server_names,
+                    "prepareSetup": prepare_setup,
                 },
                 {
                     "repository": repository,
@@ -1693,6 +1702,7 @@ class SyncTurnsOperations:
         instructions: Optional[SessionInstructions] = None,
         mcp_servers: Optional[Mapping[str, McpServerConfig]] = None,
         mcp_server_names: Optional[Sequence[McpServerName]] = None,
+        prepare_setup: Optional[bool] = None,
         when_busy: Optional[Literal["reject", "queue", "interrupt"]] = None,
         attachments: Optional[Sequence[Attachment]] = None,
         output_schema: Optional[Mapping[str, Any]] = None,
@@ -1738,6 +1748,8 @@ class SyncTurnsOperations:
           `INVALID_MESSAGE` if the agent cannot use one of them.
         - mcp_server_names: Names of the tenant's MCP servers that the session has, in addition to `mcpServers`. Requires the permission `session:write`. Fails
           with `INVALID_MESSAGE` if one of them does not exist, or if the agent cannot use it.
+        - prepare_setup: If true, preparing the session may also run the saved set-up command of its repository. Its effects outside of the workspace remain if
+          the session is discarded, and it may see a provisional name of the branch. Creating a session ignores this field.
         - when_busy: Behaviour if another turn is running or queued: fail with `TURN_IN_PROGRESS`, queue the turn, or stop the running turn and
           run this one next.
         - attachments: Files sent with the text.
@@ -1783,6 +1795,7 @@ class SyncTurnsOperations:
                     "instructions": instructions,
                     "mcpServers": mcp_servers,
                     "mcpServerNames": mcp_server_names,
+                    "prepareSetup": prepare_setup,
                     "whenBusy": when_busy,
                     "attachments": attachments,
                     "outputSchema": output_schema,
@@ -1819,6 +1832,7 @@ class SyncTurnsOperations:
         instructions: Optional[SessionInstructions] = None,
         mcp_servers: Optional[Mapping[str, McpServerConfig]] = None,
         mcp_server_names: Optional[Sequence[McpServerName]] = None,
+        prepare_setup: Optional[bool] = None,
         when_busy: Optional[Literal["reject", "queue", "interrupt"]] = None,
         attachments: Optional[Sequence[Attachment]] = None,
         max_corrections: Optional[int] = None,
@@ -1847,6 +1861,7 @@ class SyncTurnsOperations:
             instructions=instructions,
             mcp_servers=mcp_servers,
             mcp_server_names=mcp_server_names,
+            prepare_setup=prepare_setup,
             when_busy=when_busy,
             attachments=attachments,
             max_corrections=max_corrections,

@@ -25,6 +25,8 @@ import java.util.Map;
  * {@code INVALID_MESSAGE} if the agent cannot use one of them. Optional.
  * @param mcpServerNames Names of the tenant's MCP servers that the session has, in addition to {@code mcpServers}. Requires the permission {@code session:write}. Fails
  * with {@code INVALID_MESSAGE} if one of them does not exist, or if the agent cannot use it. Optional.
+ * @param prepareSetup If true, preparing the session may also run the saved set-up command of its repository. Its effects outside of the workspace remain if
+ * the session is discarded, and it may see a provisional name of the branch. Creating a session ignores this field. Optional.
  */
 public record NewSession(
     String agentType,
@@ -38,7 +40,8 @@ public record NewSession(
     Map<String, Object> metadata,
     String instructions,
     Map<String, McpServerConfig> mcpServers,
-    List<String> mcpServerNames) {
+    List<String> mcpServerNames,
+    Boolean prepareSetup) {
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {
@@ -54,6 +57,7 @@ public record NewSession(
     private String instructions;
     private Map<String, McpServerConfig> mcpServers;
     private List<String> mcpServerNames;
+    private Boolean prepareSetup;
 
     private Builder() {}
 
@@ -98,7 +102,12 @@ public record NewSession(
      * with {@code INVALID_MESSAGE} if one of them does not exist, or if the agent cannot use it. Optional.
      */
     public Builder mcpServerNames(List<String> value) { this.mcpServerNames = value; return this; }
+    /**
+     * If true, preparing the session may also run the saved set-up command of its repository. Its effects outside of the workspace remain if
+     * the session is discarded, and it may see a provisional name of the branch. Creating a session ignores this field. Optional.
+     */
+    public Builder prepareSetup(boolean value) { this.prepareSetup = value; return this; }
 
-    public NewSession build() { return new NewSession(agentType, name, visibility, projectId, repository, source, branchHint, settings, metadata, instructions, mcpServers, mcpServerNames); }
+    public NewSession build() { return new NewSession(agentType, name, visibility, projectId, repository, source, branchHint, settings, metadata, instructions, mcpServers, mcpServerNames, prepareSetup); }
   }
 }
