@@ -13,6 +13,8 @@ import type { TestRunRequest } from "./test-run.ts";
 
 export interface Combination {
   readonly checkpoint: Checkpoint;
+  /** Stores the commits of the checkpoint. Only a new checkout needs more than its tree. */
+  readonly storeCommits: () => Promise<void>;
   /** Sentences about what can affect the result. */
   readonly notes: readonly string[];
 }
@@ -43,7 +45,9 @@ export async function combine(
   // Git LFS writes the files of HEAD.
   const head = encodeCommit(tree, code.head === null ? [] : [code.head], "Test run");
   const { checkpoint, objects } = encodeCheckpoint({ tree, index: tree, head: head.id, branch: code.branch, skipped: [], intended: [] });
-  for (const { bytes } of [head, ...objects]) await writeObject(git, "commit", bytes.subarray(bytes.indexOf(0) + 1));
+  const storeCommits = async () => {
+    for (const { bytes } of [head, ...objects]) await writeObject(git, "commit", bytes.subarray(bytes.indexOf(0) + 1));
+  };
   const skipped = new Set([...code.skipped.map(({ path }) => path), ...absentPaths(tests.skipped).filter(isTest)]);
   const notes = [
     ...noteOn(
@@ -53,7 +57,7 @@ export async function combine(
     ...noteOn("The code has its own version of files that can change which tests run", doubtful),
     ...noteOn("The run lacks changes that checkpoints do not store", [...skipped]),
   ];
-  return { checkpoint, notes };
+  return { checkpoint, storeCommits, notes };
 }
 
 /** Returns the code's file with the runner's settings of the tests; null if that changes nothing. */

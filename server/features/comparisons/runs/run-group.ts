@@ -42,15 +42,16 @@ export class RunGroup {
 
   /** @throws GitError, GatewayError, AgentError */
   async run(request: TestRunRequest, isIsolated: boolean): Promise<TestRunResult> {
-    const { signal, setupCommand } = request;
-    const { store, checkpoint, notes } = await this.#queue.run("store", () => this.#combine(request));
-    const reused = await this.#takeIdle(checkpoint, setupCommand);
+    const { signal } = request;
+    const { store, checkpoint, storeCommits, notes } = await this.#queue.run("store", () => this.#combine(request));
+    const reused = await this.#takeIdle(checkpoint, request);
     // Without a sandbox, a set-up can replace what an earlier one has installed outside of its workspace.
     await this.#trim(isIsolated ? MAX_IDLE : 0);
     const workspace = reused?.workspace ?? new RunWorkspace(this.#services, scratchSessionId(this.#name), request, store, checkpoint);
     let isKept = false;
     try {
       const limited = AbortSignal.any([signal, AbortSignal.timeout(LIMITS.cloneTimeout)]);
+      if (reused === null) await storeCommits();
       await (reused === null ? workspace.checkOut(limited) : workspace.reset(checkpoint, reused.changes, limited));
       const result = (reused === null ? await setUp(workspace, request) : null) ?? (await runTests(workspace, request));
       isKept = workspace.isReusable && !signal.aborted;
@@ -110,9 +111,9 @@ export class RunGroup {
     return this.#services.files.sessions.read(tenantId, sessionId, copy, ONLY_CHECKPOINTS);
   }
 
-  async #takeIdle(checkpoint: Checkpoint, setupCommand: string | null) {
+  async #takeIdle(checkpoint: Checkpoint, request: TestRunRequest) {
     for (const workspace of [...this.#idle].reverse()) {
-      const changes = await workspace.changesFor(checkpoint, setupCommand);
+      const changes = await workspace.changesFor(checkpoint, request);
       if (changes !== null && this.#idle.delete(workspace)) return { workspace, changes };
     }
     return null;
@@ -134,7 +135,7 @@ export class RunGroup {
 
 /** Returns the result of the run if the set-up fails, else null. */
 async function setUp(workspace: RunWorkspace, { setupCommand: command, signal }: TestRunRequest): Promise<TestRunResult | null> {
-  if (!command) return null;
+  if (!command) return workspace.save(null, () => false, signal).then(() => null);
   const output = new SetupOutput();
   const { exitCode, message } = await workspace.setUp({ name: "set-up", command, timeLimitMs: LIMITS.setupTimeout, output, signal });
   if (exitCode === 0) return null;

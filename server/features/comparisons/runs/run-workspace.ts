@@ -2,12 +2,11 @@ import { existsSync } from "node:fs";
 import { mkdir, realpath, rename } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { minimalEnvironment } from "../../../agents/process/process-environment.ts";
-import { startBySpawner } from "../../../agents/sandbox/runner/spawner.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
-import { removeSessionFiles, removeTree } from "../../../core/storage/data-folder/remove-tree.ts";
+import { removeSessionFiles } from "../../../core/storage/data-folder/remove-tree.ts";
 import type { FileStore } from "../../../core/storage/file-store/file-store.ts";
+import { TaskPool } from "../../../core/threads/task-pool.ts";
 import { PrivatePaths } from "../../../files/workspace/versions/private-paths.ts";
 import { removeFile } from "../../../files/workspace/versions/staged-restore.ts";
 import { restorePermissions } from "../../../files/workspace/versions/write-version.ts";
@@ -16,7 +15,7 @@ import { setIndexEntries } from "../../../sessions/changes/trees.ts";
 import type { Checkpoint } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import { copyObjects } from "../../../sessions/git/copy-objects.ts";
-import { GitError, joinRecords, splitRecords } from "../../../sessions/git/git.ts";
+import { joinRecords, splitRecords } from "../../../sessions/git/git.ts";
 import { pointersAmong } from "../../../sessions/git/lfs-content.ts";
 import { restoreCheckpoint } from "../../../sessions/git/restore-checkpoint.ts";
 import { openWorkTree } from "../../../sessions/git/work-tree.ts";
@@ -24,8 +23,10 @@ import type { SessionParts } from "../../../sessions/session-parts.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import type { SessionRepositories } from "../../../sessions/session-repositories.ts";
 import { type CommandExit, type RepositoryCommand, runCommand } from "../../repositories/clones/run-command.ts";
+import { copyTree, removeIdleTree } from "../../repositories/clones/tree-programs.ts";
 import type { WorkspaceFiller } from "../../repositories/clones/workspace-filler.ts";
-import { affectsSetup, type SetupInputs, watchInputs } from "./setup-inputs.ts";
+import type { RestoreTasks } from "./restore.worker.ts";
+import { affectsCheckout, affectsSetup, watchInputs } from "./setup-inputs.ts";
 import type { TestRunRequest } from "./test-run.ts";
 
 export interface RunServices extends Pick<SessionParts, "launchSettings" | "catalogues">, Pick<ModuleContext, "logger"> {
@@ -39,9 +40,10 @@ export interface RunServices extends Pick<SessionParts, "launchSettings" | "cata
 const AWAITS_CONSENT = "The command was not run, because nobody has accepted the code of this pull request from a fork.";
 /** Keeps runners from watching files, writing snapshots and printing colours. */
 const TEST_ENVIRONMENT = { CI: "true", NO_COLOR: "1" };
+const THREADS = new TaskPool<RestoreTasks>(new URL("./restore.worker.ts", import.meta.url), { timeMs: 60_000, heapMib: 512 });
 
 /**
- * The workspace and the home of a scratch session, for one run at a time. Their state after the set-up is saved, and each run gets a copy
+ * The workspace and the home of a scratch session, for one run at a time. Their state after the set-up is saved, and restored for each run
  * at the same path, because virtual environments and editable installs contain absolute paths.
  */
 export class RunWorkspace {
@@ -49,11 +51,12 @@ export class RunWorkspace {
   readonly #tenantId: string;
   readonly #session: SessionRecord;
   readonly #originalId: string;
+  readonly #rules: string;
   readonly #store: CheckpointStore;
   readonly #checkpoint: Checkpoint;
   readonly #workspace: string;
   readonly #folders: readonly string[];
-  #saved: { readonly command: string; readonly inputs: SetupInputs } | null = null;
+  #saved: { readonly command: string | null; readonly dependsOn: (change: TreeChange) => boolean } | null = null;
   /** Sentences about what the clone lacks. */
   notes: readonly string[] = [];
 
@@ -70,6 +73,7 @@ export class RunWorkspace {
       repository: session.repository && { ...session.repository, state: "ready" },
     };
     this.#originalId = session.id;
+    this.#rules = rulesOf(session);
     this.#store = store;
     this.#checkpoint = checkpoint;
     this.#workspace = resolve(services.layout.workspace(id));
@@ -99,27 +103,37 @@ export class RunWorkspace {
     const readInputs = await watchInputs(this.#workspace, files);
     const exit = await this.run(setup);
     const inputs = exit.exitCode === 0 && !setup.signal.aborted ? await readInputs() : null;
-    if (inputs === null) return exit;
-    // The first run also gets a copy: the original can have hard links into a package cache.
-    await mkdir(this.#savedPath(""));
-    for (const folder of this.#folders.filter(existsSync)) await rename(folder, this.#savedPath(folder));
-    await this.#copySaved(setup.signal);
-    this.#saved = { command: setup.command, inputs };
+    if (inputs !== null) await this.save(setup.command, (change) => affectsSetup(inputs, change), setup.signal);
     return exit;
   }
 
+  /** Saves the present state for further runs. @param command the set-up that has led to it; null for none */
+  async save(command: string | null, dependsOn: (change: TreeChange) => boolean, signal: AbortSignal): Promise<void> {
+    await mkdir(this.#savedPath(""));
+    for (const folder of this.#folders.filter(existsSync)) {
+      // The first run also gets a copy: the original can have hard links into a package cache.
+      await rename(folder, this.#savedPath(folder));
+      await this.#copySaved(folder, signal);
+    }
+    this.#saved = { command, dependsOn };
+  }
+
   /** Returns the changes that lead to a checkpoint; null if the saved set-up is not valid for it. */
-  async changesFor({ tree }: Checkpoint, setupCommand: string | null): Promise<TreeChange[] | null> {
+  async changesFor({ tree }: Checkpoint, { setupCommand, session }: TestRunRequest): Promise<TreeChange[] | null> {
     const [saved, { git }] = [this.#saved, this.#store];
-    if (saved === null || saved.command !== setupCommand) return null;
+    if (saved === null || saved.command !== (setupCommand || null) || rulesOf(session) !== this.#rules) return null;
     const changes = await changedPaths(git, this.#checkpoint.tree, tree);
-    if (changes.some((change) => affectsSetup(saved.inputs, change))) return null;
+    if (changes.some((change) => affectsCheckout(change) || saved.dependsOn(change))) return null;
     return (await pointersAmong(git, blobsOf(changes))).size === 0 ? changes : null;
   }
 
   /** Returns to the state after the set-up, and applies the result of `changesFor`. */
   async reset({ tree }: Checkpoint, changes: readonly TreeChange[], signal: AbortSignal): Promise<void> {
-    await this.#copySaved(signal);
+    for (const folder of this.#folders) {
+      if (existsSync(this.#savedPath(folder)) && (await this.#restore(folder, false))) continue;
+      await removeIdleTree(folder);
+      if (existsSync(this.#savedPath(folder))) await this.#copySaved(folder, signal);
+    }
     if (changes.length === 0) return;
     for (const { path, after } of changes) if (after === null) await removeFile(this.#workspace, path);
     await this.#services.git.sandboxes.use(this.#tenantId, this.#session, {}, async (place) => {
@@ -173,39 +187,34 @@ export class RunWorkspace {
     const { git, repositories, layout, logger } = this.#services;
     const { id } = this.#session;
     await Promise.all([git.sandboxes.release(id), repositories.end(id)]);
-    await removeSessionFiles(layout, id).catch((error: unknown) => logger.warn({ error }, "removing the folder of a test run failed"));
+    await removeSessionFiles(layout, id, removeIdleTree).catch((error: unknown) =>
+      logger.warn({ error }, "removing the folder of a test run failed"),
+    );
   }
 
   #savedPath(folder: string): string {
     return resolve(this.#services.layout.session(this.#session.id), "saved", basename(folder));
   }
 
-  async #copySaved(signal: AbortSignal): Promise<void> {
-    for (const folder of this.#folders) {
-      await removeTree(folder);
-      if (existsSync(this.#savedPath(folder))) await copyTree(this.#savedPath(folder), folder, signal);
-    }
+  async #copySaved(folder: string, signal: AbortSignal): Promise<void> {
+    await copyTree(this.#savedPath(folder), folder, signal);
+    await this.#restore(folder, true);
   }
+
+  /** Returns false if it has failed, for example at a folder that a test has made unreadable. */
+  #restore(folder: string, isFresh: boolean): Promise<boolean> {
+    return THREADS.run(this.#tenantId, "restore", { folder, saved: this.#savedPath(folder), isFresh }).then(
+      () => true,
+      () => false,
+    );
+  }
+}
+
+/** Returns the properties that decide whether and in which sandbox a command runs. */
+function rulesOf({ id, agentType, restrictions, source }: SessionRecord): string {
+  return JSON.stringify([id, agentType, restrictions, source?.forkCommit]);
 }
 
 function blobsOf(changes: readonly TreeChange[]): string[] {
   return changes.flatMap(({ after }) => after?.id ?? []);
-}
-
-/** Unlike `fs.cp`, `cp` keeps exact times, on which build tools rely, and does not occupy the gateway's threads. */
-async function copyTree(from: string, to: string, signal: AbortSignal): Promise<void> {
-  signal.throwIfAborted();
-  const copy = await startBySpawner({
-    command: "cp",
-    args: ["-a", from, to],
-    cwd: "/",
-    env: minimalEnvironment(process.env),
-    shell: false,
-  });
-  copy.stdin.end();
-  for (const output of [copy.stdout, copy.stderr]) output.resume();
-  const kill = () => void copy.kill();
-  signal.addEventListener("abort", kill);
-  const { exitCode } = await copy.ended.finally(() => signal.removeEventListener("abort", kill));
-  if (exitCode !== 0) throw new GitError("The result of the set-up command could not be copied. The disk may be full.");
 }

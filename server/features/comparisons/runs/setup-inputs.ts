@@ -42,10 +42,14 @@ export async function watchInputs(workspace: string, files: readonly string[]): 
   };
 }
 
+/** Whether a change needs a new checkout: that of a symlink, a submodule or the settings of git. Pure. */
+export function affectsCheckout({ path, before, after }: TreeChange): boolean {
+  return basename(path).startsWith(".git") || [before, after].some((file) => file !== null && !file.mode.startsWith("100"));
+}
+
 /** Whether a set-up could have another result after a change. Pure. */
 export function affectsSetup(inputs: SetupInputs, { path, before, after }: Omit<TreeChange, "bytes">): boolean {
-  const isPlain = [before, after].every((file) => file === null || file.mode.startsWith("100"));
-  if (!isPlain || basename(path).startsWith(".git") || (before !== null && inputs.get(path) !== false)) return true;
+  if (before !== null && inputs.get(path) !== false) return true;
   if ((before !== null && after !== null) || PYTHON_TEST.test(path)) return false;
   return LOOKED_UP.test(basename(path)) || inputs.get(foldersOf(path).find((folder) => inputs.has(folder)) ?? ".") !== false;
 }
