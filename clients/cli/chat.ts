@@ -16,7 +16,7 @@ import { prepareNetwork } from "./gateway/proxy.ts";
 import { noteMissingSandbox } from "./options/agent-settings.ts";
 import { defaultAgent } from "./options/default-agent.ts";
 import { readMcpConfig } from "./options/mcp-config.ts";
-import { readSource } from "./options/repository-options.ts";
+import { readTaskSource } from "./options/repository-options.ts";
 import { styleOf } from "./output.ts";
 import { findSession, latestSession } from "./session-reference.ts";
 
@@ -82,7 +82,7 @@ async function enter(client: DiminuendoClient, options: ChatOptions): Promise<Jo
     agentType: agentType ?? (await defaultAgent(rest)),
     ...(name === null ? {} : { name }),
     ...(repository === null ? {} : { repository }),
-    ...(await readSource(rest, options.source ?? {})),
+    ...(await readTaskSource(rest, options.source ?? {})),
     ...(settings === undefined ? {} : { settings }),
     ...readMcpConfig(options.mcpConfig),
   };

@@ -848,6 +848,14 @@ func (s *RepositoriesService) BranchesAll(ctx context.Context, repositoryID stri
 	return items[*RepositoryBranch](ctx, s.client, &call{route: "GET /api/v1/repositories/{repositoryId}/branches", path: []any{repositoryID}, params: params, statuses: []int{200}, options: options})
 }
 
+// Upstream compares the checked-out branch of a folder with its upstream. This shows where a session with `preferUpstream` would begin. The gateway
+// first fetches into its mirror, and waits up to 3 seconds for that. Fails with `INVALID_STATE` until the folder is mirrored.
+//
+// `GET /api/v1/repositories/{repositoryId}/upstream`. Requires `session:create`.
+func (s *RepositoriesService) Upstream(ctx context.Context, repositoryID string, options ...CallOption) (*RepositoryUpstream, error) {
+	return fetch[*RepositoryUpstream](ctx, s.client, &call{route: "GET /api/v1/repositories/{repositoryId}/upstream", path: []any{repositoryID}, statuses: []int{200}, options: options})
+}
+
 // FindFiles finds files and folders that a new session would have by their paths. Fails with `NOT_FOUND` if the branch or tag does not exist, and
 // for a URL with `INVALID_STATE` until it is mirrored.
 //

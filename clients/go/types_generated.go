@@ -1886,6 +1886,10 @@ type SessionSource struct {
 	IsRenamed *bool `json:"isRenamed,omitzero"`
 	// Whether the session began with the uncommitted files of the folder.
 	IncludeUncommitted bool `json:"includeUncommitted"`
+	// True if the request had `preferUpstream` for a branch of the folder, without its uncommitted files.
+	PreferUpstream *bool `json:"preferUpstream,omitzero"`
+	// With `preferUpstream`: the upstream of `ref` when the clone was made. The session began from its commit if `ahead` is 0.
+	Upstream *UpstreamBranch `json:"upstream,omitzero"`
 	// `cloning` until the workspace contains the repository. Turns can be sent before; the agent starts afterwards. If cloning has `failed`, the
 	// next turn tries again.
 	//
@@ -1894,6 +1898,22 @@ type SessionSource struct {
 	// Progress of cloning in percent.
 	Progress *int64 `json:"progress,omitzero"`
 	// Reason why cloning has failed. If the state is `ready`: what the clone lacks, for example a submodule.
+	Message *string `json:"message,omitzero"`
+}
+
+// UpstreamBranch: The branch of the same name that a branch of a folder tracks at a remote.
+type UpstreamBranch struct {
+	// Name of the folder's remote.
+	Remote string `json:"remote"`
+	// Name of both branches.
+	Branch string `json:"branch"`
+	// Newest known commit of the upstream.
+	Commit string `json:"commit"`
+	// Number of commits that only the folder's branch has.
+	Ahead int64 `json:"ahead"`
+	// Number of commits that only the upstream has.
+	Behind int64 `json:"behind"`
+	// Reason why the remote could not be fetched in time. The other fields are then those of the last fetch.
 	Message *string `json:"message,omitzero"`
 }
 
@@ -2058,6 +2078,9 @@ type SourceReference struct {
 	//
 	// Default: `false`.
 	IncludeUncommitted *bool `json:"includeUncommitted,omitzero"`
+	// If true, the session begins from the upstream of a folder's branch if the branch is behind it and has no commits of its own. The folder
+	// is not changed. It has no effect outside of development mode, nor with `includeUncommitted` or `pullRequest`.
+	PreferUpstream *bool `json:"preferUpstream,omitzero"`
 }
 
 // SettingValues: Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer. A request with other
@@ -5509,6 +5532,12 @@ type RepositoryBranch struct {
 	Name string `json:"name"`
 	// Full hash of a commit or tree.
 	Commit string `json:"commit"`
+}
+
+// RepositoryUpstream: Result of fetching the upstream of a folder.
+type RepositoryUpstream struct {
+	// Absent if the branch has none, outside of development mode, and for a repository that is not a folder.
+	Upstream *UpstreamBranch `json:"upstream,omitzero"`
 }
 
 // RepositoriesFindFilesParams: Parameters of `GET /api/v1/repositories/{repositoryId}/files/matches`.

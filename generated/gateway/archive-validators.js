@@ -143,6 +143,8 @@ const schema_7f0248ac586d = {"type":"object","properties":{"optionId":{"type":"s
 
 const schema_823557ff2dce = {"type":"object","properties":{"reason":{"type":"string","enum":["usageLimit","signIn","credits"]},"resumesAt":{"$ref":"spec://protocol/#/$defs/Instant"},"limit":{"$ref":"spec://protocol/#/$defs/LimitName"},"resetsAt":{"$ref":"spec://protocol/#/$defs/Instant"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["reason"]};
 
+const schema_85ccdc1ba01c = {"type":"object","properties":{"repositoryId":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"kind":{"$ref":"spec://protocol/#/$defs/RepositoryKind"},"name":{"type":"string"},"ref":{"$ref":"spec://protocol/#/$defs/GitReference"},"remote":{"type":"string","maxLength":250,"pattern":"^\\w[\\w.-]*$"},"pullRequest":{"$ref":"spec://protocol/#/$defs/PullRequestNumber"},"pullRequestUrl":{"type":"string"},"forkCommit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"isBaseInferred":{"type":"boolean"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"branch":{"$ref":"spec://protocol/#/$defs/GitReference"},"isRenamed":{"type":"boolean"},"includeUncommitted":{"type":"boolean"},"preferUpstream":{"type":"boolean"},"upstream":{"$ref":"spec://protocol/#/$defs/UpstreamBranch"},"state":{"type":"string","enum":["cloning","ready","failed"]},"progress":{"type":"integer","minimum":0,"maximum":100},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["repositoryId","kind","name","ref","branch","includeUncommitted","state"]};
+
 const schema_86a79b5f97dc = {"type":"object","properties":{"methods":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/MergeMethod"}},"usesQueue":{"type":"boolean"},"blocker":{"$ref":"spec://protocol/#/$defs/MergeBlocker"},"message":{"type":"string"},"needsResolvedThreads":{"type":"boolean"},"requestedReviewers":{"type":"array","items":{"type":"string"}},"autoMerge":{"type":"string","enum":["available","enabled"]},"removedFromQueue":{"type":"string"}},"required":["methods"]};
 
 const schema_8aa546904c18 = {"type":"string","enum":["none","github","slack","stripe","standard"]};
@@ -164,8 +166,6 @@ const schema_c2780b0cd047 = {"type":"object","properties":{"type":{"type":"strin
 const schema_c4ffc34e39a6 = {"type":"object","properties":{"number":{"type":"integer","minimum":1},"url":{"type":"string"},"title":{"type":"string"},"state":{"type":"string","enum":["open","closed","merged"]},"draft":{"type":"boolean"},"head":{"type":"string"},"base":{"type":"string"},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"checks":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/PullRequestCheck"}},"checksProblem":{"type":"string"},"canDeleteBranch":{"type":"boolean"},"pushRemote":{"type":"string"},"feedback":{"$ref":"spec://protocol/#/$defs/FeedbackSummary"},"merge":{"$ref":"spec://protocol/#/$defs/MergeStatus"}},"required":["number","url","title","state","draft","head","base","commit","checks"]};
 
 const schema_cc41be6417b8 = {"type":"string","enum":["inactive","activating","ready","running","waiting","deactivating","error"]};
-
-const schema_d0a38248786d = {"type":"object","properties":{"repositoryId":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"kind":{"$ref":"spec://protocol/#/$defs/RepositoryKind"},"name":{"type":"string"},"ref":{"$ref":"spec://protocol/#/$defs/GitReference"},"remote":{"type":"string","maxLength":250,"pattern":"^\\w[\\w.-]*$"},"pullRequest":{"$ref":"spec://protocol/#/$defs/PullRequestNumber"},"pullRequestUrl":{"type":"string"},"forkCommit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"isBaseInferred":{"type":"boolean"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"branch":{"$ref":"spec://protocol/#/$defs/GitReference"},"isRenamed":{"type":"boolean"},"includeUncommitted":{"type":"boolean"},"state":{"type":"string","enum":["cloning","ready","failed"]},"progress":{"type":"integer","minimum":0,"maximum":100},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["repositoryId","kind","name","ref","branch","includeUncommitted","state"]};
 
 const schema_d967711f99f2 = {"type":"object","properties":{"type":{"type":"string","const":"agent.retrying"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"reason":{"type":"string","enum":["overloaded","rate_limited"]},"retryAt":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["type","sessionId","seq","ts","turnId","reason","retryAt"]};
 
@@ -17681,15 +17681,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.state !== undefined){
-let data13 = data.state;
+if(data.preferUpstream !== undefined){
 const _errs46 = errors;
-if(typeof data13 !== "string"){
-validate_type_SessionSource.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if(!(((data13 === "cloning") || (data13 === "ready")) || (data13 === "failed"))){
-validate_type_SessionSource.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/enum",keyword:"enum",params:{allowedValues: schema_d0a38248786d.properties.state.enum},message:"must be equal to one of the allowed values"}];
+if(typeof data.preferUpstream !== "boolean"){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/preferUpstream",schemaPath:"#/properties/preferUpstream/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs46 === errors;
@@ -17698,26 +17693,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.progress !== undefined){
-let data14 = data.progress;
+if(data.upstream !== undefined){
 const _errs48 = errors;
-if(!(((typeof data14 == "number") && (!(data14 % 1) && !isNaN(data14))) && (isFinite(data14)))){
-validate_type_SessionSource.errors = [{instancePath:instancePath+"/progress",schemaPath:"#/properties/progress/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-if(errors === _errs48){
-if((typeof data14 == "number") && (isFinite(data14))){
-if(data14 > 100 || isNaN(data14)){
-validate_type_SessionSource.errors = [{instancePath:instancePath+"/progress",schemaPath:"#/properties/progress/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100},message:"must be <= 100"}];
-return false;
-}
-else {
-if(data14 < 0 || isNaN(data14)){
-validate_type_SessionSource.errors = [{instancePath:instancePath+"/progress",schemaPath:"#/properties/progress/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
-return false;
-}
-}
-}
+if(!(validate_type_UpstreamBranch(data.upstream, {instancePath:instancePath+"/upstream",parentData:data,parentDataProperty:"upstream",rootData}))){
+vErrors = vErrors === null ? validate_type_UpstreamBranch.errors : vErrors.concat(validate_type_UpstreamBranch.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs48 === errors;
 }
@@ -17725,13 +17705,57 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.message !== undefined){
-let data15 = data.message;
-const _errs50 = errors;
+if(data.state !== undefined){
+let data15 = data.state;
+const _errs49 = errors;
+if(typeof data15 !== "string"){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((data15 === "cloning") || (data15 === "ready")) || (data15 === "failed"))){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/enum",keyword:"enum",params:{allowedValues: schema_85ccdc1ba01c.properties.state.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs49 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.progress !== undefined){
+let data16 = data.progress;
 const _errs51 = errors;
+if(!(((typeof data16 == "number") && (!(data16 % 1) && !isNaN(data16))) && (isFinite(data16)))){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/progress",schemaPath:"#/properties/progress/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
 if(errors === _errs51){
-if(typeof data15 === "string"){
-if(data15.length > 500 && func_0044e423799d(data15) > 500){
+if((typeof data16 == "number") && (isFinite(data16))){
+if(data16 > 100 || isNaN(data16)){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/progress",schemaPath:"#/properties/progress/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100},message:"must be <= 100"}];
+return false;
+}
+else {
+if(data16 < 0 || isNaN(data16)){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/progress",schemaPath:"#/properties/progress/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs51 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.message !== undefined){
+let data17 = data.message;
+const _errs53 = errors;
+const _errs54 = errors;
+if(errors === _errs54){
+if(typeof data17 === "string"){
+if(data17.length > 500 && func_0044e423799d(data17) > 500){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/message",schemaPath:"spec://protocol/#/$defs/ErrorMessage/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
 return false;
 }
@@ -17741,10 +17765,12 @@ validate_type_SessionSource.errors = [{instancePath:instancePath+"/message",sche
 return false;
 }
 }
-var valid0 = _errs50 === errors;
+var valid0 = _errs53 === errors;
 }
 else {
 var valid0 = true;
+}
+}
 }
 }
 }
@@ -18669,6 +18695,19 @@ validate_type_SourceReference.errors = [{instancePath:instancePath+"/includeUnco
 return false;
 }
 var valid0 = _errs15 === errors;
+if(valid0){
+if(data.preferUpstream !== undefined){
+const _errs17 = errors;
+if(typeof data.preferUpstream !== "boolean"){
+validate_type_SourceReference.errors = [{instancePath:instancePath+"/preferUpstream",schemaPath:"#/properties/preferUpstream/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs17 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }
@@ -23476,6 +23515,181 @@ return false;
 }
 }
 validate_type_TurnUsage.errors = vErrors;
+return errors === 0;
+}
+
+function validate_type_UpstreamBranch(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((((((data.remote === undefined) && (missing0 = "remote")) || ((data.branch === undefined) && (missing0 = "branch"))) || ((data.commit === undefined) && (missing0 = "commit"))) || ((data.ahead === undefined) && (missing0 = "ahead"))) || ((data.behind === undefined) && (missing0 = "behind"))){
+validate_type_UpstreamBranch.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.remote !== undefined){
+let data0 = data.remote;
+const _errs1 = errors;
+if(errors === _errs1){
+if(typeof data0 === "string"){
+if(data0.length > 250 && func_0044e423799d(data0) > 250){
+validate_type_UpstreamBranch.errors = [{instancePath:instancePath+"/remote",schemaPath:"#/properties/remote/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
+return false;
+}
+else {
+if(!pattern_4fefa7372b14.test(data0)){
+validate_type_UpstreamBranch.errors = [{instancePath:instancePath+"/remote",schemaPath:"#/properties/remote/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\w[\\w.-]*$\""}];
+return false;
+}
+}
+}
+else {
+validate_type_UpstreamBranch.errors = [{instancePath:instancePath+"/remote",schemaPath:"#/properties/remote/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.branch !== undefined){
+let data1 = data.branch;
+const _errs3 = errors;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(data1.length > 250 && func_0044e423799d(data1) > 250){
+validate_type_UpstreamBranch.errors = [{instancePath:instancePath+"/branch",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate_type_UpstreamBranch.errors = [{instancePath:instancePath+"/branch",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_4ba7c4dde302.test(data1)){
+validate_type_UpstreamBranch.errors = [{instancePath:instancePath+"/branch",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
+return false;
+}
+}
+}
+}
+else {
+validate_type_UpstreamBranch.errors = [{instancePath:instancePath+"/branch",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.commit !== undefined){
+let data2 = data.commit;
+const _errs6 = errors;
+const _errs7 = errors;
+if(errors === _errs7){
+if(typeof data2 === "string"){
+if(!pattern_1401a3e7c43e.test(data2)){
+validate_type_UpstreamBranch.errors = [{instancePath:instancePath+"/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
+return false;
+}
+}
+else {
+validate_type_UpstreamBranch.errors = [{instancePath:instancePath+"/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.ahead !== undefined){
+let data3 = data.ahead;
+const _errs9 = errors;
+const _errs10 = errors;
+if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
+validate_type_UpstreamBranch.errors = [{instancePath:instancePath+"/ahead",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs10){
+if((typeof data3 == "number") && (isFinite(data3))){
+if(data3 < 0 || isNaN(data3)){
+validate_type_UpstreamBranch.errors = [{instancePath:instancePath+"/ahead",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.behind !== undefined){
+let data4 = data.behind;
+const _errs12 = errors;
+const _errs13 = errors;
+if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
+validate_type_UpstreamBranch.errors = [{instancePath:instancePath+"/behind",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs13){
+if((typeof data4 == "number") && (isFinite(data4))){
+if(data4 < 0 || isNaN(data4)){
+validate_type_UpstreamBranch.errors = [{instancePath:instancePath+"/behind",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid0 = _errs12 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.message !== undefined){
+let data5 = data.message;
+const _errs15 = errors;
+const _errs16 = errors;
+if(errors === _errs16){
+if(typeof data5 === "string"){
+if(data5.length > 500 && func_0044e423799d(data5) > 500){
+validate_type_UpstreamBranch.errors = [{instancePath:instancePath+"/message",schemaPath:"spec://protocol/#/$defs/ErrorMessage/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
+return false;
+}
+}
+else {
+validate_type_UpstreamBranch.errors = [{instancePath:instancePath+"/message",schemaPath:"spec://protocol/#/$defs/ErrorMessage/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs15 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+validate_type_UpstreamBranch.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_type_UpstreamBranch.errors = vErrors;
 return errors === 0;
 }
 

@@ -214,6 +214,10 @@ export const MCP_TOOLS: readonly McpTool[] = [
                 "description": "If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, with\n`pullRequest`, and if `ref` is not the branch that is checked out.",
                 "type": "boolean",
                 "default": false
+              },
+              "preferUpstream": {
+                "description": "If true, the session begins from the upstream of a folder's branch if the branch is behind it and has no commits of its own. The folder\nis not changed. It has no effect outside of development mode, nor with `includeUncommitted` or `pullRequest`.",
+                "type": "boolean"
               }
             },
             "required": [
@@ -906,6 +910,10 @@ export const MCP_TOOLS: readonly McpTool[] = [
                 "description": "If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, with\n`pullRequest`, and if `ref` is not the branch that is checked out.",
                 "type": "boolean",
                 "default": false
+              },
+              "preferUpstream": {
+                "description": "If true, the session begins from the upstream of a folder's branch if the branch is behind it and has no commits of its own. The folder\nis not changed. It has no effect outside of development mode, nor with `includeUncommitted` or `pullRequest`.",
+                "type": "boolean"
               }
             },
             "required": [

@@ -232,6 +232,7 @@ import type {
   RepositoryOwner,
   RepositoryPage,
   RepositoryPatch,
+  RepositoryUpstream,
   ResumableUpload,
   ResumableUploadPage,
   RetentionPreview,
@@ -1008,6 +1009,12 @@ export interface RepositoriesBranchesInput {
 }
 
 export type RepositoriesBranchesResult = { status: 200; body: RepositoryBranchPage };
+
+export interface RepositoriesUpstreamInput {
+  repositoryId: RepositoryId;
+}
+
+export type RepositoriesUpstreamResult = { status: 200; body: RepositoryUpstream };
 
 export interface RepositoriesFindFilesInput {
   repositoryId: RepositoryId;
@@ -4166,6 +4173,12 @@ export interface RepositoriesOperations<Call> {
 
   /** Lists the branches of a repository. Fails with `INVALID_STATE` until it is mirrored. */
   readonly branches: (input: RepositoriesBranchesInput, call: Call) => Promise<RepositoriesBranchesResult>;
+
+  /**
+   * Compares the checked-out branch of a folder with its upstream. This shows where a session with `preferUpstream` would begin. The gateway
+   * first fetches into its mirror, and waits up to 3 seconds for that. Fails with `INVALID_STATE` until the folder is mirrored.
+   */
+  readonly upstream: (input: RepositoriesUpstreamInput, call: Call) => Promise<RepositoriesUpstreamResult>;
 
   /**
    * Finds files and folders that a new session would have by their paths. Fails with `NOT_FOUND` if the branch or tag does not exist, and

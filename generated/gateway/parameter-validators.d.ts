@@ -94,6 +94,7 @@ export declare const RepositoriesDelete_path: Validator;
 export declare const RepositoriesDelete_header: Validator;
 export declare const RepositoriesBranches_path: Validator;
 export declare const RepositoriesBranches_query: Validator;
+export declare const RepositoriesUpstream_path: Validator;
 export declare const RepositoriesFindFiles_path: Validator;
 export declare const RepositoriesFindFiles_query: Validator;
 export declare const FoldersList_query: Validator;

@@ -93,6 +93,7 @@ export const RepositoriesDelete_path = validate_0dadffe116eb;
 export const RepositoriesDelete_header = validate_157a5d516afe;
 export const RepositoriesBranches_path = validate_0dadffe116eb;
 export const RepositoriesBranches_query = validate_e0d1329ce249;
+export const RepositoriesUpstream_path = validate_0dadffe116eb;
 export const RepositoriesFindFiles_path = validate_0dadffe116eb;
 export const RepositoriesFindFiles_query = validate_9c526775fb2d;
 export const FoldersList_query = validate_f45417eac608;

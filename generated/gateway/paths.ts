@@ -64,6 +64,7 @@ export const PATHS = {
   "Repositories.update": "/api/v1/repositories/{repositoryId}",
   "Repositories.delete": "/api/v1/repositories/{repositoryId}",
   "Repositories.branches": "/api/v1/repositories/{repositoryId}/branches",
+  "Repositories.upstream": "/api/v1/repositories/{repositoryId}/upstream",
   "Repositories.findFiles": "/api/v1/repositories/{repositoryId}/files/matches",
   "Folders.list": "/api/v1/folders",
   "RepositorySetups.propose": "/api/v1/repositories/{repositoryId}/setup",

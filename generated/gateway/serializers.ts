@@ -284,6 +284,7 @@ import type {
   RepositoryPage,
   RepositoryReference,
   RepositorySetup,
+  RepositoryUpstream,
   RequestProgress,
   ResumableUpload,
   ResumableUploadPage,
@@ -438,6 +439,7 @@ import type {
   Upload,
   UploadedFile,
   UploadedFilePage,
+  UpstreamBranch,
   UsageItem,
   UsageLimit,
   UsagePage,
@@ -900,6 +902,12 @@ export function serializeRepository(value: Repository): string {
 
 export function serializeRepositoryBranchPage(value: RepositoryBranchPage): string {
   return "{\"items\":" + `[${value.items.map(serializeRepositoryBranch).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
+export function serializeRepositoryUpstream(value: RepositoryUpstream): string {
+  let json = "";
+  if (value.upstream !== undefined) json += ",\"upstream\":" + serializeUpstreamBranch(value.upstream);
+  return `{${json.slice(1)}}`;
 }
 
 export function serializeFolderPage(value: FolderPage): string {
@@ -2072,6 +2080,8 @@ export function serializeSessionSource(value: SessionSource): string {
   if (value.isBaseInferred !== undefined) json += ",\"isBaseInferred\":" + value.isBaseInferred;
   if (value.head !== undefined) json += ",\"head\":" + JSON.stringify(value.head);
   if (value.isRenamed !== undefined) json += ",\"isRenamed\":" + value.isRenamed;
+  if (value.preferUpstream !== undefined) json += ",\"preferUpstream\":" + value.preferUpstream;
+  if (value.upstream !== undefined) json += ",\"upstream\":" + serializeUpstreamBranch(value.upstream);
   if (value.progress !== undefined) json += ",\"progress\":" + jsonNumber(value.progress);
   if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
   return json + "}";
@@ -2121,6 +2131,12 @@ export function serializeAutoReview(value: AutoReview): string {
 
 export function serializeRepositoryBranch(value: RepositoryBranch): string {
   return "{\"name\":" + JSON.stringify(value.name) + ",\"commit\":" + JSON.stringify(value.commit) + "}";
+}
+
+export function serializeUpstreamBranch(value: UpstreamBranch): string {
+  let json = "{\"remote\":" + JSON.stringify(value.remote) + ",\"branch\":" + JSON.stringify(value.branch) + ",\"commit\":" + JSON.stringify(value.commit) + ",\"ahead\":" + jsonNumber(value.ahead) + ",\"behind\":" + jsonNumber(value.behind);
+  if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
+  return json + "}";
 }
 
 export function serializeFolder(value: Folder): string {
@@ -2391,6 +2407,7 @@ export function serializeSourceReference(value: SourceReference): string {
   if (value.ref !== undefined) json += ",\"ref\":" + JSON.stringify(value.ref);
   if (value.pullRequest !== undefined) json += ",\"pullRequest\":" + jsonOf(value.pullRequest);
   if (value.includeUncommitted !== undefined) json += ",\"includeUncommitted\":" + value.includeUncommitted;
+  if (value.preferUpstream !== undefined) json += ",\"preferUpstream\":" + value.preferUpstream;
   return json + "}";
 }
 

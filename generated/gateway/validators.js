@@ -1052,6 +1052,19 @@ validate_type_SourceReference.errors = [{instancePath:instancePath+"/includeUnco
 return false;
 }
 var valid0 = _errs15 === errors;
+if(valid0){
+if(data.preferUpstream !== undefined){
+const _errs17 = errors;
+if(typeof data.preferUpstream !== "boolean"){
+validate_type_SourceReference.errors = [{instancePath:instancePath+"/preferUpstream",schemaPath:"#/properties/preferUpstream/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs17 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }

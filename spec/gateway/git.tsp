@@ -55,6 +55,35 @@ model SourceReference {
    * `pullRequest`, and if `ref` is not the branch that is checked out.
    */
   includeUncommitted?: boolean = false;
+
+  /**
+   * If true, the session begins from the upstream of a folder's branch if the branch is behind it and has no commits of its own. The folder
+   * is not changed. It has no effect outside of development mode, nor with `includeUncommitted` or `pullRequest`.
+   */
+  preferUpstream?: boolean;
+}
+
+/** The branch of the same name that a branch of a folder tracks at a remote. */
+model UpstreamBranch {
+  /** Name of the folder's remote. */
+  @maxLength(250)
+  @pattern("^\\w[\\w.-]*$")
+  remote: string;
+
+  /** Name of both branches. */
+  branch: GitReference;
+
+  /** Newest known commit of the upstream. */
+  commit: GitObjectId;
+
+  /** Number of commits that only the folder's branch has. */
+  ahead: Count;
+
+  /** Number of commits that only the upstream has. */
+  behind: Count;
+
+  /** Reason why the remote could not be fetched in time. The other fields are then those of the last fetch. */
+  message?: ErrorMessage;
 }
 
 /** The registered repository that a session began with. */
@@ -99,6 +128,12 @@ model SessionSource {
 
   /** Whether the session began with the uncommitted files of the folder. */
   includeUncommitted: boolean;
+
+  /** True if the request had `preferUpstream` for a branch of the folder, without its uncommitted files. */
+  preferUpstream?: boolean;
+
+  /** With `preferUpstream`: the upstream of `ref` when the clone was made. The session began from its commit if `ahead` is 0. */
+  upstream?: UpstreamBranch;
 
   /**
    * `cloning` until the workspace contains the repository. Turns can be sent before; the agent starts afterwards. If cloning has `failed`, the

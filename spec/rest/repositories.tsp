@@ -222,6 +222,12 @@ model RepositoryBranch {
 /** A page of branches, sorted by name. */
 model RepositoryBranchPage is Page<RepositoryBranch>;
 
+/** Result of fetching the upstream of a folder. */
+model RepositoryUpstream {
+  /** Absent if the branch has none, outside of development mode, and for a repository that is not a folder. */
+  upstream?: UpstreamBranch;
+}
+
 /** A folder on the gateway's machine. */
 model Folder {
   /** Absolute path of the folder. */
@@ -309,6 +315,17 @@ interface Repositories {
     /** Whether to add the branches of a folder's remotes as last fetched, such as `origin/login`. Only development mode has them. */
     @query includeRemote?: boolean = false,
   ): RepositoryBranchPage | Problem;
+
+  /**
+   * Compares the checked-out branch of a folder with its upstream. This shows where a session with `preferUpstream` would begin. The gateway
+   * first fetches into its mirror, and waits up to 3 seconds for that. Fails with `INVALID_STATE` until the folder is mirrored.
+   */
+  @summary("Compares a folder with its upstream")
+  @get
+  @route("/{repositoryId}/upstream")
+  @permission(Permission.sessionCreate)
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.INVALID_STATE)
+  upstream(@path repositoryId: RepositoryId): RepositoryUpstream | Problem;
 
   /**
    * Finds files and folders that a new session would have by their paths. Fails with `NOT_FOUND` if the branch or tag does not exist, and

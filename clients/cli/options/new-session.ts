@@ -4,7 +4,7 @@ import type { OptionValues } from "../command-line.ts";
 import { readSettings, SETTING_OPTIONS } from "./agent-settings.ts";
 import { defaultAgent } from "./default-agent.ts";
 import { readMcpConfig } from "./mcp-config.ts";
-import { readRepository, readSource } from "./repository-options.ts";
+import { readRepository, readTaskSource } from "./repository-options.ts";
 import { MCP_CONFIG_OPTION, REPOSITORY_OPTION, SOURCE_OPTIONS } from "./shared-options.ts";
 
 /** Audience of a session. */
@@ -36,7 +36,7 @@ export async function newSession(rest: RestClient, options: OptionValues<typeof 
     ...(visibility === undefined ? {} : { visibility }),
     ...(projectId === undefined ? {} : { projectId }),
     ...(repository === undefined ? {} : { repository: readRepository(repository) }),
-    ...(await readSource(rest, options)),
+    ...(await readTaskSource(rest, options)),
     agentType: options.agent ?? (await defaultAgent(rest, projectId)),
   };
 }

@@ -1,7 +1,9 @@
 import { realpath } from "node:fs/promises";
 import type { Repository, RepositoryReference, RestClient, SourceReference } from "#sdk";
+import { upstreamText } from "../../shared/upstream-text.ts";
 import { CommandError, UsageError } from "../errors.ts";
 import { workingTreeOf } from "../gateway/local-gateway.ts";
+import { harmless } from "../style.ts";
 
 /** Values of `SOURCE_OPTIONS`. */
 export interface SourceValues {
@@ -35,6 +37,21 @@ export async function readSource(rest: RestClient, values: SourceValues): Promis
     return { source: { repositoryId: found.id, ...start, ...(uncommitted && { includeUncommitted: true }) } };
   }
   throw new UsageError(`--source: ${text} is not a registered repository. List them with: diminuendo repositories list`);
+}
+
+/** Like `readSource`, for a task that starts now. In a terminal, it prefers the upstream of a folder, and prints what follows from that. */
+export async function readTaskSource(rest: RestClient, values: SourceValues): Promise<{ source?: SourceReference }> {
+  const { source } = await readSource(rest, values);
+  if (source === undefined) return {};
+  const { repositoryId, ref, pullRequest, includeUncommitted } = source;
+  const isTerminal = process.stdin.isTTY && process.stdout.isTTY;
+  if (!isTerminal || includeUncommitted || (ref ?? pullRequest) !== undefined) return { source };
+  // Older gateways lack the endpoint. The clone then reports that the folder is behind.
+  const upstream = (await rest.repositories.upstream({ repositoryId }).catch(() => null))?.body.upstream;
+  if (upstream === undefined) return { source };
+  const text = upstreamText(upstream);
+  if (text !== "") process.stderr.write(`${harmless(text)}\n`);
+  return { source: { ...source, preferUpstream: true } };
 }
 
 /** Returns the ID of the repository that an argument names by its ID, name or location. @throws UsageError */

@@ -1,19 +1,19 @@
-import { readdir, readFile, writeFile } from "node:fs/promises";
+import { readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import type { Session } from "../../../generated/gateway/types.ts";
+import type { RepositoryUpstream, Session } from "../../../generated/gateway/types.ts";
 import { readRows, registryPath } from "../../test/fixtures/disk-state.ts";
-import { commitFiles, createRepository, registerRepository } from "../../test/fixtures/git-repository.ts";
+import { commitFiles, createRepository, git, registerRepository } from "../../test/fixtures/git-repository.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { startClones } from "./clones/testing/test-clones.ts";
+import { fingerprint, startClones } from "./clones/testing/test-clones.ts";
 import { WorkspaceFiller } from "./clones/workspace-filler.ts";
 
 async function startPreparing(settings: { setupCommand?: string } = {}) {
-  const { gateway, shell } = await startClones();
+  const { gateway, shell, open } = await startClones();
   const folder = await createRepository({ ".gitignore": ".env\n" });
   await writeFile(join(folder, ".env"), "1");
   const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: folder, copyFiles: [".env"], ...settings });
-  const body = { agentType: "shell", source: { repositoryId } };
+  const body = { agentType: "shell", source: { repositoryId, preferUpstream: true } };
   const call = (method: string, path: string, given?: object) => gateway.request(method, `/api/v1/${path}`, given && { body: given });
   const rows = (sql: string) => readRows<{ id: string; status: string }>(registryPath(gateway.dataDir, gateway.tenantId("dev")), sql);
   const hidden = (condition = "TRUE") => rows(`SELECT id, status FROM sessions WHERE is_copying = 1 AND ${condition}`);
@@ -24,7 +24,7 @@ async function startPreparing(settings: { setupCommand?: string } = {}) {
     return hidden()[0]?.id;
   };
   const create = async () => (await (await call("POST", "sessions", { ...body, branchHint: "Fix it" })).json()) as Session;
-  return { gateway, shell, folder, call, rows, prepare, create };
+  return { gateway, shell, open, repositoryId, folder, call, rows, prepare, create };
 }
 
 test("a prepared session is hidden, runs no program of its repository, and is used only while it is current", async () => {
@@ -95,4 +95,63 @@ test("a set-up command runs early only on request, and ends with its prepared se
   const [pid, ...others] = await runs();
   expect(others).toEqual([]);
   expect(() => process.kill(Number(pid), 0)).toThrow("ESRCH");
+});
+
+/** Gives the folder an upstream that has one more commit, which the folder has not fetched. */
+async function startBehind() {
+  const started = await startPreparing();
+  const { folder, call, repositoryId } = started;
+  const server = await temporaryFolder();
+  await git(folder, "clone", "-q", ".", server);
+  await git(folder, "remote", "add", "-f", "origin", server);
+  await git(folder, "branch", "-u", "origin/main");
+  const merged = await commitFiles(server, { merged: "1" });
+  await call("GET", `repositories/${repositoryId}/branches`);
+  const upstream = async () => ((await (await call("GET", `repositories/${repositoryId}/upstream`)).json()) as RepositoryUpstream).upstream;
+  return { ...started, server, merged, upstream };
+}
+
+test("a session begins from the upstream of a folder that is merely behind, and its work merges into the folder", async () => {
+  const { shell, folder, call, create, merged, upstream } = await startBehind();
+  const before = await fingerprint(folder);
+  await expect.poll(upstream).toEqual({ remote: "origin", branch: "main", commit: merged, ahead: 0, behind: 1 });
+  const { id } = await create();
+  expect(await shell(id, "git rev-parse HEAD main")).toBe(`${merged}\n${merged}`);
+  const commit = await shell(id, "touch work; git add work; git commit -qm Work; git rev-parse HEAD");
+  const changes = async () => (await call("GET", `sessions/${id}/changes?scope=branch`)).json();
+  expect(await changes()).toMatchObject({ items: [{ path: "work" }], commits: [{ subject: "Work" }] });
+  expect(await fingerprint(folder)).toEqual(before);
+  await call("POST", `sessions/${id}/deliveries`, { commit, how: "merge" });
+  expect([await git(folder, "rev-parse", "HEAD"), await changes()]).toMatchObject([commit, { items: [] }]);
+});
+
+test("the folder remains the start by default, with uncommitted files, with another upstream, and with its own commits", async () => {
+  const { open, repositoryId, folder, upstream } = await startBehind();
+  const expectFolder = async (fields: object) => {
+    const { workspace, source } = await open({ source: { repositoryId, ...fields } });
+    expect(await git(workspace, "rev-parse", "HEAD")).toBe(await git(folder, "rev-parse", "HEAD"));
+    expect(source?.message).toBe("The folder's main is 1 commit behind origin/main.");
+  };
+  await expectFolder({});
+  await expectFolder({ preferUpstream: true, includeUncommitted: true });
+  await git(folder, "config", "branch.main.merge", "refs/heads/other");
+  await expectFolder({ preferUpstream: true });
+  expect(await upstream()).toBeUndefined();
+  await git(folder, "branch", "-u", "origin/main");
+  await commitFiles(folder, { own: "1" });
+  await expectFolder({ preferUpstream: true });
+});
+
+test("a prepared clone is replaced only if its upstream has moved, and an unreachable remote is reported", async () => {
+  const { shell, server, prepare, create, upstream } = await startBehind();
+  expect(await prepare("status = 'ready'")).toBe((await create()).id);
+  await prepare("status = 'ready'");
+  const commit = await commitFiles(server, { merged: "2" });
+  expect(await shell((await create()).id, "cat merged")).toBe("2");
+
+  await rm(join(server, ".git"), { recursive: true });
+  const message = expect.stringContaining("The remote origin cannot be reached");
+  expect(await upstream()).toMatchObject({ commit, message });
+  const id = await prepare("status = 'ready'");
+  expect(await create()).toMatchObject({ id, source: { message, upstream: { commit, message } } });
 });

@@ -14,6 +14,7 @@ import type { CloneQueue } from "./clones/clone-queue.ts";
 import { ignoredFiles } from "./clones/copy-files.ts";
 import type { SessionClones } from "./clones/session-clones.ts";
 import { fullNames, listRefs } from "./clones/source-finder.ts";
+import { hasMoved } from "./clones/upstream-branch.ts";
 import { nullIfGitFails } from "./failures.ts";
 import { findAgentFiles } from "./folders/agent-files.ts";
 import { folderGit } from "./folders/folder-git.ts";
@@ -54,6 +55,13 @@ export class PreparedClones implements PreparedRepositories {
     // A ref that the server does not list, such as a detached `HEAD`, would seem never to change.
     if (remote.kind !== "folder") return (await listRefs(this.#options, remote, fullNames((source ?? repository)?.ref ?? ""))) || null;
     return this.#stateOfFolder(remote, source?.includeUncommitted === true).catch(nullIfGitFails);
+  }
+
+  async hasUpstreamMoved({ record, log }: SessionRuntime): Promise<boolean> {
+    const upstream = record.source?.upstream;
+    if (upstream?.ahead !== 0) return false;
+    const remote = await this.#options.remotes.ofSession(log.tenantId, record);
+    return remote === null || hasMoved(remote, upstream);
   }
 
   async keepUncommitted(session: SessionRuntime): Promise<void> {

@@ -21,6 +21,7 @@ import { MAX_NAMED_PATHS } from "../../sessions/changes/store-queries.ts";
 import type { OutdateAgents } from "../../sessions/directory/outdate-agents.ts";
 import { GitError } from "../../sessions/git/git.ts";
 import type { Credentials } from "../credentials/credentials.ts";
+import { fetchUpstream } from "./clones/upstream-branch.ts";
 import type { OwnLogin } from "./folders/consent.ts";
 import { listUncommitted } from "./folders/folder-git.ts";
 import { folderServers } from "./folders/folder-servers.ts";
@@ -153,6 +154,15 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
       pageByKey(page, [...branches], ([name]) => name),
       ([name, commit]) => ({ name, commit }),
     );
+  }
+
+  async upstream({ repositoryId }: rest.RepositoriesUpstreamInput, { membership }: Call) {
+    const { remotes, mirrors } = this.#options;
+    const remote = await remotes.ofRepository(membership.tenantId, repositoryId);
+    if (!remote.isOwn) return { status: 200, body: {} } as const;
+    await mirrors.expectPresent(remote);
+    const upstream = await reportingGitErrors(() => fetchUpstream(mirrors, remote));
+    return { status: 200, body: { ...(upstream && { upstream }) } } as const;
   }
 
   async findFiles({ repositoryId, query, ref, includeUncommitted }: rest.RepositoriesFindFilesInput, { membership }: Call) {

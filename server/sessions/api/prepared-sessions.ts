@@ -221,11 +221,12 @@ export class PreparedSessions {
     const draft = await building;
     if (draft === null) return null;
     const { session, sequence, state } = draft;
-    const [changes, current] = await Promise.all([
+    const [changes, current, hasMoved] = await Promise.all([
       storage.query({ kind: "registry", tenantId }, LATER_CHANGE, [sequence]),
       clones.stateOf(tenantId, session.record),
+      clones.hasUpstreamMoved(session),
     ]);
-    return changes.length === 0 && current === state ? draft : null;
+    return changes.length === 0 && current === state && !hasMoved ? draft : null;
   }
 
   async #reveal(call: SessionCall, session: SessionRuntime, plan: SessionPlan, also: (record: SessionRecord) => Statement[]) {

@@ -7,7 +7,7 @@ import { CommandError, UsageError } from "../../errors.ts";
 import { ATTACH_OPTION, uploadAttachments } from "../../local-file.ts";
 import { noteMissingSandbox } from "../../options/agent-settings.ts";
 import { NEW_SESSION_OPTIONS } from "../../options/new-session.ts";
-import { readSource } from "../../options/repository-options.ts";
+import { readTaskSource } from "../../options/repository-options.ts";
 import { SOURCE_OPTIONS } from "../../options/shared-options.ts";
 import { CONTINUE_OPTION, latestSession, sessionOptionOf } from "../../session-reference.ts";
 import { readAttempt } from "./references.ts";
@@ -52,7 +52,7 @@ export async function planComparison(rest: RestClient, options: OptionValues<typ
     throw new UsageError(`--source and --project apply only to a new task. Omit them with ${chosenBy}.`);
   }
   const sessionId = options.continue ? await latestSession(rest) : options.session;
-  const { source } = await readSource(rest, options);
+  const { source } = await readTaskSource(rest, options);
   const project = options.project === undefined ? {} : { projectId: options.project };
   const body = {
     attempts,

@@ -17,7 +17,18 @@ import { lazy } from "../ui/lazy.tsx";
 import { useDialog } from "../ui/use-dialog.ts";
 import { BranchPicker } from "./branch-picker.tsx";
 import { MirrorState, useMirroring } from "./mirror-state.tsx";
-import { choice, choose, chooseRepository, chosen, offered, reloadOffered, sourceProblem, uncommittedFiles } from "./source-choice.ts";
+import {
+  choice,
+  choose,
+  chooseRepository,
+  chosen,
+  offered,
+  offersUpstream,
+  reloadOffered,
+  sourceProblem,
+  uncommittedFiles,
+} from "./source-choice.ts";
+import { UpstreamNote } from "./upstream-note.tsx";
 
 export { sourceOfTask } from "./source-choice.ts";
 
@@ -141,6 +152,7 @@ function Details({ repository }: { repository: Repository }): JSX.Element {
         </span>
       )}
       {includeUncommitted && uncommittedFiles.value > 0 && <p class="soft">{named}</p>}
+      {offersUpstream.value && repository.state === "ready" && <UpstreamNote key={repository.defaultBranch} repositoryId={repository.id} />}
       <MirrorState repository={repository} />
     </>
   );

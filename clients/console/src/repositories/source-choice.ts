@@ -20,6 +20,8 @@ interface Choice {
   /** Number or URL of the pull request to begin from. */
   readonly pullRequest?: number | string | undefined;
   readonly includeUncommitted: boolean;
+  /** Whether the person has declined to start from the upstream of the folder. */
+  readonly keepsFolder?: boolean;
   /** Whether the person has ever made a choice in this browser. */
   readonly isChosen?: boolean;
 }
@@ -41,6 +43,12 @@ export const uncommittedFiles = computed(() =>
   (choice.value.ref ?? choice.value.pullRequest) === undefined ? (chosen.value?.uncommittedFiles ?? 0) : 0,
 );
 
+/** Whether the task can start from the upstream of a folder that is merely behind it. A branch that the person names is taken as it is. */
+export const offersUpstream = computed(() => {
+  const { ref, pullRequest, includeUncommitted } = choice.value;
+  return chosen.value?.kind === "folder" && (ref ?? pullRequest) === undefined && !(includeUncommitted && uncommittedFiles.value > 0);
+});
+
 let loading: Promise<void> | null = null;
 /** ID of the repository that the address has named, until the person makes a choice. */
 let named: string | null = null;
@@ -59,7 +67,7 @@ export function choose(changes: Partial<Choice>): void {
 export function chooseRepository(repositoryId: string | null, ref?: string): void {
   named = null;
   chosenRepository.value = null;
-  choose({ repositoryId, ref, pullRequest: undefined, includeUncommitted: false });
+  choose({ repositoryId, ref, pullRequest: undefined, includeUncommitted: false, keepsFolder: false });
   void reloadOffered();
 }
 
@@ -86,7 +94,11 @@ export async function sourceOfTask(prompt: string): Promise<Pick<NewSession, "so
     throw new Error(sourceProblem.value);
   }
   const { ref, pullRequest, includeUncommitted } = choice.value;
-  const start = { ...(ref !== undefined && { ref }), ...(pullRequest !== undefined && { pullRequest }) };
+  const start = {
+    ...(ref !== undefined && { ref }),
+    ...(pullRequest !== undefined && { pullRequest }),
+    ...(offersUpstream.value && !choice.value.keepsFolder && { preferUpstream: true }),
+  };
   const source = { repositoryId: chosen.value.id, ...start, includeUncommitted: includeUncommitted && uncommittedFiles.value > 0 };
   // A name in place of the hint would keep the agent from giving the session a title.
   const words = prompt.match(/[\p{L}\p{M}\p{N}]{1,30}/gu)?.slice(0, BRANCH_WORDS);

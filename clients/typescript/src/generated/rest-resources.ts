@@ -249,6 +249,7 @@ import type {
   RepositoryOwner,
   RepositoryPage,
   RepositoryPatch,
+  RepositoryUpstream,
   ResumableUpload,
   ResumableUploadPage,
   RetentionPreview,
@@ -890,6 +891,10 @@ export interface RepositoriesBranchesParams {
   readonly cursor?: Cursor;
   /** Whether to add the branches of a folder's remotes as last fetched, such as `origin/login`. Only development mode has them. */
   readonly includeRemote?: boolean;
+}
+
+export interface RepositoriesUpstreamParams {
+  readonly repositoryId: RepositoryId;
 }
 
 export interface RepositoriesFindFilesParams {
@@ -3838,6 +3843,16 @@ export class RepositoriesRest {
    */
   branches(input: RepositoriesBranchesParams, options?: RequestOptions): RestPages<RepositoryBranchPage, RepositoryBranch> {
     return this.#rest.pages<RepositoryBranchPage, RepositoryBranch>({"method":"GET","path":"/api/v1/repositories/{repositoryId}/branches","body":"json","query":["limit","cursor","includeRemote"]}, input, options);
+  }
+
+  /**
+   * Compares the checked-out branch of a folder with its upstream. This shows where a session with `preferUpstream` would begin. The gateway
+   * first fetches into its mirror, and waits up to 3 seconds for that. Fails with `INVALID_STATE` until the folder is mirrored.
+   *
+   * Requires `session:create`. `GET /api/v1/repositories/{repositoryId}/upstream`.
+   */
+  upstream(input: RepositoriesUpstreamParams, options?: RequestOptions): Promise<Answer<RepositoryUpstream>> {
+    return this.#rest.request<RepositoryUpstream>({"method":"GET","path":"/api/v1/repositories/{repositoryId}/upstream","body":"json"}, input, options);
   }
 
   /**

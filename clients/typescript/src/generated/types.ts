@@ -7146,6 +7146,12 @@ export interface RepositorySetup {
 /** Display name of a repository. */
 export type RepositoryTitle = string;
 
+/** Result of fetching the upstream of a folder. */
+export interface RepositoryUpstream {
+  /** Absent if the branch has none, outside of development mode, and for a repository that is not a folder. */
+  upstream?: UpstreamBranch;
+}
+
 /** Data of entries about questions and permission requests. */
 export interface RequestData {
   turnId: TurnId;
@@ -8542,6 +8548,10 @@ export interface SessionSource {
   isRenamed?: boolean;
   /** Whether the session began with the uncommitted files of the folder. */
   includeUncommitted: boolean;
+  /** True if the request had `preferUpstream` for a branch of the folder, without its uncommitted files. */
+  preferUpstream?: boolean;
+  /** With `preferUpstream`: the upstream of `ref` when the clone was made. The session began from its commit if `ahead` is 0. */
+  upstream?: UpstreamBranch;
   /**
    * `cloning` until the workspace contains the repository. Turns can be sent before; the agent starts afterwards. If cloning has `failed`, the
    * next turn tries again.
@@ -8931,6 +8941,11 @@ export interface SourceReference {
    * `pullRequest`, and if `ref` is not the branch that is checked out.
    */
   includeUncommitted?: boolean;
+  /**
+   * If true, the session begins from the upstream of a folder's branch if the branch is behind it and has no commits of its own. The folder
+   * is not changed. It has no effect outside of development mode, nor with `includeUncommitted` or `pullRequest`.
+   */
+  preferUpstream?: boolean;
 }
 
 /** Limits for the credits that turns spend or have reserved in a day or month (UTC). A turn belongs to the day on which it was accepted. */
@@ -10236,6 +10251,22 @@ export interface UploadedFilePage {
   items: UploadedFile[];
   /** Pass it as `cursor` to get the next page. Null on the last page. */
   nextCursor: Cursor | null;
+}
+
+/** The branch of the same name that a branch of a folder tracks at a remote. */
+export interface UpstreamBranch {
+  /** Name of the folder's remote. */
+  remote: string;
+  /** Name of both branches. */
+  branch: GitReference;
+  /** Newest known commit of the upstream. */
+  commit: GitObjectId;
+  /** Number of commits that only the folder's branch has. */
+  ahead: Count;
+  /** Number of commits that only the upstream has. */
+  behind: Count;
+  /** Reason why the remote could not be fetched in time. The other fields are then those of the last fetch. */
+  message?: ErrorMessage;
 }
 
 /** Dimension by which usage is summed up. */

@@ -37,7 +37,7 @@ const REFERENCE = new RegExp(SCALARS.GitReference.pattern);
 export async function findSource(
   options: SourceFinderOptions,
   tenantId: string,
-  { repositoryId, ref: wanted, pullRequest, includeUncommitted = false }: SourceReference,
+  { repositoryId, ref: wanted, pullRequest, includeUncommitted = false, preferUpstream }: SourceReference,
   branch: string,
 ): Promise<SessionSource> {
   const remote = await options.remotes.ofRepository(tenantId, repositoryId).catch((error: unknown) => {
@@ -68,12 +68,17 @@ export async function findSource(
   if (!isGitReference(ref)) {
     throw invalidField("/source/ref", "is required", "The name of the default branch is not supported. Name another branch.");
   }
-  return { ...source, ref };
+  return { ...source, ref, ...(preferUpstream && remote.isOwn && !includeUncommitted && { preferUpstream }) };
 }
 
 /** Whether a name is valid as a `GitReference`. */
 export function isGitReference(name: string): boolean {
   return name.length <= SCALARS.GitReference.maxLength && REFERENCE.test(name);
+}
+
+/** Returns the branch that is checked out in a folder; undefined for a detached HEAD. */
+export async function checkedOutBranch({ location }: Remote): Promise<string | undefined> {
+  return (await textOrNull(folderGit(location), ["symbolic-ref", "--quiet", "HEAD"]))?.replace("refs/heads/", "");
 }
 
 /** Returns null if the folder has no such ref. */
@@ -84,7 +89,7 @@ async function refOfFolder(
   includeUncommitted: boolean,
 ): Promise<string | null> {
   const git = folderGit(remote.location);
-  const checkedOut = (await textOrNull(git, ["symbolic-ref", "--quiet", "HEAD"]))?.replace("refs/heads/", "");
+  const checkedOut = await checkedOutBranch(remote);
   if (wanted === undefined || wanted === checkedOut) {
     const ref = checkedOut ?? (await mirrors.defaultBranch(remote));
     if (ref === null) throw invalidField("/source/ref", "is required", "No branch is checked out in the folder. Name a branch or tag.");

@@ -1,5 +1,5 @@
 import type { SessionSource } from "../../../../generated/gateway/types.ts";
-import { untilAborted, waitAtMost } from "../../../../packages/async/timeout.ts";
+import { untilAborted } from "../../../../packages/async/timeout.ts";
 import { resolveRevisions } from "../../../sessions/changes/store-queries.ts";
 import { Git, GitError } from "../../../sessions/git/git.ts";
 import { mirroredRef } from "../../../sessions/git/session-base.ts";
@@ -9,6 +9,7 @@ import { branchesOf, headOf, pullRequestRefs } from "../remotes/mirror-git.ts";
 import type { Mirrors } from "../remotes/mirrors.ts";
 import type { Remote } from "../remotes/remote.ts";
 import { isGitReference, UNKNOWN_REF } from "./source-finder.ts";
+import { compareBranch, fetchBriefly, isMerelyBehind } from "./upstream-branch.ts";
 
 export interface StartPointOptions {
   readonly mirrors: Pick<Mirrors, "fetch">;
@@ -20,14 +21,14 @@ export interface StartPointOptions {
 }
 
 /** The place in a mirror at which a session begins. */
-export interface StartPoint extends Pick<SessionSource, "ref" | "head" | "pullRequestUrl" | "forkCommit" | "isBaseInferred"> {
+export interface StartPoint extends Pick<SessionSource, "ref" | "head" | "pullRequestUrl" | "forkCommit" | "isBaseInferred" | "upstream"> {
   /** Set unless it is `ref` of the repository itself. */
   readonly commit?: string;
   /** Sentences about what may be outdated. */
   readonly notes: readonly string[];
 }
 
-type Wanted = Pick<SessionSource, "ref" | "remote" | "pullRequest">;
+type Wanted = Pick<SessionSource, "ref" | "remote" | "pullRequest" | "preferUpstream">;
 
 /** Time for which a session on the folder's own branch waits for the remote, in ms. The fetch then continues in the background. */
 const WAIT_MS = 5000;
@@ -41,15 +42,14 @@ export async function fetchStartPoint(
 ): Promise<StartPoint> {
   const { ref, pullRequest } = wanted;
   const servers = await folderServers(remote);
-  const fetch = (server: FolderServer | undefined) =>
-    untilAborted(options.mirrors.fetch(remote, { server, pullRequest }), signal).then(() => null, gitReason);
   if (wanted.remote === undefined && pullRequest === undefined) {
     const tracked = servers.find(({ trackedBy }) => trackedBy.includes(ref)) ?? servers[0];
-    return { ref, notes: tracked === undefined ? [] : await localNotes(remote, tracked, ref, await waitAtMost(fetch(tracked), WAIT_MS)) };
+    if (tracked === undefined) return { ref, notes: [] };
+    return startInFolder(remote, tracked, wanted, await untilAborted(fetchBriefly(options.mirrors, remote, tracked, WAIT_MS), signal));
   }
   const server = servers.find(({ name }) => name === wanted.remote);
   if (server === undefined && wanted.remote !== undefined) throw new GitError(`The folder has no remote ${wanted.remote}.`);
-  const failure = await fetch(server);
+  const failure = await untilAborted(options.mirrors.fetch(remote, { server, pullRequest }), signal).then(() => null, gitReason);
   const names = pullRequest === undefined ? [`refs/heads/${ref}`] : pullRequestRefs(pullRequest).map((refs) => `${refs}head`);
   const refs = names.map((name) => mirroredRef(server?.name, name));
   const commits = await resolveRevisions(Git.outside(remote.mirror), refs, signal);
@@ -79,15 +79,20 @@ function pageOf(address: string | null, number: number, isAtGitlab: boolean): Pi
   return address === null ? {} : { pullRequestUrl: `${address}/${isAtGitlab ? "-/merge_requests" : "issues"}/${number}` };
 }
 
-/** Returns what a session on the folder's own branch lacks. @param failure of the fetch; null if it has succeeded, undefined if it is late */
-async function localNotes({ mirror }: Remote, { name }: FolderServer, ref: string, failure: string | null | undefined): Promise<string[]> {
-  const branch = `refs/heads/${ref}`;
-  const { output } = await Git.outside(mirror).run(["rev-list", "--count", `${branch}..${mirroredRef(name, branch)}`, "--"]);
-  const behind = Number(output.toString());
-  const notes = behind > 0 ? [`The folder's ${ref} is ${behind} commit${behind === 1 ? "" : "s"} behind ${name}/${ref}.`] : [];
-  return failure === null
-    ? notes
-    : [...notes, `The branches of ${name} are as they were last fetched.`, failure ?? "It has not answered yet."];
+/** Returns the start of a session on a branch of the folder, and what it lacks. @param failure see `fetchBriefly` */
+async function startInFolder(
+  remote: Remote,
+  server: FolderServer,
+  { ref, preferUpstream }: Wanted,
+  failure: string | null,
+): Promise<StartPoint> {
+  const compared = await compareBranch(remote, server, ref, failure);
+  const upstream = preferUpstream && server.upstreamOf.includes(ref) ? compared : undefined;
+  const notes = failure === null ? [] : [`The branches of ${server.name} are as they were last fetched.`, failure];
+  if (upstream && isMerelyBehind(upstream)) return { ref, commit: upstream.commit, upstream, notes };
+  const behind = compared?.behind ?? 0;
+  if (behind > 0) notes.unshift(`The folder's ${ref} is ${behind} commit${behind === 1 ? "" : "s"} behind ${server.name}/${ref}.`);
+  return { ref, notes, ...(upstream && { upstream }) };
 }
 
 /** Returns the branch from which a commit has forked most recently, and of several the default one. */

@@ -36,6 +36,7 @@ import { UNKNOWN_REF } from "./source-finder.ts";
 import { fetchStartPoint, type StartPoint, type StartPointOptions } from "./start-point.ts";
 import { addSubmodules } from "./submodules.ts";
 import { readUncommitted } from "./uncommitted.ts";
+import { isMerelyBehind } from "./upstream-branch.ts";
 
 export interface WorkspaceFillerOptions extends Pick<ModuleContext, "storage">, StartPointOptions {
   readonly store: Pick<RepositoryStore, "read">;
@@ -104,7 +105,9 @@ export class WorkspaceFiller {
       authorOf(this.#options, tenantId, session.createdBy, remote),
     ]);
     const folder = remote?.kind === "folder" ? remote.location : null;
-    const settings = { author, url: access?.url ?? null, ref, servers: access?.servers, remote: base.remote, isOwn: remote?.isOwn };
+    const upstream = isRestored ? session.source?.upstream : start.upstream;
+    const startRemote = isMerelyBehind(upstream) ? upstream?.remote : base.remote;
+    const settings = { author, url: access?.url ?? null, ref, servers: access?.servers, remote: startRemote, isOwn: remote?.isOwn };
     const limits = { maxBytes: LIMITS.cloneBytes, timeoutMs: LIMITS.cloneTimeout, signal };
     const url = folder === null ? settings.url : null;
     const uncommitted = isRestored ? null : await readUncommitted(layout.uncommitted(session.id));
@@ -124,7 +127,7 @@ export class WorkspaceFiller {
             root,
             folder,
             url,
-            remote: base.remote,
+            remote: startRemote,
             environment,
             proxyPort: gitProxy?.port,
             signal: limited,
@@ -162,7 +165,7 @@ export class WorkspaceFiller {
         return isWhole && uncommitted === null && head !== null ? { head, branch } : undefined;
       });
     // Only files of Git LFS from a remote of the folder need the proxy.
-    const ofFolder = (base.remote !== undefined && access) || {};
+    const ofFolder = (startRemote !== undefined && access) || {};
     const checkout = await (remote === null || folder !== null ? fillWith(ofFolder) : gitAccess.forGateway(remote, fillWith));
     if (remote?.setupCommand) await planSetup(layout, session.id, remote.setupCommand);
     return { ref, ...found, notes, checkout };

@@ -21,6 +21,8 @@ export interface FolderServer {
   readonly pushUrl: string;
   /** The branches of the folder that track it. */
   readonly trackedBy: readonly string[];
+  /** The branches among them that track a branch of their own name. */
+  readonly upstreamOf: readonly string[];
   /** URL of the default repository, if `gh` or `glab` has stored it at this remote. It may contain credentials too. */
   readonly defaultUrl?: string | undefined;
 }
@@ -130,8 +132,9 @@ function serversIn(folder: string, settings: readonly Setting[], session: Server
     const index = isUnpinned(session) ? -1 : 0;
     const pushUrl = values("pushurl").at(index) ?? values("url").at(index) ?? "";
     const trackedBy = settings.flatMap(({ key, value }) => (value === name ? (/^branch\.(.+)\.remote$/.exec(key)?.[1] ?? []) : []));
+    const upstreamOf = trackedBy.filter((branch) => settingValue(settings, `branch.${branch}.merge`) === `refs/heads/${branch}`);
     const [defaultUrl] = DEFAULT_KEYS.flatMap(values).flatMap((value) => resolvedUrl(fetchUrl, value) ?? []);
-    return { name, url: publicUrl(folder, fetchUrl), fetchUrl, pushUrl, trackedBy, defaultUrl };
+    return { name, url: publicUrl(folder, fetchUrl), fetchUrl, pushUrl, trackedBy, upstreamOf, defaultUrl };
   });
 }
 

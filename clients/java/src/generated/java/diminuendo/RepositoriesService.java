@@ -99,6 +99,15 @@ public final class RepositoriesService {
   }
 
   /**
+   * Compares the checked-out branch of a folder with its upstream. This shows where a session with {@code preferUpstream} would begin. The gateway
+   * first fetches into its mirror, and waits up to 3 seconds for that. Fails with {@code INVALID_STATE} until the folder is mirrored.
+   * <p><code>GET /api/v1/repositories/{repositoryId}/upstream</code>. Requires {@code session:create}.
+   */
+  public RepositoryUpstream upstream(String repositoryId, CallOption... options) {
+    return caller.fetch(RepositoryUpstream.class, new Call("GET", "/api/v1/repositories/{repositoryId}/upstream", Call.Mode.PLAIN, options, 200).path("repositoryId", repositoryId));
+  }
+
+  /**
    * Finds files and folders that a new session would have by their paths. Fails with {@code NOT_FOUND} if the branch or tag does not exist, and
    * for a URL with {@code INVALID_STATE} until it is mirrored.
    * <p><code>GET /api/v1/repositories/{repositoryId}/files/matches</code>. Requires {@code session:create}.

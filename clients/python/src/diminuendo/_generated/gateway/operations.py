@@ -277,6 +277,7 @@ from .types import (
     RepositoryPage,
     RepositoryReference,
     RepositoryTitle,
+    RepositoryUpstream,
     RequestId,
     ResumableUpload,
     ResumableUploadPage,
@@ -3516,6 +3517,27 @@ class RepositoriesOperations:
             ),
         )
         return pages(self._requester, request)
+
+    async def upstream(
+        self,
+        *,
+        repository_id: RepositoryId,
+    ) -> RepositoryUpstream:
+        """Compares the checked-out branch of a folder with its upstream. This shows where a session with `preferUpstream` would begin. The gateway
+        first fetches into its mirror, and waits up to 3 seconds for that. Fails with `INVALID_STATE` until the folder is mirrored.
+
+        `GET /api/v1/repositories/{repositoryId}/upstream`. Requires `session:create`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/repositories/{repositoryId}/upstream",
+            path_parameters={
+                "repositoryId": repository_id,
+            },
+        )
+        answer = await self._requester.request(request)
+        body: RepositoryUpstream = answer.body
+        return body
 
     async def find_files(
         self,

@@ -276,6 +276,7 @@ from .types import (
     RepositoryPage,
     RepositoryReference,
     RepositoryTitle,
+    RepositoryUpstream,
     RequestId,
     ResumableUpload,
     ResumableUploadPage,
@@ -3515,6 +3516,27 @@ class SyncRepositoriesOperations:
             ),
         )
         return self._requester.pages(request)
+
+    def upstream(
+        self,
+        *,
+        repository_id: RepositoryId,
+    ) -> RepositoryUpstream:
+        """Compares the checked-out branch of a folder with its upstream. This shows where a session with `preferUpstream` would begin. The gateway
+        first fetches into its mirror, and waits up to 3 seconds for that. Fails with `INVALID_STATE` until the folder is mirrored.
+
+        `GET /api/v1/repositories/{repositoryId}/upstream`. Requires `session:create`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/repositories/{repositoryId}/upstream",
+            path_parameters={
+                "repositoryId": repository_id,
+            },
+        )
+        answer = self._requester.request(request)
+        body: RepositoryUpstream = answer.body
+        return body
 
     def find_files(
         self,

@@ -391,6 +391,23 @@ GitObjectId: TypeAlias = str
 """Full hash of a commit or tree."""
 
 
+class UpstreamBranch(TypedDict):
+    """The branch of the same name that a branch of a folder tracks at a remote."""
+
+    remote: str
+    """Name of the folder's remote."""
+    branch: GitReference
+    """Name of both branches."""
+    commit: GitObjectId
+    """Newest known commit of the upstream."""
+    ahead: Count
+    """Number of commits that only the folder's branch has."""
+    behind: Count
+    """Number of commits that only the upstream has."""
+    message: NotRequired[ErrorMessage]
+    """Reason why the remote could not be fetched in time. The other fields are then those of the last fetch."""
+
+
 class SessionSource(TypedDict):
     """The registered repository that a session began with."""
 
@@ -420,6 +437,10 @@ class SessionSource(TypedDict):
     """True once a person or an agent has named `branch`. Until then, the gateway appends a number if the name is taken."""
     includeUncommitted: bool
     """Whether the session began with the uncommitted files of the folder."""
+    preferUpstream: NotRequired[bool]
+    """True if the request had `preferUpstream` for a branch of the folder, without its uncommitted files."""
+    upstream: NotRequired[UpstreamBranch]
+    """With `preferUpstream`: the upstream of `ref` when the clone was made. The session began from its commit if `ahead` is 0."""
     state: Literal["cloning", "ready", "failed"]
     """`cloning` until the workspace contains the repository. Turns can be sent before; the agent starts afterwards. If cloning has `failed`, the
     next turn tries again.
@@ -5119,6 +5140,10 @@ class SourceReference(TypedDict):
     """If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, with
     `pullRequest`, and if `ref` is not the branch that is checked out.
     """
+    preferUpstream: NotRequired[bool]
+    """If true, the session begins from the upstream of a folder's branch if the branch is behind it and has no commits of its own. The folder
+    is not changed. It has no effect outside of development mode, nor with `includeUncommitted` or `pullRequest`.
+    """
 
 
 McpServerValue: TypeAlias = str
@@ -8900,6 +8925,13 @@ class RepositorySetup(TypedDict):
     """Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`."""
     testTimeLimitMs: NotRequired[TestTimeLimit]
     """Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes."""
+
+
+class RepositoryUpstream(TypedDict):
+    """Result of fetching the upstream of a folder."""
+
+    upstream: NotRequired[UpstreamBranch]
+    """Absent if the branch has none, outside of development mode, and for a repository that is not a folder."""
 
 
 class RequestProgress(TypedDict):

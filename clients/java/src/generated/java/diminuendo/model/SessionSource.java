@@ -24,6 +24,8 @@ package diminuendo.model;
  * clone, unless that is the base or a copy of somebody else's branch.
  * @param isRenamed True once a person or an agent has named {@code branch}. Until then, the gateway appends a number if the name is taken. Optional.
  * @param includeUncommitted Whether the session began with the uncommitted files of the folder.
+ * @param preferUpstream True if the request had {@code preferUpstream} for a branch of the folder, without its uncommitted files. Optional.
+ * @param upstream With {@code preferUpstream}: the upstream of {@code ref} when the clone was made. The session began from its commit if {@code ahead} is 0. Optional.
  * @param state {@code cloning} until the workspace contains the repository. Turns can be sent before; the agent starts afterwards. If cloning has {@code failed}, the
  * next turn tries again.
  * <p>Values: {@code cloning}, {@code ready}, {@code failed}.
@@ -44,6 +46,8 @@ public record SessionSource(
     String branch,
     Boolean isRenamed,
     boolean includeUncommitted,
+    Boolean preferUpstream,
+    UpstreamBranch upstream,
     String state,
     Long progress,
     String message) {}

@@ -14,12 +14,15 @@ import java.util.Objects;
  * @param includeUncommitted If true, the session also gets the uncommitted files of a folder, as they are now. Fails with {@code INVALID_MESSAGE} for other kinds, with
  * {@code pullRequest}, and if {@code ref} is not the branch that is checked out.
  * <p>Default: {@code false}. Optional.
+ * @param preferUpstream If true, the session begins from the upstream of a folder's branch if the branch is behind it and has no commits of its own. The folder
+ * is not changed. It has no effect outside of development mode, nor with {@code includeUncommitted} or {@code pullRequest}. Optional.
  */
 public record SourceReference(
     String repositoryId,
     String ref,
     Object pullRequest,
-    Boolean includeUncommitted) {
+    Boolean includeUncommitted,
+    Boolean preferUpstream) {
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {
@@ -27,6 +30,7 @@ public record SourceReference(
     private String ref;
     private Object pullRequest;
     private Boolean includeUncommitted;
+    private Boolean preferUpstream;
 
     private Builder() {}
 
@@ -48,7 +52,12 @@ public record SourceReference(
      * <p>Default: {@code false}. Optional.
      */
     public Builder includeUncommitted(boolean value) { this.includeUncommitted = value; return this; }
+    /**
+     * If true, the session begins from the upstream of a folder's branch if the branch is behind it and has no commits of its own. The folder
+     * is not changed. It has no effect outside of development mode, nor with {@code includeUncommitted} or {@code pullRequest}. Optional.
+     */
+    public Builder preferUpstream(boolean value) { this.preferUpstream = value; return this; }
 
-    public SourceReference build() { return new SourceReference(Objects.requireNonNull(repositoryId, "repositoryId is required"), ref, pullRequest, includeUncommitted); }
+    public SourceReference build() { return new SourceReference(Objects.requireNonNull(repositoryId, "repositoryId is required"), ref, pullRequest, includeUncommitted, preferUpstream); }
   }
 }
