@@ -216,8 +216,6 @@ const schema_03ec75acade2 = {"type":"string","enum":["none","minimal","low","med
 
 const schema_07c92cbaafdd = {"type":"string","enum":["session:create","session:read","session:write","session:delete","session:delete_own","session:archive","session:steer","session:manage","host:grant","member:read","member:write","member:delete","billing:read","billing:read_own","billing:write","tenant:admin","project:read","project:write","project:manage","automation:read","automation:write","automation:manage","skill:read","skill:write","skill:manage","file:read","file:write","file:manage","room:read","room:write","room:create","room:manage","credential:read","credential:manage","integration:manage","config:read","config:write","config:manage","audit:read"]};
 
-const schema_26663ee6011d = {"type":"object","properties":{"text":{"$ref":"spec://protocol/#/$defs/Prompt"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"name":{"$ref":"spec://protocol/#/$defs/SessionName"},"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"},"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"},"repository":{"anyOf":[{"$ref":"spec://protocol/#/$defs/RepositoryReference"},{"type":"null"}]},"source":{"$ref":"spec://protocol/#/$defs/SourceReference"},"branchHint":{"$ref":"spec://protocol/#/$defs/SessionName"},"settings":{"$ref":"spec://protocol/#/$defs/SettingValues","x-max-json-bytes":32768},"metadata":{"type":"object","additionalProperties":true,"x-max-json-bytes":16384},"instructions":{"$ref":"spec://protocol/#/$defs/SessionInstructions"},"mcpServers":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerConfig"}},"mcpServerNames":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerName"},"maxItems":20},"prepareSetup":{"type":"boolean"},"whenBusy":{"type":"string","enum":["reject","queue","interrupt"],"default":"reject"},"attachments":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20},"outputSchema":{"type":"object","additionalProperties":true,"x-max-json-bytes":65536},"maxCorrections":{"type":"integer","minimum":0,"maximum":5,"default":2},"permissions":{"type":"string","enum":["reject","allow","ask"],"default":"reject"},"questions":{"type":"string","enum":["dismiss","ask"],"default":"dismiss"},"timeLimitMs":{"type":"integer","minimum":1,"maximum":43200000,"default":3600000}},"required":["text"]};
-
 const schema_2f1852c2d20f = {"type":"object","properties":{"permissions":{"type":"string","enum":["reject","allow","ask"]},"questions":{"type":"string","enum":["dismiss","ask"]},"git":{"type":"string","enum":["read","write"]},"hosts":{"$ref":"spec://protocol/#/$defs/PermittedHosts"}},"required":[]};
 
 const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
@@ -251,6 +249,8 @@ const schema_a5503637e5f9 = {"type":"string","enum":["MON","TUE","WED","THU","FR
 const schema_ae2666ce0fee = {"type":"string","enum":["comment","review","pullRequest"]};
 
 const schema_b287c5f549b7 = {"type":"string","enum":["branch","merge","apply"]};
+
+const schema_c1090c707069 = {"type":"object","properties":{"text":{"$ref":"spec://protocol/#/$defs/Prompt"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"name":{"$ref":"spec://protocol/#/$defs/SessionName"},"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"},"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"},"repository":{"anyOf":[{"$ref":"spec://protocol/#/$defs/RepositoryReference"},{"type":"null"}]},"source":{"$ref":"spec://protocol/#/$defs/SourceReference"},"branchHint":{"$ref":"spec://protocol/#/$defs/SessionName"},"settings":{"$ref":"spec://protocol/#/$defs/SettingValues","x-max-json-bytes":32768},"metadata":{"type":"object","additionalProperties":true,"x-max-json-bytes":16384},"instructions":{"$ref":"spec://protocol/#/$defs/SessionInstructions"},"mcpServers":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerConfig"}},"mcpServerNames":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerName"},"maxItems":20},"whenBusy":{"type":"string","enum":["reject","queue","interrupt"],"default":"reject"},"attachments":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20},"outputSchema":{"type":"object","additionalProperties":true,"x-max-json-bytes":65536},"maxCorrections":{"type":"integer","minimum":0,"maximum":5,"default":2},"permissions":{"type":"string","enum":["reject","allow","ask"],"default":"reject"},"questions":{"type":"string","enum":["dismiss","ask"],"default":"dismiss"},"timeLimitMs":{"type":"integer","minimum":1,"maximum":43200000,"default":3600000}},"required":["text"]};
 
 const schema_ca30926f3506 = {"type":"string","enum":["inbox","email","push","webhook"]};
 
@@ -20541,49 +20541,37 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.prepareSetup !== undefined){
+let data16 = data.whenBusy;
 const _errs44 = errors;
-if(typeof data.prepareSetup !== "boolean"){
-validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/prepareSetup",schemaPath:"#/properties/prepareSetup/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
-}
-var valid0 = _errs44 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data17 = data.whenBusy;
-const _errs46 = errors;
-if(typeof data17 !== "string"){
+if(typeof data16 !== "string"){
 validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/whenBusy",schemaPath:"#/properties/whenBusy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data17 === "reject") || (data17 === "queue")) || (data17 === "interrupt"))){
-validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/whenBusy",schemaPath:"#/properties/whenBusy/enum",keyword:"enum",params:{allowedValues: schema_26663ee6011d.properties.whenBusy.enum},message:"must be equal to one of the allowed values"}];
+if(!(((data16 === "reject") || (data16 === "queue")) || (data16 === "interrupt"))){
+validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/whenBusy",schemaPath:"#/properties/whenBusy/enum",keyword:"enum",params:{allowedValues: schema_c1090c707069.properties.whenBusy.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid0 = _errs46 === errors;
+var valid0 = _errs44 === errors;
 if(valid0){
 if(data.attachments !== undefined){
-let data18 = data.attachments;
-const _errs48 = errors;
-if(errors === _errs48){
-if(Array.isArray(data18)){
-if(data18.length > 20){
+let data17 = data.attachments;
+const _errs46 = errors;
+if(errors === _errs46){
+if(Array.isArray(data17)){
+if(data17.length > 20){
 validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/attachments",schemaPath:"#/properties/attachments/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
 return false;
 }
 else {
 var valid13 = true;
-const len1 = data18.length;
+const len1 = data17.length;
 for(let i1=0; i1<len1; i1++){
-const _errs50 = errors;
-if(!(validate_type_Attachment(data18[i1], {instancePath:instancePath+"/attachments/" + i1,parentData:data18,parentDataProperty:i1,rootData}))){
+const _errs48 = errors;
+if(!(validate_type_Attachment(data17[i1], {instancePath:instancePath+"/attachments/" + i1,parentData:data17,parentDataProperty:i1,rootData}))){
 vErrors = vErrors === null ? validate_type_Attachment.errors : vErrors.concat(validate_type_Attachment.errors);
 errors = vErrors.length;
 }
-var valid13 = _errs50 === errors;
+var valid13 = _errs48 === errors;
 if(!valid13){
 break;
 }
@@ -20595,101 +20583,100 @@ validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/attachments",s
 return false;
 }
 }
-var valid0 = _errs48 === errors;
+var valid0 = _errs46 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.outputSchema !== undefined){
-let data20 = data.outputSchema;
-const _errs51 = errors;
-if(func_d00d3541ce50(data20) > 65536){
+let data19 = data.outputSchema;
+const _errs49 = errors;
+if(func_d00d3541ce50(data19) > 65536){
 validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/outputSchema",schemaPath:"#/properties/outputSchema/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 65536 bytes as JSON"}];
 return false;
 }
-if(errors === _errs51){
-if(data20 && typeof data20 == "object" && !Array.isArray(data20)){
+if(errors === _errs49){
+if(data19 && typeof data19 == "object" && !Array.isArray(data19)){
 }
 else {
 validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/outputSchema",schemaPath:"#/properties/outputSchema/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs51 === errors;
+var valid0 = _errs49 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-let data21 = data.maxCorrections;
-const _errs54 = errors;
-if(!(((typeof data21 == "number") && (!(data21 % 1) && !isNaN(data21))) && (isFinite(data21)))){
+let data20 = data.maxCorrections;
+const _errs52 = errors;
+if(!(((typeof data20 == "number") && (!(data20 % 1) && !isNaN(data20))) && (isFinite(data20)))){
 validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/maxCorrections",schemaPath:"#/properties/maxCorrections/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs54){
-if((typeof data21 == "number") && (isFinite(data21))){
-if(data21 > 5 || isNaN(data21)){
+if(errors === _errs52){
+if((typeof data20 == "number") && (isFinite(data20))){
+if(data20 > 5 || isNaN(data20)){
 validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/maxCorrections",schemaPath:"#/properties/maxCorrections/maximum",keyword:"maximum",params:{comparison: "<=", limit: 5},message:"must be <= 5"}];
 return false;
 }
 else {
-if(data21 < 0 || isNaN(data21)){
+if(data20 < 0 || isNaN(data20)){
 validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/maxCorrections",schemaPath:"#/properties/maxCorrections/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
 }
-var valid0 = _errs54 === errors;
+var valid0 = _errs52 === errors;
 if(valid0){
-let data22 = data.permissions;
-const _errs56 = errors;
-if(typeof data22 !== "string"){
+let data21 = data.permissions;
+const _errs54 = errors;
+if(typeof data21 !== "string"){
 validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data22 === "reject") || (data22 === "allow")) || (data22 === "ask"))){
-validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/enum",keyword:"enum",params:{allowedValues: schema_26663ee6011d.properties.permissions.enum},message:"must be equal to one of the allowed values"}];
+if(!(((data21 === "reject") || (data21 === "allow")) || (data21 === "ask"))){
+validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/enum",keyword:"enum",params:{allowedValues: schema_c1090c707069.properties.permissions.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs54 === errors;
+if(valid0){
+let data22 = data.questions;
+const _errs56 = errors;
+if(typeof data22 !== "string"){
+validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/questions",schemaPath:"#/properties/questions/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((data22 === "dismiss") || (data22 === "ask"))){
+validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/questions",schemaPath:"#/properties/questions/enum",keyword:"enum",params:{allowedValues: schema_c1090c707069.properties.questions.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs56 === errors;
 if(valid0){
-let data23 = data.questions;
+let data23 = data.timeLimitMs;
 const _errs58 = errors;
-if(typeof data23 !== "string"){
-validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/questions",schemaPath:"#/properties/questions/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if(!((data23 === "dismiss") || (data23 === "ask"))){
-validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/questions",schemaPath:"#/properties/questions/enum",keyword:"enum",params:{allowedValues: schema_26663ee6011d.properties.questions.enum},message:"must be equal to one of the allowed values"}];
-return false;
-}
-var valid0 = _errs58 === errors;
-if(valid0){
-let data24 = data.timeLimitMs;
-const _errs60 = errors;
-if(!(((typeof data24 == "number") && (!(data24 % 1) && !isNaN(data24))) && (isFinite(data24)))){
+if(!(((typeof data23 == "number") && (!(data23 % 1) && !isNaN(data23))) && (isFinite(data23)))){
 validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/timeLimitMs",schemaPath:"#/properties/timeLimitMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs60){
-if((typeof data24 == "number") && (isFinite(data24))){
-if(data24 > 43200000 || isNaN(data24)){
+if(errors === _errs58){
+if((typeof data23 == "number") && (isFinite(data23))){
+if(data23 > 43200000 || isNaN(data23)){
 validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/timeLimitMs",schemaPath:"#/properties/timeLimitMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 43200000},message:"must be <= 43200000"}];
 return false;
 }
 else {
-if(data24 < 1 || isNaN(data24)){
+if(data23 < 1 || isNaN(data23)){
 validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/timeLimitMs",schemaPath:"#/properties/timeLimitMs/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
 }
-var valid0 = _errs60 === errors;
-}
+var valid0 = _errs58 === errors;
 }
 }
 }

@@ -1038,10 +1038,6 @@ export const MCP_TOOLS: readonly McpTool[] = [
             },
             "maxItems": 20
           },
-          "prepareSetup": {
-            "description": "If true, preparing the session may also run the saved set-up command of its repository. Its effects outside of the workspace remain if\nthe session is discarded, and it may see a provisional name of the branch. Creating a session ignores this field.",
-            "type": "boolean"
-          },
           "whenBusy": {
             "description": "Behaviour if another turn is running or queued: fail with `TURN_IN_PROGRESS`, queue the turn, or stop the running turn and\nrun this one next.",
             "type": "string",

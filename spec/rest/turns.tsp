@@ -17,7 +17,7 @@ model TurnRequest {
   /** Display name of the new session. By default the first line of the prompt. */
   name?: SessionName;
 
-  ...OmitProperties<NewSession, "agentType" | "name">;
+  ...OmitProperties<NewSession, "agentType" | "name" | "prepareSetup">;
   ...PickProperties<NewTurn, "whenBusy" | "attachments">;
 
   /**

@@ -9997,11 +9997,6 @@ export interface TurnRequest {
    */
   mcpServerNames?: McpServerName[];
   /**
-   * If true, preparing the session may also run the saved set-up command of its repository. Its effects outside of the workspace remain if
-   * the session is discarded, and it may see a provisional name of the branch. Creating a session ignores this field.
-   */
-  prepareSetup?: boolean;
-  /**
    * Behaviour if another turn is running or queued: fail with `TURN_IN_PROGRESS`, queue the turn, or stop the running turn and
    * run this one next.
    */

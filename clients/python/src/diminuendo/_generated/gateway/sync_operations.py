@@ -1703,7 +1703,6 @@ class SyncTurnsOperations:
         instructions: Optional[SessionInstructions] = None,
         mcp_servers: Optional[Mapping[str, McpServerConfig]] = None,
         mcp_server_names: Optional[Sequence[McpServerName]] = None,
-        prepare_setup: Optional[bool] = None,
         when_busy: Optional[Literal["reject", "queue", "interrupt"]] = None,
         attachments: Optional[Sequence[Attachment]] = None,
         output_schema: Optional[Mapping[str, Any]] = None,
@@ -1749,8 +1748,6 @@ class SyncTurnsOperations:
           `INVALID_MESSAGE` if the agent cannot use one of them.
         - mcp_server_names: Names of the tenant's MCP servers that the session has, in addition to `mcpServers`. Requires the permission `session:write`. Fails
           with `INVALID_MESSAGE` if one of them does not exist, or if the agent cannot use it.
-        - prepare_setup: If true, preparing the session may also run the saved set-up command of its repository. Its effects outside of the workspace remain if
-          the session is discarded, and it may see a provisional name of the branch. Creating a session ignores this field.
         - when_busy: Behaviour if another turn is running or queued: fail with `TURN_IN_PROGRESS`, queue the turn, or stop the running turn and
           run this one next.
         - attachments: Files sent with the text.
@@ -1796,7 +1793,6 @@ class SyncTurnsOperations:
                     "instructions": instructions,
                     "mcpServers": mcp_servers,
                     "mcpServerNames": mcp_server_names,
-                    "prepareSetup": prepare_setup,
                     "whenBusy": when_busy,
                     "attachments": attachments,
                     "outputSchema": output_schema,
@@ -1833,7 +1829,6 @@ class SyncTurnsOperations:
         instructions: Optional[SessionInstructions] = None,
         mcp_servers: Optional[Mapping[str, McpServerConfig]] = None,
         mcp_server_names: Optional[Sequence[McpServerName]] = None,
-        prepare_setup: Optional[bool] = None,
         when_busy: Optional[Literal["reject", "queue", "interrupt"]] = None,
         attachments: Optional[Sequence[Attachment]] = None,
         max_corrections: Optional[int] = None,
@@ -1862,7 +1857,6 @@ class SyncTurnsOperations:
             instructions=instructions,
             mcp_servers=mcp_servers,
             mcp_server_names=mcp_server_names,
-            prepare_setup=prepare_setup,
             when_busy=when_busy,
             attachments=attachments,
             max_corrections=max_corrections,

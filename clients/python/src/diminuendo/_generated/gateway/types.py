@@ -10554,10 +10554,6 @@ class TurnRequest(TypedDict):
     """Names of the tenant's MCP servers that the session has, in addition to `mcpServers`. Requires the permission `session:write`. Fails
     with `INVALID_MESSAGE` if one of them does not exist, or if the agent cannot use it.
     """
-    prepareSetup: NotRequired[bool]
-    """If true, preparing the session may also run the saved set-up command of its repository. Its effects outside of the workspace remain if
-    the session is discarded, and it may see a provisional name of the branch. Creating a session ignores this field.
-    """
     whenBusy: NotRequired[Literal["reject", "queue", "interrupt"]]
     """Behaviour if another turn is running or queued: fail with `TURN_IN_PROGRESS`, queue the turn, or stop the running turn and
     run this one next.

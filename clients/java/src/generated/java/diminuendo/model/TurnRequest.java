@@ -28,8 +28,6 @@ import java.util.Objects;
  * {@code INVALID_MESSAGE} if the agent cannot use one of them. Optional.
  * @param mcpServerNames Names of the tenant's MCP servers that the session has, in addition to {@code mcpServers}. Requires the permission {@code session:write}. Fails
  * with {@code INVALID_MESSAGE} if one of them does not exist, or if the agent cannot use it. Optional.
- * @param prepareSetup If true, preparing the session may also run the saved set-up command of its repository. Its effects outside of the workspace remain if
- * the session is discarded, and it may see a provisional name of the branch. Creating a session ignores this field. Optional.
  * @param whenBusy Behaviour if another turn is running or queued: fail with {@code TURN_IN_PROGRESS}, queue the turn, or stop the running turn and
  * run this one next.
  * <p>Values: {@code reject}, {@code queue}, {@code interrupt}. Default: {@code "reject"}. Optional.
@@ -64,7 +62,6 @@ public record TurnRequest(
     String instructions,
     Map<String, McpServerConfig> mcpServers,
     List<String> mcpServerNames,
-    Boolean prepareSetup,
     String whenBusy,
     List<Attachment> attachments,
     Map<String, Object> outputSchema,
@@ -89,7 +86,6 @@ public record TurnRequest(
     private String instructions;
     private Map<String, McpServerConfig> mcpServers;
     private List<String> mcpServerNames;
-    private Boolean prepareSetup;
     private String whenBusy;
     private List<Attachment> attachments;
     private Map<String, Object> outputSchema;
@@ -146,11 +142,6 @@ public record TurnRequest(
      */
     public Builder mcpServerNames(List<String> value) { this.mcpServerNames = value; return this; }
     /**
-     * If true, preparing the session may also run the saved set-up command of its repository. Its effects outside of the workspace remain if
-     * the session is discarded, and it may see a provisional name of the branch. Creating a session ignores this field. Optional.
-     */
-    public Builder prepareSetup(boolean value) { this.prepareSetup = value; return this; }
-    /**
      * Behaviour if another turn is running or queued: fail with {@code TURN_IN_PROGRESS}, queue the turn, or stop the running turn and
      * run this one next.
      * <p>Values: {@code reject}, {@code queue}, {@code interrupt}. Default: {@code "reject"}. Optional.
@@ -182,6 +173,6 @@ public record TurnRequest(
     /** Time after which the turn is stopped, in milliseconds. It includes the time in the queue and all corrections. Default: {@code 3600000}. Optional. */
     public Builder timeLimitMs(long value) { this.timeLimitMs = value; return this; }
 
-    public TurnRequest build() { return new TurnRequest(Objects.requireNonNull(text, "text is required"), sessionId, agentType, name, visibility, projectId, repository, source, branchHint, settings, metadata, instructions, mcpServers, mcpServerNames, prepareSetup, whenBusy, attachments, outputSchema, maxCorrections, permissions, questions, timeLimitMs); }
+    public TurnRequest build() { return new TurnRequest(Objects.requireNonNull(text, "text is required"), sessionId, agentType, name, visibility, projectId, repository, source, branchHint, settings, metadata, instructions, mcpServers, mcpServerNames, whenBusy, attachments, outputSchema, maxCorrections, permissions, questions, timeLimitMs); }
   }
 }
