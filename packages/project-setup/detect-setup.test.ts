@@ -79,3 +79,9 @@ test("many independent projects are only offered", () => {
   const { commands, packages } = detect([..."abcdefg"].map((name) => `${name}/go.mod`).join(" "));
   expect([commands, packages.length, packages[0]?.commands.setupCommand]).toEqual([{}, 7, "cd a && go mod download"]);
 });
+
+test("uv takes the place of pip where it is installed, but not of the project's own manager", () => {
+  const setupOf = (path: string) => detectSetup(new Map([[path, ""]]), { hasUv: true }).commands.setupCommand;
+  expect(setupOf("requirements.txt")).toBe("uv venv --seed --allow-existing .venv && uv pip install --python .venv -r requirements.txt");
+  expect(setupOf("Pipfile")).toBe("pipenv install --dev");
+});

@@ -1,5 +1,5 @@
 import { shellWord } from "../text-files/shell-words.ts";
-import { type Commands, ECOSYSTEMS, MANIFESTS, MARKERS, makeCommands, type ProjectFolder } from "./ecosystems.ts";
+import { type Commands, ECOSYSTEMS, MANIFESTS, MARKERS, makeCommands, type ProjectFolder, type Tools } from "./ecosystems.ts";
 
 /** Commands for the shell, to be run at the top of a repository. */
 export interface DetectedCommands {
@@ -43,8 +43,8 @@ export function isManifest(path: string): boolean {
 }
 
 /** Suggests the commands that install, run and test a repository. Pure. @param files texts of its project files, by path */
-export function detectSetup(files: ReadonlyMap<string, string>): DetectedSetup {
-  const projects = projectsIn(files);
+export function detectSetup(files: ReadonlyMap<string, string>, tools: Tools = {}): DetectedSetup {
+  const projects = projectsIn(files, tools);
   const independent = projects.filter(({ root, path }) => root === undefined && !AUXILIARY.test(path));
   const atTop = independent.filter(({ path }) => path === "");
   const installed = independent.length > MAX_INSTALLED ? atTop : independent;
@@ -62,7 +62,7 @@ export function detectSetup(files: ReadonlyMap<string, string>): DetectedSetup {
 }
 
 /** Returns the projects, those of outer folders first. */
-function projectsIn(files: ReadonlyMap<string, string>): Project[] {
+function projectsIn(files: ReadonlyMap<string, string>, tools: Tools): Project[] {
   const paths = new Set([...files.keys()].map((path) => path.slice(0, Math.max(0, path.lastIndexOf("/")))));
   const depthOf = (path: string) => (path === "" ? 0 : path.split("/").length);
   const folders = [...paths]
@@ -74,7 +74,7 @@ function projectsIn(files: ReadonlyMap<string, string>): Project[] {
     const own = ECOSYSTEMS.flatMap(({ isProject, includes, commands }, index): Project[] => {
       if (!isProject(folder)) return [];
       const [outer = folder, root] = [...(roots[index] ?? [])].findLast(([one]) => isBelow(folder, one) && includes?.(one, folder)) ?? [];
-      const project = { path: folder.path, root, ...commands(folder, outer) };
+      const project = { path: folder.path, root, ...commands(folder, outer, tools) };
       if (root === undefined) roots[index]?.set(folder, project);
       return [project];
     });

@@ -15,13 +15,18 @@ export interface Commands {
   readonly test?: string | undefined;
 }
 
+/** Optional programs of the machine that runs the commands. */
+export interface Tools {
+  readonly hasUv?: boolean;
+}
+
 /** A language with its package managers. */
 export interface Ecosystem {
   readonly isProject: (folder: ProjectFolder) => boolean;
   /** Whether a project installs another one that is below it. */
   readonly includes?: (root: ProjectFolder, member: ProjectFolder) => boolean;
   /** @param root the workspace that installs the project, or the project itself */
-  readonly commands: (folder: ProjectFolder, root: ProjectFolder) => Commands;
+  readonly commands: (folder: ProjectFolder, root: ProjectFolder, tools: Tools) => Commands;
 }
 
 type Fields = Partial<Record<string, unknown>>;
@@ -107,8 +112,8 @@ const python: Ecosystem = {
   isProject: (folder) =>
     has(folder, "setup.py", "Pipfile", "uv.lock", ...REQUIREMENTS) || pyprojectHas(folder, "[project]", "[tool.poetry", "[tool.uv"),
   includes: (root, member) => pyprojectHas(root, "[tool.uv.workspace]") && !has(member, "uv.lock"),
-  commands(folder, root) {
-    const [install, prefix] = pythonManager(root) ?? [pipInstall(root), ".venv/bin/"];
+  commands(folder, root, tools) {
+    const [install, prefix] = pythonManager(root) ?? [pipInstall(root, tools), ".venv/bin/"];
     const isDeclared = [folder, root].some(({ text }) => PYTHON_MANIFESTS.some((name) => text(name)?.includes("pytest")));
     const usesPytest = isDeclared || has(folder, "pytest.ini", "conftest.py", "tests/conftest.py");
     const others = first(folder, { "manage.py": "manage.py test", "tests/__init__.py": "-m unittest" });
@@ -131,11 +136,13 @@ function pythonManager(root: ProjectFolder): [install: string, prefix: string] |
   return needsUv && pyprojectHas(root, "[tool.uv") ? [uv, "uv run "] : undefined;
 }
 
-function pipInstall(root: ProjectFolder): string {
+function pipInstall(root: ProjectFolder, { hasUv }: Tools): string {
   const extras = developmentExtras(root).join(",");
   const isPackage = has(root, "setup.py") || pyprojectHas(root, "[project]");
   const own = extras === "" ? "-e ." : `-e '.[${extras}]'`;
   const targets = [...REQUIREMENTS.filter((name) => has(root, name)).map((name) => `-r ${name}`), ...(isPackage ? [own] : [])];
+  // `--seed` adds pip. Without it, an agent's `pip install` would run the pip of the machine.
+  if (hasUv) return `uv venv --seed --allow-existing .venv && uv pip install --python .venv ${targets.join(" ")}`;
   // Before Python 3.13, git does not ignore a new environment by itself.
   return `python3 -m venv .venv && echo '*' > .venv/.gitignore && .venv/bin/pip install ${targets.join(" ")}`;
 }

@@ -48,13 +48,24 @@ exec corepack "$@"
 
 /** Prefix of the caches that only the gateway writes. */
 const PROGRAMS = "programs-";
+/** Prefix of the caches with a saved set-up. */
+const SETUP = "setup-";
+/** Time for which a saved set-up is valid, in ms. Without a lockfile, a later installation can find newer packages. */
+export const SAVED_SETUP_MS = 86_400_000;
 /** Time without use after which a cache is removed, in ms. */
 const UNUSED_MS = 30 * 86_400_000;
 /** Makes backup programs skip a folder, see https://bford.info/cachedir/. */
 const CACHE_TAG = "Signature: 8a477f597d28d172789f06886806bc55\n";
 
-/** Users of a cache: the tenant's sessions or those of a person. With `programsOf`, any texts name one that sessions only read. */
-export type CacheOwner = "shared" | { readonly userId: string } | { readonly programsOf: readonly string[] };
+/**
+ * Users of a cache: the tenant's sessions or those of a person. With `programsOf`, any texts name one that sessions only read. With
+ * `setupOf`, it has a saved set-up.
+ */
+export type CacheOwner =
+  | "shared"
+  | { readonly userId: string }
+  | { readonly programsOf: readonly string[] }
+  | { readonly setupOf: readonly [userId: string, repository: string] };
 
 /**
  * Caches of package managers. Whoever writes to one can forge the index with the hashes. So each tenant has its own, and so has each person
@@ -69,9 +80,13 @@ export class PackageCaches {
     this.#now = now;
   }
 
+  pathOf(tenantId: string, owner: CacheOwner): string {
+    return resolve(this.#layout.tenantCaches(tenantId), nameOf(owner));
+  }
+
   /** Creates a cache unless it exists, and returns its folder. */
   async open(tenantId: string, owner: CacheOwner): Promise<string> {
-    const cache = resolve(this.#layout.tenantCaches(tenantId), nameOf(owner));
+    const cache = this.pathOf(tenantId, owner);
     const created = await mkdir(cache, { recursive: true, mode: 0o700 });
     if (created !== undefined) await writeFile(join(this.#layout.caches, "CACHEDIR.TAG"), CACHE_TAG);
     await utimes(cache, new Date(this.#now()), new Date(this.#now()));
@@ -85,11 +100,11 @@ export class PackageCaches {
     return { source, target: WRAPPERS, isWritable: false };
   }
 
-  /** Removes the caches of a tenant with which no agent has started for 30 days. */
+  /** Removes the caches of a tenant with which no agent has started for 30 days, and its expired set-ups. */
   async sweep(tenantId: string): Promise<void> {
     const folder = this.#layout.tenantCaches(tenantId);
     for (const name of (await readdir(folder).catch(nullIfMissing)) ?? []) {
-      if (this.#now() - (await stat(join(folder, name))).mtimeMs < UNUSED_MS) continue;
+      if (this.#now() - (await stat(join(folder, name))).mtimeMs < (name.startsWith(SETUP) ? SAVED_SETUP_MS : UNUSED_MS)) continue;
       await removeAside(join(folder, name));
     }
   }
@@ -98,12 +113,13 @@ export class PackageCaches {
 function nameOf(owner: CacheOwner): string {
   const hash = (text: string) => createHash("sha256").update(text).digest("hex").slice(0, 32);
   if (owner === "shared") return owner;
+  if ("setupOf" in owner) return SETUP + hash(JSON.stringify(owner.setupOf));
   return "userId" in owner ? hash(owner.userId) : PROGRAMS + hash(JSON.stringify(owner.programsOf));
 }
 
 /** Whether sessions use a part of a cache. Earlier versions have shared further ones. Pure. */
 export function isUsedPart(cache: string, path: string): boolean {
-  return basename(cache).startsWith(PROGRAMS) || SHARED_PARTS.includes(path);
+  return [PROGRAMS, SETUP].some((prefix) => basename(cache).startsWith(prefix)) || SHARED_PARTS.includes(path);
 }
 
 /** A hard link would carry an edit in `node_modules` to other sessions. Results of builds and the virtual store have no published hash. */

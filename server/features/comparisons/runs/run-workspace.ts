@@ -22,7 +22,9 @@ import { openWorkTree } from "../../../sessions/git/work-tree.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import type { SessionRepositories } from "../../../sessions/session-repositories.ts";
+import { isNpmInput, isPlainInstallation } from "../../repositories/clones/npm-installation.ts";
 import { type CommandExit, type RepositoryCommand, runCommand } from "../../repositories/clones/run-command.ts";
+import { SavedSetup, type SetupPlace } from "../../repositories/clones/saved-setup.ts";
 import { copyTree, removeIdleTree } from "../../repositories/clones/tree-programs.ts";
 import type { WorkspaceFiller } from "../../repositories/clones/workspace-filler.ts";
 import type { RestoreTasks } from "./restore.worker.ts";
@@ -97,8 +99,12 @@ export class RunWorkspace {
     await git.sandboxes.release(session.id);
   }
 
-  /** Runs the set-up command, and saves its result if other runs can use it. */
+  /** Runs the set-up command or copies a session's result of it, and saves the state if other runs can use it. */
   async setUp(setup: RepositoryCommand): Promise<CommandExit> {
+    if (isPlainInstallation(setup.command) && (await this.#withPlace(setup, (place) => new SavedSetup(place, setup).restore()))) {
+      await this.save(setup.command, ({ path }) => isNpmInput(path), setup.signal);
+      return { exitCode: 0 };
+    }
     const files = splitRecords(await this.#store.git.bytes(["ls-tree", "-r", "-z", "--name-only", this.#checkpoint.tree]));
     const readInputs = await watchInputs(this.#workspace, files);
     const exit = await this.run(setup);
@@ -150,25 +156,31 @@ export class RunWorkspace {
   }
 
   /** Runs a command with what a terminal of the session receives, which includes no credentials. */
-  run(command: RepositoryCommand): Promise<CommandExit> {
-    const id = this.#originalId;
-    return this.#services.files.sessions.read(this.#tenantId, id, (layout) => this.#run(command, { id, layout }), ["host-grants.json"]);
+  async run(command: RepositoryCommand): Promise<CommandExit> {
+    return (await this.#withPlace(command, (place) => runCommand(place, command))) ?? { exitCode: null, message: AWAITS_CONSENT };
   }
 
-  async #run(command: RepositoryCommand, original: { id: string; layout: Layout }): Promise<CommandExit> {
-    const { launchSettings, catalogues, logger } = this.#services;
+  /** Returns null if the code awaits consent. */
+  #withPlace<Result>(command: RepositoryCommand, use: (place: SetupPlace) => Promise<Result>): Promise<Result | null> {
+    const id = this.#originalId;
+    const withGrants = (layout: Layout) => this.#placeOf(command, { id, layout }).then((place) => place && use(place));
+    return this.#services.files.sessions.read(this.#tenantId, id, withGrants, ["host-grants.json"]);
+  }
+
+  async #placeOf(command: RepositoryCommand, original: { id: string; layout: Layout }): Promise<SetupPlace | null> {
+    const { launchSettings, catalogues, layout, logger } = this.#services;
     const [tenantId, session, workspace] = [this.#tenantId, this.#session, this.#workspace];
     const filesPlaced = async () => undefined;
     const starting = { tenantId, session, original, workspace, filesPlaced };
     const given = await launchSettings.collect({ ...starting, signal: command.signal, isTerminal: true });
-    if (given.awaitsConsent) return { exitCode: null, message: AWAITS_CONSENT };
+    if (given.awaitsConsent) return null;
     const environment = { ...given.environment, npm_config_update_notifier: "false", ...(command.name === "test" && TEST_ENVIRONMENT) };
     // An agent may have written its key to a file.
     const secrets = [
       ...given.secrets,
       ...[...catalogues.operator.entries.keys()].flatMap((agentType) => catalogues.operator.secrets(agentType)),
     ];
-    return runCommand({ entry: undefined, workspace, launchSettings: { ...given, environment, secrets }, logger }, command);
+    return { entry: undefined, layout, tenantId, session, workspace, launchSettings: { ...given, environment, secrets }, logger };
   }
 
   /** Writes the workspace as `.` and the home as `~`. Their paths reveal the data folder, and do not exist after the run. */

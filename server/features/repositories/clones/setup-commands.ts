@@ -13,6 +13,7 @@ import { SetupFiles } from "../../../sessions/reduction/setup-files.ts";
 import { readSetup, type SetupRecord, writeSetup } from "../../../sessions/reduction/setup-record.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 import { type CommandPlace, runCommand } from "./run-command.ts";
+import { SavedSetup } from "./saved-setup.ts";
 import { SetupOutput } from "./setup-output.ts";
 
 export interface SetupCommandsOptions extends Pick<ModuleContext, "storage" | "logger"> {
@@ -101,7 +102,8 @@ export class SetupCommands {
     const output = new SetupOutput();
     const send = (isLast: boolean) => runtime.append(output.take(isLast).map((data) => ({ type: "process.output", processId, data })));
     const sending = setInterval(() => send(false), OUTPUT_MS);
-    const execute = () => this.#execute(command, starting, launchSettings, output);
+    const isUntouched = () => record.command !== undefined && !isRepeated && edited.length === 0 && !runtime.hadProcesses;
+    const execute = () => this.#execute(command, starting, launchSettings, output, isUntouched);
     const exit = await files.during(execute, () => !runtime.hadProcesses, edited).finally(() => clearInterval(sending));
     send(true);
     if (signal.aborted) {
@@ -120,24 +122,23 @@ export class SetupCommands {
 
   async #execute(
     command: string,
-    { session, workspace, signal, tenantCatalogue, offerHost }: SetupStart,
+    { tenantId, session, workspace, signal, tenantCatalogue, offerHost }: SetupStart,
     given: AgentLaunchSettings,
     output: SetupOutput,
+    isUntouched: () => boolean,
   ): Promise<Exit> {
-    const { devMode, logger } = this.#options;
+    const { storage, devMode, logger } = this.#options;
     const catalogue = tenantCatalogue ?? this.#options.catalogue;
     const { entry } = catalogue.driven(session.agentType);
     if (given.isolation === undefined && !devMode && !catalogue.runsCommands(session.agentType)) {
       return { exitCode: null, message: "The set-up command needs a sandbox, or an agent that runs commands on the gateway's machine." };
     }
     const place = { entry, workspace, launchSettings: given, offerHost, logger: logger.child({ sessionId: session.id }) };
-    const { isLate: _isLate, ...exit } = await runCommand(place, {
-      name: "set-up",
-      command,
-      timeLimitMs: LIMITS.setupTimeout,
-      output,
-      signal,
-    });
+    const setup = { name: "set-up", command, timeLimitMs: LIMITS.setupTimeout, output, signal } as const;
+    const saved = new SavedSetup({ ...place, layout: storage.layout, tenantId, session }, setup);
+    if (await saved.restore()) return { exitCode: 0 };
+    const { isLate: _isLate, ...exit } = await runCommand(place, setup);
+    if (exit.exitCode === 0) await saved.save(isUntouched);
     return exit;
   }
 }

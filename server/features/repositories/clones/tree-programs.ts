@@ -16,6 +16,11 @@ export async function removeIdleTree(path: string): Promise<void> {
   if ((await run("rm", ["-rf", path]).catch(() => null)) !== 0) await removeTree(path);
 }
 
+/** Whether no file in a folder contains a text. False if that cannot be determined. */
+export async function lacksText(folder: string, text: string, signal: AbortSignal): Promise<boolean> {
+  return (await run("grep", ["-rqF", "-e", text, folder], signal)) === 1;
+}
+
 async function run(command: string, args: string[], signal?: AbortSignal): Promise<number | null> {
   signal?.throwIfAborted();
   const program = await startBySpawner({ command, args, cwd: "/", env: minimalEnvironment(process.env), shell: false });

@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { detectSetup, isManifest, isProjectFile } from "../../../../packages/project-setup/detect-setup.ts";
+import { isProgram } from "../../../agents/agent-problems.ts";
 import { yieldIfBusy } from "../../../core/util/time-slice.ts";
 import { Git } from "../../../sessions/git/git.ts";
 import { folderGit } from "../folders/folder-git.ts";
@@ -50,9 +51,11 @@ export async function examine(remote: Remote, ref?: string): Promise<Findings> {
   const manifests = await files.read(paths.filter(isManifest).slice(0, MAX_MANIFESTS));
   // With `--directory`, git does not enter an ignored folder such as `node_modules`.
   const listIgnored = ["ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory"];
+  // Elsewhere, the command may run on a worker or in an image with other programs.
+  const hasUv = remote.isOwn === true && (await isProgram("uv", process.env["PATH"] ?? ""));
   return {
     file: await parseSetup(await withLocalFiles(await files.read(SETUP_FILES), folder)),
-    detected: detectSetup(new Map(paths.map((path) => [path, textOf(manifests.get(path) ?? Buffer.alloc(0))]))),
+    detected: detectSetup(new Map(paths.map((path) => [path, textOf(manifests.get(path) ?? Buffer.alloc(0))])), { hasUv }),
     localFiles: folder === null ? [] : await filtered(await listRecords(folderGit(folder), listIgnored), isLocalFile),
   };
 }

@@ -32,7 +32,7 @@ export async function startRuns(repository: Omit<NewRepository, "kind">, env: Re
   };
   const part = <Part>(name: keyof typeof spies) => spies[name].mock.contexts[0] as Part;
   // A data folder makes the gateway private. A shared one has called some parts before the test.
-  const { gateway, open } = await startClones(env, await temporaryFolder());
+  const { gateway, open, shell } = await startClones(env, await temporaryFolder());
   const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", ...repository });
   const { id, workspace } = await open({ source: { repositoryId } });
   const [tenantId, session] = await eventually(() => spies.checkpoints.mock.lastCall ?? assert.fail("The clone has no checkpoint."));
@@ -56,6 +56,8 @@ export async function startRuns(repository: Omit<NewRepository, "kind">, env: Re
   const defaults = { tenantId, group: "one", session: session.record, testPaths: null, setupCommand: null, timeLimitMs: 120_000 };
   return {
     runner,
+    /** Runs a command as the first turn of a further session. */
+    inNewSession: async (command: string) => shell((await open({ source: { repositoryId } })).id, command),
     record: session.record,
     base: await take(),
     /** Returns a checkpoint of the base with some changes. */
