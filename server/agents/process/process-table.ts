@@ -1,5 +1,6 @@
 import { closeSync, opendirSync, openSync, readdirSync, readFileSync, readlinkSync, readSync, type Stats, statSync } from "node:fs";
 import { readdir, readFile, readlink } from "node:fs/promises";
+import { setImmediate as nextIteration } from "node:timers/promises";
 import { HAS_PROC, systemOutput, systemOutputSync } from "../../../packages/network/system-programs.ts";
 import { sharedRead } from "./shared-read.ts";
 
@@ -7,7 +8,7 @@ import { sharedRead } from "./shared-read.ts";
  * The reader of `/proc`. On systems without it, `ps` lists the processes, and all files are empty.
  *
  * Frequent measurements read synchronously: the kernel answers from memory, and the thread pool would cost several times as much. Searches
- * through all processes of the machine use the thread pool, because their number has no bound.
+ * through all processes of the machine yield to the event loop, because their number has no bound.
  */
 
 /** State of a process that has exited but was not reaped by its parent. */
@@ -18,6 +19,8 @@ const START_TIME = 19;
 const MAX_DESCRIPTORS = 1024;
 /** Number of environments that are read at a time. Each takes a descriptor and a buffer of 64 KiB. */
 const READERS = 32;
+/** Number of rows that are read without yielding, in about a millisecond. */
+const ROWS_AT_ONCE = 64;
 const PS_COLUMNS = ["pid", "ppid", "pgid", "state", "lstart", "command"].flatMap((name) => ["-o", `${name}=`]);
 /** Arguments of `ps` for all processes with their environments: on macOS, and on other systems. */
 const PS_MACOS = ["-A", "-E", "-ww", ...PS_COLUMNS];
@@ -40,6 +43,11 @@ export interface ProcessRow {
   readonly words?: readonly string[];
 }
 
+const listByProc = sharedRead(async () => {
+  const rows: ProcessRow[] = [];
+  for (const ids = await processIds(); ids.length > 0; await nextIteration()) rows.push(...readRows(ids.splice(0, ROWS_AT_ONCE)));
+  return rows;
+});
 const listByPs = sharedRead(async () => parsePs((await systemOutput("ps", PS_MACOS)) || (await systemOutput("ps", PS_OTHERS))));
 
 /** Returns the IDs of all processes. */
@@ -47,16 +55,19 @@ export async function processIds(): Promise<number[]> {
   return HAS_PROC ? idsIn(await readdir("/proc").catch(() => [])) : (await listByPs()).map(({ id }) => id);
 }
 
-/** Returns all processes. */
-export async function processTable(): Promise<ProcessRow[]> {
-  if (!HAS_PROC) return listByPs();
-  return (await Promise.all((await processIds()).map(processRow))).filter((row) => row !== null);
+/** Returns all processes. Concurrent callers share a read, because all sessions ask at once when a port opens. */
+export function processTable(): Promise<readonly ProcessRow[]> {
+  return HAS_PROC ? listByProc() : listByPs();
 }
 
 /** Like `processTable`, for callers that must not yield. */
 export function processTableSync(): ProcessRow[] {
   if (!HAS_PROC) return parsePs(systemOutputSync("ps", PS_MACOS) || systemOutputSync("ps", PS_OTHERS));
-  return idsIn(readdirSync("/proc")).flatMap((id) => parseRow(id, readProc(`${id}/stat`)) ?? []);
+  return readRows(idsIn(readdirSync("/proc")));
+}
+
+function readRows(ids: readonly number[]): ProcessRow[] {
+  return ids.flatMap((id) => parseRow(id, readProc(`${id}/stat`)) ?? []);
 }
 
 /** Returns null if the process does not exist. */
