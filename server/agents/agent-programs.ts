@@ -13,6 +13,8 @@ export interface Program {
   readonly command: string;
   /** Command that people run in a terminal. It differs from `command` if the package is an adapter. */
   readonly vendorCommand: string;
+  /** Set if the package can run the user's `vendorCommand` in place of its own: the variable for the path, and the oldest that works. */
+  readonly adapter?: { readonly variable: string; readonly minVersion: string };
   /** Path of `command` in `node_modules`, if only an install script would link it. `BUILD` stands for a name like `linux-x64`. */
   readonly file?: string;
   readonly args?: readonly string[];
@@ -31,6 +33,7 @@ export const PROGRAMS: readonly Program[] = [
     version: "0.117.1",
     command: "claude-agent-acp",
     vendorCommand: "claude",
+    adapter: { variable: "CLAUDE_CODE_EXECUTABLE", minVersion: "2.1.328" },
     credentials: ["ANTHROPIC_API_KEY", "CLAUDE_CODE_OAUTH_TOKEN"],
     variables: ["ANTHROPIC_AUTH_TOKEN", "CLAUDE_CODE_EXECUTABLE"],
   },

@@ -1,4 +1,4 @@
-import { realpath } from "node:fs/promises";
+import { realpath, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
@@ -20,6 +20,7 @@ import { checkHooks } from "../user-setup/check-hooks.ts";
 import { AcpInstance } from "./acp-instance.ts";
 import { startProgram } from "./program/run-program.ts";
 import { copiesOf, readStoredSession } from "./session/agent-memory.ts";
+import { KeyError } from "./session/authentication.ts";
 import { removeProjectFiles, runDeleteCommand } from "./session/session-deletion.ts";
 import { signIn } from "./sign-in/sign-in.ts";
 
@@ -144,6 +145,11 @@ export class AcpRuntime implements AgentRuntime {
       const { startMs = LIMITS.agentStartTimeout } = this.#entry;
       const failure = context.signal.aborted ? instance.unready(`the timeout of ${startMs / 1000} s has expired.`) : error;
       await instance.kill();
+      const { failureFile } = context.launchSettings;
+      if (failureFile !== undefined && !context.signal.aborted && !(error instanceof KeyError)) {
+        context.warn("starting the user's own program failed", { reason: (error as Error).message });
+        await writeFile(failureFile, "").catch(() => undefined);
+      }
       throw failure;
     } finally {
       context.signal.removeEventListener("abort", abandon);

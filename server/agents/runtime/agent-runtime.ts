@@ -205,6 +205,8 @@ export interface AgentLaunchSettings {
   readonly notices?: readonly AgentEvent[] | undefined;
   /** Words that replace the command of a managed program; see `withoutNpx`. Absent if that command is on the `PATH`. */
   readonly program?: readonly string[] | undefined;
+  /** File to create if `program` does not start. The next start then gets another one. */
+  readonly failureFile?: string | undefined;
 }
 
 export const NO_LAUNCH_SETTINGS: AgentLaunchSettings = { environment: {}, apiKey: null, secrets: [], instructions: "" };

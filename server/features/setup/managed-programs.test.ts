@@ -26,7 +26,15 @@ async function stage(fields: Partial<AcpAgent> = {}, devMode = true) {
   const clock = { ahead: 0 };
   const open = (gateways = ALONE) => {
     const now = () => Date.now() + clock.ahead;
-    const programs = new ManagedPrograms({ config: { devMode }, layout, catalogue, gateways, logger: pino({ enabled: false }), now });
+    const programs = new ManagedPrograms({
+      config: { devMode },
+      layout,
+      catalogue,
+      gateways,
+      logger: pino({ enabled: false }),
+      now,
+      isSandboxed: () => true,
+    });
     onTestFinished(() => programs.close());
     const start = (given: Partial<StartingSession> = {}, kind = "bubblewrap") =>
       programs.provide(

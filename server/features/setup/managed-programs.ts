@@ -1,4 +1,5 @@
-import { mkdir } from "node:fs/promises";
+import { existsSync } from "node:fs";
+import { mkdir, rm } from "node:fs/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { AcpAgent, AgentProgram, ProgramInstallation } from "../../../generated/gateway/types.ts";
@@ -6,6 +7,7 @@ import { untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
 import { isProgram } from "../../agents/agent-problems.ts";
 import { managedProgramOf, PROGRAMS, type Program } from "../../agents/agent-programs.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import type { Environment } from "../../agents/process/process-environment.ts";
 import { AgentError } from "../../agents/runtime/agent-runtime.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
@@ -17,6 +19,7 @@ import type { LaunchSettingsSource, StartingSession } from "../../sessions/agent
 import { installPackage, readLatestVersion } from "./npm.ts";
 import { NpxPrograms } from "./npx-programs.ts";
 import { isNewer, ProgramFolder } from "./program-folder.ts";
+import { findVendorProgram } from "./vendor-program.ts";
 
 /** Time in which the registry has to name a version, in ms. Shorter than the default timeout of the SDK. */
 const LOOKUP_MS = 20_000;
@@ -41,9 +44,11 @@ export interface ManagedProgramsOptions extends Pick<ModuleContext, "gateways" |
   /** Store of the chosen versions; the disk by default. */
   readonly files?: SmallFiles;
   readonly catalogue: Pick<AgentCatalogue, "entries">;
+  readonly isSandboxed: (agentType: string) => boolean;
 }
 
 interface Installation {
+  readonly programId: string;
   readonly view: ProgramInstallation;
   /** Resolves when `view` has its final state. */
   readonly ended: Promise<void>;
@@ -52,7 +57,7 @@ interface Installation {
 /** Installs the listed agent programs once for all tenants, and provides them to the agents that start. */
 export class ManagedPrograms {
   readonly #options: ManagedProgramsOptions;
-  /** The last installation of each program by this process, by the program's ID. */
+  /** The last installation by this process in each folder of versions, the newest last. */
   readonly #installations = new Map<string, Installation>();
   readonly #closing = new AbortController();
   readonly #npx: NpxPrograms;
@@ -93,9 +98,11 @@ export class ManagedPrograms {
     const mount = { source: folder.versions, target: folder.versions, isWritable: false };
     const mounted = home && isolation ? { home: { ...home, mounts: [...home.mounts, mount] } } : {};
     if (starting.isTerminal) return mounted;
-    const version = await this.#versionFor(folder, starting);
-    if (version !== undefined) return { ...mounted, program: await folder.use(version, now()) };
-    const reason = this.#installations.get(program.id)?.view.message;
+    const own = isolation === undefined ? await this.#withOwnProgram(folder, await folder.wantedVersion(), env) : undefined;
+    const used = own?.folder ?? folder;
+    const version = await this.#versionFor(used, starting);
+    if (version !== undefined) return { ...mounted, ...own?.settings, program: await used.use(version, now()) };
+    const reason = this.#installations.get(used.versions)?.view.message;
     if (config.devMode) throw new AgentError({ code: "AGENT_UNAVAILABLE", message: `${reason}\n${REMEDY}` });
     // On a server, npx can have a cache, a proxy or a version that the gateway lacks.
     return { ...mounted, program: npxWords(entry, program), notices: [NOTICE] };
@@ -113,7 +120,7 @@ export class ManagedPrograms {
         const installed = usesOwnCommand || (await isProgram(vendorCommand, searchPath));
         const [installation] = views.flatMap((view) => view?.[id] ?? []).sort((a, b) => b.startedAt.localeCompare(a.startedAt));
         const onAnyDisk = installation?.state === "complete" && layout.hasFileCopies ? installation.version : undefined;
-        const installedVersion = onAnyDisk ?? (await new ProgramFolder(layout, program).currentVersion());
+        const installedVersion = onAnyDisk ?? (await this.#installedVersion(program));
         const optional = omitUndefined({ installedVersion, installation });
         return { id, name, version, credentials: [...credentials], installed, usesOwnCommand, ...optional };
       }),
@@ -143,18 +150,19 @@ export class ManagedPrograms {
     if (await isProgram(program.command, process.env["PATH"] ?? "")) {
       throw new GatewayError("CONFLICT", `Agents run the ${program.command} in the gateway's PATH. Update or remove that one.`);
     }
+    const folder = await this.#folderFor(program, version);
     const views = [...(await this.#viewsOfOthers()), this.#views()].map((view) => view?.[program.id]);
-    const other = views.find((view) => view?.state === "running" && view.version !== version);
+    const other = [...views, this.#running(folder)?.view].find((view) => view?.state === "running" && view.version !== version);
     if (other) throw new GatewayError("CONFLICT", `Version ${other.version} is being installed. Try again when that has ended.`);
-    const folder = new ProgramFolder(this.#options.layout, program);
-    return { ...(this.#running(program) ?? this.#install(folder, version, { isChosen: true })).view };
+    return { ...(this.#running(folder) ?? this.#install(folder, version, { isChosen: true })).view };
   }
 
   /** Removes the versions that are no longer used. */
   async sweep(): Promise<void> {
     const { layout, logger, now } = this.#options;
     for (const program of PROGRAMS) {
-      const sweeping = new ProgramFolder(layout, program).sweep(now());
+      const sweep = (isAdapterOnly: boolean) => new ProgramFolder(layout, program, { isAdapterOnly }).sweep(now());
+      const sweeping = sweep(false).then(() => sweep(true));
       await sweeping.catch((error: unknown) => logger.warn({ programId: program.id, error }, "removing old programs failed"));
     }
   }
@@ -167,6 +175,32 @@ export class ManagedPrograms {
   }
 
   /**
+   * Returns the folder of the adapter alone, and the settings with which it runs the user's own program. Returns undefined if the complete
+   * package is needed or already installed. Only for the tested version is it known which programs it works with.
+   */
+  async #withOwnProgram(complete: ProgramFolder, version: string, env: Environment = {}) {
+    const { config, layout } = this.#options;
+    const { program, failureFile } = complete;
+    if (!config.devMode || version !== program.version || existsSync(failureFile) || (await complete.currentVersion())) return undefined;
+    const environment = await findVendorProgram(program, env);
+    return environment && { folder: new ProgramFolder(layout, program, { isAdapterOnly: true }), settings: { environment, failureFile } };
+  }
+
+  /** Returns the folder from which a version starts for the usual entry, which has the name of the vendor's command. */
+  async #folderFor(program: Program, version: string): Promise<ProgramFolder> {
+    const complete = new ProgramFolder(this.#options.layout, program);
+    if (this.#options.isSandboxed(program.vendorCommand)) return complete;
+    return (await this.#withOwnProgram(complete, version))?.folder ?? complete;
+  }
+
+  /** The adapter alone counts only while it can start. */
+  async #installedVersion(program: Program): Promise<string | undefined> {
+    const { layout } = this.#options;
+    const hasAdapter = (await new ProgramFolder(layout, program, { isAdapterOnly: true }).currentVersion()) !== undefined;
+    return (hasAdapter ? await this.#folderFor(program, program.version) : new ProgramFolder(layout, program)).currentVersion();
+  }
+
+  /**
    * Returns the version that an agent starts; undefined if there is none. Waits for an installation only if the chosen version or any
    * version is missing, and on a server not again after a failure.
    *
@@ -174,13 +208,13 @@ export class ManagedPrograms {
    */
   async #versionFor(folder: ProgramFolder, starting: StartingSession): Promise<string | undefined> {
     const [wanted, current] = [await folder.wantedVersion(), await folder.currentVersion()];
-    const last = this.#installations.get(folder.program.id)?.view;
+    const last = this.#installations.get(folder.versions)?.view;
     if (current === undefined && (last?.state !== "failed" || this.#options.config.devMode)) {
-      return waitFor(this.#running(folder.program) ?? this.#install(folder, wanted), starting);
+      return waitFor(this.#running(folder) ?? this.#install(folder, wanted), starting);
     }
     // The operator's choice was installed on another disk.
     if (current !== wanted && wanted === (await folder.chosenVersion()) && !(last?.version === wanted && last.state === "failed")) {
-      return (await waitFor(this.#running(folder.program) ?? this.#install(folder, wanted), starting)) ?? current;
+      return (await waitFor(this.#running(folder) ?? this.#install(folder, wanted), starting)) ?? current;
     }
     if (current !== wanted && (last === undefined || this.#options.now() - Date.parse(last.startedAt) > COOLDOWN_MS)) {
       this.#install(folder, wanted);
@@ -191,7 +225,7 @@ export class ManagedPrograms {
   #install(folder: ProgramFolder, version: string, { isChosen = false } = {}): Installation {
     const { files, gateways, logger, now } = this.#options;
     const { id, name, packageName, command } = folder.program;
-    const title = `${name} (${command} ${version})`;
+    const title = `${folder.isAdapterOnly ? "the adapter for your " : ""}${name} (${command} ${version})`;
     const view: ProgramInstallation = {
       version,
       state: "running",
@@ -206,24 +240,26 @@ export class ManagedPrograms {
     const signal = AbortSignal.any([this.#closing.signal, timeout]);
     const run = async () => {
       try {
-        if (!folder.has(version))
-          await folder.add(version, (path) => installPackage(`${packageName}@${version}`, path, signal, downloaded));
+        const install = (path: string) => installPackage(`${packageName}@${version}`, path, signal, downloaded, folder.isAdapterOnly);
+        // If this fails, for example offline, the user's own program is tried again.
+        if (!folder.has(version)) await folder.add(version, install).finally(() => rm(folder.failureFile, { force: true }));
         if (isChosen) await gateways.queue("programs").run(id, () => folder.choose(version, files));
         Object.assign(view, { state: "complete", message: `Installed ${title}.` });
         logger.info({ programId: id, version }, "agent program installed");
       } catch (error) {
         const reason = timeout.aborted ? `npm took longer than ${LIMITS.programInstallTimeout / 1000} seconds.` : (error as Error).message;
-        Object.assign(view, { state: "failed", message: safeMessage(`${title} could not be installed. ${reason}`) });
+        Object.assign(view, { state: "failed", message: safeMessage(`${name} (${command} ${version}) could not be installed. ${reason}`) });
         logger.warn({ programId: id, version, reason: view.message }, "installing an agent program failed");
       }
     };
-    const installation = { view, ended: run() };
-    this.#installations.set(id, installation);
+    const installation = { programId: id, view, ended: run() };
+    this.#installations.delete(folder.versions);
+    this.#installations.set(folder.versions, installation);
     return installation;
   }
 
-  #running({ id }: Program): Installation | undefined {
-    const last = this.#installations.get(id);
+  #running({ versions }: ProgramFolder): Installation | undefined {
+    const last = this.#installations.get(versions);
     return last?.view.state === "running" ? last : undefined;
   }
 
@@ -237,7 +273,7 @@ export class ManagedPrograms {
   }
 
   #views(): Record<string, ProgramInstallation> {
-    return Object.fromEntries([...this.#installations].map(([id, { view }]) => [id, { ...view }]));
+    return Object.fromEntries([...this.#installations.values()].map(({ programId, view }) => [programId, { ...view }]));
   }
 }
 

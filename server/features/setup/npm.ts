@@ -12,7 +12,9 @@ import { readIfExists } from "../../core/util/files.ts";
 /** Options of every command. Without them, npm takes over a minute to report that it is offline. */
 const COMMON = ["--no-workspaces", "--no-update-notifier", "--fetch-retry-mintimeout=1000", "--fetch-retry-maxtimeout=3000"];
 /** Options that override the user's settings. Install scripts would run outside of any sandbox. */
-const INSTALL = ["--ignore-scripts", "--include=optional", "--bin-links", "--install-strategy=hoisted", "--no-global", "--no-audit"];
+const INSTALL = ["--ignore-scripts", "--bin-links", "--install-strategy=hoisted", "--no-global", "--no-audit"];
+/** Options that omit the vendor's program, which is an optional package, and the peers of its SDK, which the adapter does not load. */
+const ADAPTER_ONLY = ["--omit=optional", "--legacy-peer-deps"];
 /** Folder for npm's cache and logs, if it cannot write its usual one. */
 const OWN_CACHE = "npm-cache";
 /** Maximum size of npm's part of an error message, in lines and in UTF-16 units. */
@@ -38,9 +40,16 @@ function searchPathOf(given = ""): string {
  * @param downloaded called for each package that npm has fetched
  * @throws Error with the reason
  */
-export async function installPackage(spec: string, folder: string, signal: AbortSignal, downloaded: () => void): Promise<void> {
+export async function installPackage(
+  spec: string,
+  folder: string,
+  signal: AbortSignal,
+  downloaded: () => void,
+  isAdapterOnly: boolean,
+): Promise<void> {
   let damage: string | undefined;
-  await runNpm(["install", spec, ...INSTALL, "--no-package-lock", "--loglevel=http"], folder, signal, (line) => {
+  const extent = isAdapterOnly ? ADAPTER_ONLY : ["--include=optional"];
+  await runNpm(["install", spec, ...INSTALL, ...extent, "--no-package-lock", "--loglevel=http"], folder, signal, (line) => {
     if (/^npm http .*\.tgz/.test(line)) downloaded();
     // On a full disk, npm only warns of the files that it could not write.
     else if (line.includes("TAR_ENTRY_ERROR")) damage ??= line;
@@ -48,7 +57,7 @@ export async function installPackage(spec: string, folder: string, signal: Abort
   if (damage !== undefined) throw new Error(damage);
   const lockFile = join(folder, "node_modules/.package-lock.json");
   const { packages = {} } = JSON.parse((await readIfExists(lockFile)) ?? "{}") as { packages?: LockedPackages };
-  const missing = missingBinary(folder, packages);
+  const missing = isAdapterOnly ? undefined : missingBinary(folder, packages);
   if (missing !== undefined) throw new Error(`npm could not download ${missing}.`);
   // They have the URLs of the operator's registry, and sandboxes can read them.
   await rm(lockFile, { force: true });

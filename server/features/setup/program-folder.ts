@@ -33,14 +33,20 @@ export class ProgramFolder {
   readonly program: Program;
   /** Absolute path of the folder with the versions for this kind of machine. */
   readonly versions: string;
+  /** Whether these versions lack the vendor's program, and run the user's. They have their own folder. */
+  readonly isAdapterOnly: boolean;
+  /** File that exists from a failed start with the user's program until the complete package has been tried. */
+  readonly failureFile: string;
   readonly #root: string;
   readonly #choiceFile: string;
 
-  constructor(layout: Layout, program: Program) {
+  constructor(layout: Layout, program: Program, { isAdapterOnly = false } = {}) {
+    this.isAdapterOnly = isAdapterOnly;
     this.program = program;
     this.#root = layout.program(program.id);
     this.#choiceFile = join(this.#root, "choice.json");
-    this.versions = join(this.#root, `${process.platform}-${process.arch}`);
+    this.versions = join(this.#root, `${process.platform}-${process.arch}${isAdapterOnly ? "-adapter" : ""}`);
+    this.failureFile = join(this.#root, "start-failed");
   }
 
   /** Returns the version that agents should run: the chosen one, until a release of the gateway tests a newer one. */

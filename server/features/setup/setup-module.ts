@@ -6,7 +6,7 @@ import { ManagedPrograms } from "./managed-programs.ts";
 import { ModelListsOperations } from "./model-lists-operations.ts";
 
 interface Needs {
-  readonly parts: Pick<SessionParts, "catalogues">;
+  readonly parts: Pick<SessionParts, "catalogues" | "sandboxPolicy">;
   readonly credentials: { readonly store: Credentials };
 }
 
@@ -18,6 +18,7 @@ export function setupModule(context: ModuleContext, { parts, credentials }: Need
     layout: storage.layout,
     files: storage.files.keys,
     catalogue: parts.catalogues.operator,
+    isSandboxed: (agentType) => parts.sandboxPolicy.isolationOf(agentType) !== undefined,
   });
   return {
     programs,

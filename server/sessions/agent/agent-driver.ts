@@ -1,4 +1,5 @@
 import { randomUUID } from "node:crypto";
+import { existsSync } from "node:fs";
 import type { McpServer } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { BackgroundWork, InlineAttachment, ModelUsage } from "../../../generated/gateway/types.ts";
@@ -347,7 +348,7 @@ export class AgentDriver {
     this.#instance?.kill().catch((error: unknown) => this.#options.warn("killing an agent failed", error));
   }
 
-  async #start(starting: AbortController): Promise<AgentInstance> {
+  async #start(starting: AbortController, isRetry = false): Promise<AgentInstance> {
     const startMs = this.#options.agent.startMs ?? LIMITS.agentStartTimeout;
     const abort = () => starting.abort();
     // The time for a repository and its set-up does not count against the agent.
@@ -368,6 +369,11 @@ export class AgentDriver {
         () => undefined,
       );
       return await untilAborted(started, starting.signal).catch(async () => {
+        const { failureFile } = environment.launchSettings;
+        if (!isRetry && !starting.signal.aborted && failureFile !== undefined && existsSync(failureFile)) {
+          stopWaiting();
+          return this.#start(starting, true);
+        }
         const instance = await waitAtMost(started, START_GRACE_MS);
         if (instance === undefined) throw late();
         return instance;

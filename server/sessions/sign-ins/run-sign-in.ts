@@ -102,8 +102,8 @@ async function provide(
   const environment: AgentLaunchSettings["environment"] = { HOME: path, ...given.environment, ...withoutKeys };
   // Without `signIns`, the files stay in the home when the sandbox closes.
   const settings = { ...NO_LAUNCH_SETTINGS, isolation, environment, home: { path, mounts: given.home?.mounts ?? [] } };
-  const { program, home = settings.home } = await programs.provide(starting, settings);
-  return { ...settings, program, home };
+  const { program, home = settings.home, environment: ofProgram } = await programs.provide(starting, settings);
+  return { ...settings, program, home, environment: { ...environment, ...ofProgram } };
 }
 
 function notPrivate(): AgentError {

@@ -64,6 +64,8 @@ async function checkProgram(name: string, agent: AcpAgent, env: Env, layout: Lay
   const { packageName, version, command } = program;
   const installed = await new ProgramFolder(layout, program).currentVersion();
   if (installed !== undefined) return ok(`has ${packageName} ${installed}${installed === version ? "" : `; ${version} is tested`}`);
+  const adapter = await new ProgramFolder(layout, program, { isAdapterOnly: true }).currentVersion();
+  if (adapter !== undefined) return ok(`has ${packageName} ${adapter} for your own ${program.vendorCommand}`);
   if ((await findNpm(env["PATH"])) === null) return lacks("npm", `Install npm, or put ${command} into the gateway's PATH.`);
   return ok(`installs ${packageName} at its first start`);
 }
