@@ -6656,6 +6656,8 @@ type FindingRun struct {
 type ReviewsEstimateParams struct {
 	// Agent that would review, with the default of `NewReview`.
 	AgentType *string `query:"agentType"`
+	// If false, uses the newest checkpoint, and reads no working file. Default: `true`.
+	TakeCheckpoint *bool `query:"takeCheckpoint"`
 }
 
 // ReviewEstimate: The reviewer, size and terms that a review would have.

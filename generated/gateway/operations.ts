@@ -1612,6 +1612,8 @@ export interface ReviewsEstimateInput {
   sessionId: SessionId;
   /** Agent that would review, with the default of `NewReview`. */
   agentType?: AgentType;
+  /** If false, uses the newest checkpoint, and reads no working file. */
+  takeCheckpoint: boolean;
 }
 
 export type ReviewsEstimateResult = { status: 200; body: ReviewEstimate };

@@ -169,7 +169,7 @@ export const ComparisonsStop_header = validate_8308e4d4dcc9;
 export const ReviewsCreate_path = validate_cf5f523dbbaa;
 export const ReviewsCreate_header = validate_2764cfe11555;
 export const ReviewsEstimate_path = validate_cf5f523dbbaa;
-export const ReviewsEstimate_query = validate_fa53ef5599e1;
+export const ReviewsEstimate_query = validate_d4faea941d24;
 export const ReviewsList_path = validate_cf5f523dbbaa;
 export const ReviewsList_query = validate_5e24f24b2cd1;
 export const ReviewsRead_path = validate_9918c105144e;
@@ -12151,6 +12151,101 @@ validate_d3d32d78a388.errors = vErrors;
 return errors === 0;
 }
 
+function validate_d4faea941d24(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.takeCheckpoint === undefined){
+data.takeCheckpoint = true;
+}
+if(data.agentType !== undefined){
+let data0 = data.agentType;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate_d4faea941d24.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["agentType"] = coerced0;
+}
+}
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_55c966bf99d2.test(data0)){
+validate_d4faea941d24.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 64 && func_0044e423799d(data0) > 64){
+validate_d4faea941d24.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate_d4faea941d24.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data1 = data.takeCheckpoint;
+const _errs4 = errors;
+if(typeof data1 !== "boolean"){
+let coerced1 = undefined;
+if(!(coerced1 !== undefined)){
+if(data1 === "false" || data1 === 0 || data1 === null){
+coerced1 = false;
+}
+else if(data1 === "true" || data1 === 1){
+coerced1 = true;
+}
+else {
+validate_d4faea941d24.errors = [{instancePath:instancePath+"/takeCheckpoint",schemaPath:"#/properties/takeCheckpoint/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+}
+if(coerced1 !== undefined){
+data1 = coerced1;
+if(data !== undefined){
+data["takeCheckpoint"] = coerced1;
+}
+}
+}
+var valid0 = _errs4 === errors;
+}
+}
+else {
+validate_d4faea941d24.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_d4faea941d24.errors = vErrors;
+return errors === 0;
+}
+
 function validate_d5848fcdc966(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -13715,67 +13810,6 @@ return false;
 }
 }
 validate_f97509d57667.errors = vErrors;
-return errors === 0;
-}
-
-function validate_fa53ef5599e1(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.agentType !== undefined){
-let data0 = data.agentType;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate_fa53ef5599e1.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["agentType"] = coerced0;
-}
-}
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern_55c966bf99d2.test(data0)){
-validate_fa53ef5599e1.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
-if(data0.length > 64 && func_0044e423799d(data0) > 64){
-validate_fa53ef5599e1.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate_fa53ef5599e1.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-}
-}
-}
-else {
-validate_fa53ef5599e1.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate_fa53ef5599e1.errors = vErrors;
 return errors === 0;
 }
 

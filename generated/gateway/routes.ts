@@ -2865,7 +2865,7 @@ export const ROUTES: readonly RouteRow[] = [
     takesFiles: false,
     takesBytes: false,
     eventType: null,
-    parameters: [{ name: "sessionId", wireName: "sessionId", in: "path" }, { name: "agentType", wireName: "agentType", in: "query" }],
+    parameters: [{ name: "sessionId", wireName: "sessionId", in: "path" }, { name: "agentType", wireName: "agentType", in: "query" }, { name: "takeCheckpoint", wireName: "takeCheckpoint", in: "query" }],
     validators: { path: parameters.ReviewsEstimate_path, query: parameters.ReviewsEstimate_query },
     serializers: { 200: serializeReviewEstimate },
     handle: (operations, input, call) => operations.reviews.estimate(input as handler.ReviewsEstimateInput, call),

@@ -363,6 +363,9 @@ interface Reviews {
 
     /** Agent that would review, with the default of `NewReview`. */
     @query agentType?: AgentType,
+
+    /** If false, uses the newest checkpoint, and reads no working file. */
+    @query takeCheckpoint?: boolean = true,
   ): ReviewEstimate | Problem;
 
   /** Lists the reviews of a session. The newest comes first. */

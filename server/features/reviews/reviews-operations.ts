@@ -45,8 +45,8 @@ export class ReviewsOperations implements rest.ReviewsOperations<SessionCall> {
     return answer(review);
   }
 
-  async estimate({ agentType }: rest.ReviewsEstimateInput, call: SessionCall) {
-    return { status: 200, body: await this.#reviews.estimate(call, agentType) } as const;
+  async estimate({ agentType, takeCheckpoint }: rest.ReviewsEstimateInput, call: SessionCall) {
+    return { status: 200, body: await this.#reviews.estimate(call, agentType, takeCheckpoint) } as const;
   }
 
   async list({ sessionId, ...request }: rest.ReviewsListInput, { session, membership }: SessionCall) {

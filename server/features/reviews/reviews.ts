@@ -65,13 +65,13 @@ export class Reviews {
   }
 
   /** @throws GatewayError AGENT_NOT_FOUND, INVALID_STATE */
-  async estimate(call: SessionCall, wanted: string | undefined): Promise<ReviewEstimate> {
+  async estimate(call: SessionCall, wanted: string | undefined, isTaken: boolean): Promise<ReviewEstimate> {
     const agentType = wanted ?? (await this.#defaultReviewer(call));
     const agents = await this.#parts.sessions.catalogues.of(call.membership.tenantId, agentType);
     agents.check(agentType);
     const isSandboxed = this.#checkSandbox(call.session.record, agentType);
     await this.#parts.sessions.forker.whenCloned(call);
-    const { files, prompt, tests } = await reportingGitErrors(() => this.#readWork(call, {}, false));
+    const { files, prompt, tests } = await reportingGitErrors(() => this.#readWork(call, {}, false, isTaken));
     const { reserve = "0" } = agents.pricing(agentType) ?? {};
     return {
       agentType,
@@ -202,12 +202,12 @@ export class Reviews {
   }
 
   /** @param mayFetch whether the base is fetched first */
-  async #readWork(call: SessionCall, request: ReviewRequest, mayFetch: boolean) {
+  async #readWork(call: SessionCall, request: ReviewRequest, mayFetch: boolean, isTaken = true) {
     const { diffs, terms, store, storage, sessions } = this.#parts;
     const { session } = call;
     const { tenantId, userId } = call.membership;
     const { id, source } = session.record;
-    const diff = await diffs.ofBranch(tenantId, session, "branch", mayFetch);
+    const diff = await diffs.ofBranch(tenantId, session, "branch", mayFetch, isTaken);
     await session.log.whenPersisted();
     const [changed, personal, tests, earlier, prompts] = await Promise.all([
       changedFiles(diff.store.git, diff.from, diff.checkpoint.tree),

@@ -9,11 +9,11 @@ import type { Checkpoint } from "../git/checkpoint.ts";
 import { OBJECT_ID } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import type { CheckpointedSession } from "../git/checkpoints.ts";
-import { Git, GitError } from "../git/git.ts";
+import { type Git, GitError } from "../git/git.ts";
 import { mirroredRef, NAMESPACES, sessionBase } from "../git/session-base.ts";
 import type { SessionRecord } from "../session-record.ts";
 import type { CheckpointHistory } from "./checkpoint-history.ts";
-import { combinedBase, mergeBase, resolveRevisions } from "./store-queries.ts";
+import { combinedBase, mergeBase, mirrorTips, resolveRevisions } from "./store-queries.ts";
 
 /** Access to the folders and servers that sessions were cloned from. */
 export interface BaseRemotes {
@@ -97,10 +97,7 @@ export class BranchBases {
     const remotes = base.remote === undefined ? await namesIn(join(base.mirror, NAMESPACES)) : [base.remote];
     const own = base.remote === undefined ? [`refs/heads/${name}`, `refs/tags/${name}`, ...(OBJECT_ID.test(name) ? [name] : [])] : [];
     const candidates = [...own, ...remotes.map((remote) => mirroredRef(remote, `refs/heads/${name}`)), mirroredRef(base.remote, "HEAD")];
-    const tips = await resolveRevisions(
-      Git.outside(base.mirror, { GIT_DIR: base.mirror }),
-      candidates.map((candidate) => `${candidate}^{commit}`),
-    );
+    const tips = await mirrorTips(base.mirror, candidates);
     const tip = tips.find((found) => found !== null) ?? null;
     const commit = tip === null || head === null ? null : tip === head ? tip : await mergeBase(store.git, tip, head, ...merging);
     if (commit !== null && head !== null) {

@@ -1,10 +1,11 @@
 import { isDeepStrictEqual } from "node:util";
 import type { ChangeTotals } from "../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
-import { type Checkpoint, EMPTY_TREE } from "../git/checkpoint.ts";
+import type { Checkpoint } from "../git/checkpoint.ts";
 import type { CheckpointedSession } from "../git/checkpoints.ts";
 import type { SessionGit } from "../session-git.ts";
 import type { BranchBases } from "./branch-bases.ts";
+import { treeOf } from "./store-queries.ts";
 import { changedFiles, changeTotals } from "./tree-diff.ts";
 
 export interface ChangeTrackerOptions extends Pick<ModuleContext, "logger"> {
@@ -81,7 +82,7 @@ export class ChangeTracker {
         const mayHaveMerged = counted === null ? session.record.changes !== null : !hasSameParents(counted, newest);
         const stored = { store, checkpoint: newest };
         const { commit } = await (mayHaveMerged ? bases.fetchAndFind(tenantId, session, stored) : bases.find(tenantId, session, stored));
-        const files = await changedFiles(store.git, commit ?? EMPTY_TREE, newest.tree);
+        const files = await changedFiles(store.git, await treeOf(store.git, commit), newest.tree);
         // A review that has reported meanwhile has used a newer mirror.
         if (tracked.counted === counted) await this.report(tenantId, session, newest, changeTotals(files));
       }

@@ -5,7 +5,7 @@ import { decodeCursor, encodeCursor, paginate } from "../../core/request/paging.
 import { safeMessage } from "../../core/security/error-message.ts";
 import { BoundedMap } from "../../core/util/bounded-map.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
-import { EMPTY_TREE, OBJECT_ID } from "../git/checkpoint.ts";
+import { OBJECT_ID } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";
 import type { SessionCall } from "../session-call.ts";
@@ -16,7 +16,7 @@ import { type Diff, type Diffs, noRepository, reportingGitErrors } from "./diffs
 import { diffPaths, pathDiff } from "./file-diff.ts";
 import { markGenerated } from "./generated-files.ts";
 import { NO_PERSONAL_FILES, type PersonalFiles } from "./personal-files.ts";
-import { commitsBetween, MAX_NAMED_PATHS, resolveRevisions, treesOf } from "./store-queries.ts";
+import { commitsBetween, MAX_NAMED_PATHS, resolveRevisions, treeOf, treesOf } from "./store-queries.ts";
 import { changedPaths, changeTotals, fingerprintedFiles, recountWithoutWhitespace, streamPatch, type TreeChange } from "./tree-diff.ts";
 
 /** Folders in which hook managers and conventions keep hooks. */
@@ -77,7 +77,7 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
       const [files, commits, uncommitted, personal] = await Promise.all([
         scope === "since" ? this.#filesSince(diff, ignoreWhitespace) : this.#filesOf(diff, ignoreWhitespace),
         commitsBetween(store.git, since, head),
-        changedPaths(store.git, head ?? EMPTY_TREE, tree),
+        treeOf(store.git, head).then((committed) => this.#pathsOf(store, committed, tree)),
         scope === "turn" ? NO_PERSONAL_FILES : diffs.personalFiles(session, diff),
       ]);
       if (isCounted) await tracker.report(tenantId, session, checkpoint, changeTotals(await this.#filesOf(diff, false)));
@@ -112,9 +112,7 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
     const paths = diffPaths(input);
     return reportingGitErrors(async () => {
       const store = await this.#storeOf(call);
-      const changes = await this.#paths.cached(`${input.from} ${input.to} ${store.path}`, async () =>
-        changedPaths(store.git, ...(await treesOf(store.git, input))),
-      );
+      const changes = await this.#pathsOf(store, input.from, input.to, () => treesOf(store.git, input));
       return { status: 200, body: await pathDiff(store.git, changes, paths, input.ignoreWhitespace) } as const;
     });
   }
@@ -142,6 +140,14 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
     const found = await resolveRevisions(store.git, [`${from}^{tree}`, `${base}^{tree}`, ...(since === "" ? [] : [`${since}^{commit}`])]);
     if (checkpoint === null || found.includes(null)) throw invalidCursor();
     return { store, from, base, checkpoint, since: since === "" ? null : since, warnings: [] };
+  }
+
+  /** @param check runs before trees are compared for the first time */
+  #pathsOf({ git, path }: CheckpointStore, from: string, to: string, check?: () => Promise<unknown>): Promise<TreeChange[]> {
+    return this.#paths.cached(`${from} ${to} ${path}`, async () => {
+      await check?.();
+      return changedPaths(git, from, to);
+    });
   }
 
   #filesOf(diff: Diff, ignoreWhitespace: boolean): Promise<ChangedFile[]> {

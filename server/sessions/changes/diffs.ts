@@ -46,10 +46,17 @@ export class Diffs {
   /**
    * @param scope `push` begins before the unpushed commits of a folder
    * @param mayFetch whether the mirror is updated first
+   * @param isTaken whether a checkpoint is taken even if there is one
    */
-  async ofBranch(tenantId: string, session: SessionRuntime, scope: "branch" | "push" = "branch", mayFetch = true): Promise<Diff> {
+  async ofBranch(
+    tenantId: string,
+    session: SessionRuntime,
+    scope: "branch" | "push" = "branch",
+    mayFetch = true,
+    isTaken = true,
+  ): Promise<Diff> {
     const { bases } = this.#options;
-    const reading = this.#current(tenantId, session);
+    const reading = this.current(tenantId, session, isTaken);
     const finding = mayFetch ? bases.fetchAndFind(tenantId, session, reading) : bases.find(tenantId, session, await reading);
     const { commit, tip, parts, warning } = await finding;
     const { store, checkpoint, warnings } = await reading;
@@ -89,7 +96,7 @@ export class Diffs {
   }
 
   async ofUncommitted(tenantId: string, session: SessionRuntime): Promise<Diff> {
-    const current = await this.#current(tenantId, session);
+    const current = await this.current(tenantId, session);
     const { store, checkpoint } = current;
     const [from, base] = await Promise.all([treeOf(store.git, checkpoint.head), this.#baseOf(tenantId, session, store, checkpoint)]);
     return { ...current, from, base, since: checkpoint.head };
@@ -103,7 +110,7 @@ export class Diffs {
     const isRunning = session.state.active?.turn.turnId === turnId;
     // Without an earlier checkpoint, only the turn that has created the repository is known to have begun with nothing.
     if (turn.before === null && !turn.isExact) throw unrecorded;
-    const current = turn.after === null ? await this.#current(tenantId, session) : null;
+    const current = turn.after === null ? await this.current(tenantId, session) : null;
     const store = current?.store ?? (await this.#options.checkpoints.storeOf(tenantId, session.record));
     const read = (id: string | null) => (id === null ? null : store.read(id));
     const [before, checkpoint] = await Promise.all([read(turn.before), current?.checkpoint ?? read(turn.after)]);
@@ -118,16 +125,17 @@ export class Diffs {
     return treeOf(store.git, (await this.#options.bases.find(tenantId, session, { store, checkpoint })).commit);
   }
 
-  /** Takes a checkpoint. If that fails, returns the newest one with a warning. */
-  async #current(tenantId: string, session: SessionRuntime): Promise<Pick<Diff, "store" | "checkpoint" | "warnings">> {
+  /** Takes a checkpoint. If that fails, returns the newest one with a warning. @param isTaken see `ofBranch` */
+  async current(tenantId: string, session: SessionRuntime, isTaken = true): Promise<Pick<Diff, "store" | "checkpoint" | "warnings">> {
     const { checkpoints, history } = this.#options;
-    expectCloned(session);
-    const taken = await checkpoints.current(tenantId, session).catch(returnGitError);
+    const readNewest = async () => checkpoints.read(tenantId, session, await history.newest(session));
+    const known = isTaken ? null : await readNewest();
+    if (known === null) expectCloned(session);
+    const taken = known ?? (await checkpoints.current(tenantId, session).catch(returnGitError));
     if (taken === null) throw noRepository();
     const store = await checkpoints.storeOf(tenantId, session.record);
     if (!(taken instanceof GitError)) return { store, checkpoint: taken, warnings: [] };
-    const newest = await history.newest(session);
-    const checkpoint = newest === null ? null : await store.read(newest);
+    const checkpoint = await readNewest();
     if (checkpoint === null) throw taken;
     return { store, checkpoint, warnings: [`These are the changes of an earlier checkpoint. ${taken.message}`] };
   }

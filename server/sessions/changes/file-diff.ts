@@ -4,7 +4,8 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { pauseIfLarge, yieldIfBusy } from "../../core/util/time-slice.ts";
 import { normalizePath } from "../../files/workspace/workspace-path.ts";
-import { decodeLines, expectSuccess, type Git } from "../git/git.ts";
+import { decodeLines, type Git, GitError } from "../git/git.ts";
+import { streamObjects } from "../git/read-objects.ts";
 import { IGNORE_WHITESPACE, SUBMODULE, type TreeChange, type TreeFile } from "./tree-diff.ts";
 
 /** Git treats a file as binary if it has a NUL among this many first bytes. */
@@ -46,7 +47,7 @@ export async function pathDiff(
 
 /** Compares two versions of a file. Null stands for a file that does not exist. */
 export async function fileDiff(git: Git, before: TreeFile | null, after: TreeFile | null, ignoreWhitespace = false): Promise<FileDiff> {
-  const versions = await Promise.all([before, after].map((file) => file && readVersion(git, file)));
+  const versions = await readVersions(git, [before, after]);
   const binary = versions.some((version) => version?.bytes.subarray(0, SNIFFED_BYTES).includes(0));
   if (versions.some((version) => version?.isTooLarge)) return { hunks: [], binary, tooLarge: true };
   if (binary) return { hunks: [], binary };
@@ -70,22 +71,29 @@ function hasTooManyLines(bytes: Buffer): boolean {
   return start < bytes.length;
 }
 
-async function readVersion(git: Git, { mode, id }: TreeFile): Promise<Version> {
-  if (mode === SUBMODULE) return { bytes: Buffer.from(`Subproject commit ${id}\n`), isTooLarge: false };
-  const pieces: Buffer[] = [];
-  let size = 0;
-  const enough = new AbortController();
-  const reading = git.read(["cat-file", "blob", id], { signal: enough.signal }, async (output) => {
-    for await (const piece of output as AsyncIterable<Buffer>) {
-      size += piece.length;
-      if (size <= LIMITS.fileBytes) pieces.push(piece);
-      else enough.abort();
-    }
+/** Reads versions with one command. Stops it within a version that is too large, and starts another one for the rest. */
+async function readVersions(git: Git, files: readonly (TreeFile | null)[], read = new Map<string, Version>()): Promise<(Version | null)[]> {
+  const ids = files.flatMap((file) => (file === null || file.mode === SUBMODULE || read.has(file.id) ? [] : file.id));
+  try {
+    await streamObjects(git, ids, async (index, content, size) => {
+      const [pieces, isTooLarge] = [[] as Buffer[], size > LIMITS.fileBytes];
+      for await (const piece of content) {
+        pieces.push(piece);
+        if (isTooLarge && Buffer.concat(pieces).length >= SNIFFED_BYTES) break;
+      }
+      read.set(ids[index] ?? "", { bytes: Buffer.concat(pieces), isTooLarge });
+      if (isTooLarge) throw new GitError("The file is too large.");
+    });
+  } catch (error) {
+    if (ids.some((id) => read.get(id)?.isTooLarge)) return readVersions(git, files, read);
+    throw error;
+  }
+  return files.map((file) => {
+    if (file?.mode === SUBMODULE) return { bytes: Buffer.from(`Subproject commit ${file.id}\n`), isTooLarge: false };
+    const version = file && read.get(file.id);
+    if (version === undefined) throw new GitError("The objects of the repository cannot be read.");
+    return version;
   });
-  await reading.then(expectSuccess).catch((error: unknown) => {
-    if (!enough.signal.aborted) throw error;
-  });
-  return { bytes: Buffer.concat(pieces), isTooLarge: enough.signal.aborted };
 }
 
 /** Parses the unified diff of one file, and lets other work run. */

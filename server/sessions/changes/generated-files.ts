@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { ChangedFile } from "../../../generated/gateway/types.ts";
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
 import { configVariables, type Git, splitRecords } from "../git/git.ts";
-import { resolveRevisions } from "./store-queries.ts";
+import { resolvePaths } from "./store-queries.ts";
 
 const RULES = ".gitattributes";
 /** Lock files, and files that tools write under a fixed name. */
@@ -45,10 +45,7 @@ async function attributesOf(git: Git, tree: string, paths: readonly string[]): P
     for (const { index } of path.matchAll(/\//g)) folders.add(path.slice(0, index + 1));
   }
   const names = [...folders].filter((folder) => !folder.includes("\n")).map((folder) => folder + RULES);
-  const ids = await resolveRevisions(
-    git,
-    names.map((name) => `${tree}:${name}`),
-  );
+  const ids = await resolvePaths(git, tree, names);
   const entries = ids.flatMap((id, index) => (id === null ? [] : `100644 ${id}\t${names[index]}\0`));
   const found = new Map<string, Attributes>();
   if (entries.length === 0) return found;

@@ -5,7 +5,7 @@ import type { Git } from "../git/git.ts";
 import { decodePath, splitBytes } from "../git/git.ts";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { CheckpointHistory } from "./checkpoint-history.ts";
-import { BASE_REFS } from "./store-queries.ts";
+import { BASE_REFS, treeOf } from "./store-queries.ts";
 import { changedFiles, changedPaths, type TreeChange } from "./tree-diff.ts";
 
 type Kind = NonNullable<ChangedFile["personal"]>;
@@ -36,7 +36,7 @@ const EMPTY_FILE = "e69de29bb2d1d6434b8b29ae775ad8c2e48c5391";
 export async function findPersonalFiles(history: CheckpointHistory, session: SessionRuntime, reviewed: Reviewed): Promise<PersonalFiles> {
   const { store, checkpoint, since } = reviewed;
   const { git } = store;
-  const head = checkpoint.head ?? EMPTY_TREE;
+  const head = await treeOf(git, checkpoint.head);
   const [changes, startId] = await Promise.all([changedPaths(git, head, checkpoint.tree), history.beforeWork(session)]);
   const start = startId === null ? null : await store.read(startId);
   const included = byPath(start === null ? [] : await changedPaths(git, start.head ?? EMPTY_TREE, start.tree));

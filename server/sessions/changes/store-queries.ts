@@ -1,10 +1,14 @@
+import { join } from "node:path";
 import type { CommitSummary } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { truncate } from "../../core/security/error-message.ts";
+import { readIfExists } from "../../core/util/files.ts";
 import { EMPTY_TREE, OBJECT_ID } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";
-import { expectSuccess, type Git } from "../git/git.ts";
+import { expectSuccess, Git } from "../git/git.ts";
+import { cachedOutput, objectOutput } from "../git/git-cache.ts";
 
+const RESOLVE = ["cat-file", "--batch-check=%(objectname)"];
 const MAX_COMMITS = 100;
 /** Maximum number of paths in a summary. */
 export const MAX_NAMED_PATHS = 100;
@@ -23,8 +27,28 @@ export const BASE_REFS = "refs/bases/";
 /** Returns the object that each revision names; null for one that does not exist. */
 export async function resolveRevisions(git: Git, revisions: readonly string[], signal?: AbortSignal): Promise<(string | null)[]> {
   const input = revisions.map((name) => `${name}\n`).join("");
-  const output = await git.text(["cat-file", "--batch-check=%(objectname)"], { input, signal });
-  return output.split("\n").map((line) => (OBJECT_ID.test(line) ? line : null));
+  return idsIn(await git.bytes(RESOLVE, { input, signal }));
+}
+
+/** Like `resolveRevisions`, for paths in a tree. */
+export async function resolvePaths(git: Git, tree: string, paths: readonly string[]): Promise<(string | null)[]> {
+  return idsIn(await objectOutput(git, RESOLVE, [tree], paths.map((path) => `${tree}:${path}\n`).join("")));
+}
+
+/** Like `resolveRevisions`, for the commits of a mirror. @param refs full names or IDs */
+export async function mirrorTips(mirror: string, refs: readonly string[]): Promise<(string | null)[]> {
+  const heads = await Promise.all(
+    refs.filter((ref) => ref.endsWith("HEAD")).map((ref) => readIfExists(join(mirror, ref)).catch(() => null)),
+  );
+  const targets = heads.flatMap((text) => /^ref: (.+)/.exec(text ?? "")?.[1] ?? []);
+  const files = [...new Set(["packed-refs", "objects/pack", ...refs, ...targets])].map((path) => join(mirror, path));
+  const input = refs.map((ref) => `${ref}^{commit}\n`).join("");
+  return idsIn(await cachedOutput(Git.outside(mirror, { GIT_DIR: mirror }), RESOLVE, files, input));
+}
+
+function idsIn(output: Buffer): (string | null)[] {
+  const lines = output.toString().split("\n").slice(0, -1);
+  return lines.map((line) => (OBJECT_ID.test(line) ? line : null));
 }
 
 /** @throws GatewayError NOT_FOUND unless the store has both trees */
@@ -36,7 +60,7 @@ export async function treesOf(git: Git, range: { readonly from: string; readonly
 
 /** Returns the tree of a commit; the empty tree for null. */
 export async function treeOf(git: Git, commit: string | null): Promise<string> {
-  return commit === null ? EMPTY_TREE : git.text(["rev-parse", "--verify", `${commit}^{tree}`]);
+  return commit === null ? EMPTY_TREE : String(await objectOutput(git, ["rev-parse", "--verify", `${commit}^{tree}`], [commit])).trim();
 }
 
 /** Returns the merge base of one commit and the merge of the others; null if the histories are unrelated. */

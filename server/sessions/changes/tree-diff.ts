@@ -5,6 +5,7 @@ import type { ChangedFile, ChangeTotals } from "../../../generated/gateway/types
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
 import { EMPTY_TREE } from "../git/checkpoint.ts";
 import { configVariables, decodePath, expectSuccess, type Git, splitBytes } from "../git/git.ts";
+import { objectOutput } from "../git/git-cache.ts";
 
 /** A file in a tree. */
 export interface TreeFile {
@@ -37,7 +38,7 @@ const FINGERPRINT_LENGTH = 22;
 /** Returns the paths that differ between two trees, without reading their content. A rename is a deletion and a creation. */
 export async function changedPaths(git: Git, from: string, to: string): Promise<TreeChange[]> {
   if (from === to) return [];
-  const fields = splitBytes(await git.bytes([...DIFF_TREE, "-z", "--raw", "--no-renames", from, to]), "\0");
+  const fields = splitBytes(await objectOutput(git, [...DIFF_TREE, "-z", "--raw", "--no-renames", from, to], [from, to]), "\0");
   const changes: TreeChange[] = [];
   for (let at = 0; at + 1 < fields.length; at += 2) {
     const bytes = fields[at + 1] as Buffer;
@@ -146,7 +147,7 @@ function parseHeader(header: Buffer): Pick<TreeChange, "before" | "after"> & { r
 
 /** Reads the records of `--raw`, and those of `--numstat` that follow in the same order. `ids` is `OLD..NEW`, as in a patch. */
 async function listFiles(git: Git, from: string, to: string): Promise<{ file: ChangedFile; ids: string }[]> {
-  const output = await git.with(PLAIN).bytes([...DIFF_TREE, "-z", "--raw", "--numstat", "--find-renames", from, to]);
+  const output = await objectOutput(git.with(PLAIN), [...DIFF_TREE, "-z", "--raw", "--numstat", "--find-renames", from, to], [from, to]);
   const fields = splitBytes(output, "\0");
   let at = 0;
   const next = () => fields[at++] ?? Buffer.alloc(0);

@@ -122,6 +122,13 @@ export class Checkpoints {
     return id === null ? this.take(tenantId, session, signal) : (await this.storeOf(tenantId, session.record)).read(id);
   }
 
+  /** Returns a checkpoint of a session's store; null if it has none with this ID. The newest one needs no git. */
+  async read(tenantId: string, session: CheckpointedSession, id: string | null): Promise<Checkpoint | null> {
+    if (id === null) return null;
+    const { newest } = this.#knownOf(session);
+    return newest?.id === id ? newest : (await this.storeOf(tenantId, session.record)).read(id);
+  }
+
   /** Opens the sandbox and copies the index while a slow agent starts, so that its first turn waits only for the reading of the files. */
   besideStart(tenantId: string, session: CheckpointedSession): void {
     const { record } = session;

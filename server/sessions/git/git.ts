@@ -100,6 +100,11 @@ export class Git {
     return new Git(OUTSIDE, cwd, environment);
   }
 
+  /** Its folder and variables, as a key. */
+  get identity(): string {
+    return JSON.stringify([this.#cwd, this.#environment]);
+  }
+
   /** Returns the same git with further variables. */
   with(environment: Variables): Git {
     return new Git(this.#sandbox, this.#cwd, { ...this.#environment, ...environment });

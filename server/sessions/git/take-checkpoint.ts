@@ -5,6 +5,7 @@ import { type Checkpoint, encodeCheckpoint } from "./checkpoint.ts";
 import { ALTERNATES, alternatesLine, type CheckpointStore } from "./checkpoint-store.ts";
 import { copyObjects } from "./copy-objects.ts";
 import { GitError } from "./git.ts";
+import { objectOutput } from "./git-cache.ts";
 import type { GitPlace } from "./git-sandboxes.ts";
 import { currentCopy, type IndexCopy, type IndexRequest } from "./index-copy.ts";
 import { storeLfsContent } from "./lfs-content.ts";
@@ -61,7 +62,7 @@ export async function copyFirstIndex(request: IndexRequest): Promise<IndexCopy> 
 
 /** Adds the checkpoint of a clean checkout to the store. Needs no sandbox, and reads no working file. @throws GitError */
 export async function storeCheckout(store: CheckpointStore, { head, branch }: CleanCheckout, signal: AbortSignal): Promise<Checkpoint> {
-  const tree = await store.git.text(["rev-parse", "--verify", `${head}^{tree}`], { signal });
+  const tree = String(await objectOutput(store.git, ["rev-parse", "--verify", `${head}^{tree}`], [head])).trim();
   const { checkpoint, objects } = encodeCheckpoint({ tree, index: tree, head, branch, skipped: [], intended: [] });
   for (const { bytes } of objects) {
     await store.git.bytes(["hash-object", "-w", "-t", "commit", "--stdin"], { input: bytes.subarray(bytes.indexOf(0) + 1), signal });

@@ -1321,6 +1321,8 @@ export interface ReviewsEstimateParams {
   readonly sessionId: SessionId;
   /** Agent that would review, with the default of `NewReview`. */
   readonly agentType?: AgentType;
+  /** If false, uses the newest checkpoint, and reads no working file. */
+  readonly takeCheckpoint?: boolean;
 }
 
 export interface ReviewsListParams {
@@ -4453,7 +4455,7 @@ export class ReviewsRest {
    * Requires `session:create` and `session:read`. `GET /api/v1/sessions/{sessionId}/review-estimate`.
    */
   estimate(input: ReviewsEstimateParams, options?: RequestOptions): Promise<Answer<ReviewEstimate>> {
-    return this.#rest.request<ReviewEstimate>({"method":"GET","path":"/api/v1/sessions/{sessionId}/review-estimate","body":"json","query":["agentType"]}, input, options);
+    return this.#rest.request<ReviewEstimate>({"method":"GET","path":"/api/v1/sessions/{sessionId}/review-estimate","body":"json","query":["agentType","takeCheckpoint"]}, input, options);
   }
 
   /**

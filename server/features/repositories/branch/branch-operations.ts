@@ -6,7 +6,7 @@ import { safeMessage } from "../../../core/security/error-message.ts";
 import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
 import { CheckpointHistory } from "../../../sessions/changes/checkpoint-history.ts";
-import { type Diff, type Diffs, expectCloned, reportingGitErrors } from "../../../sessions/changes/diffs.ts";
+import { type Diffs, expectCloned, reportingGitErrors } from "../../../sessions/changes/diffs.ts";
 import { findPersonalFiles } from "../../../sessions/changes/personal-files.ts";
 import { MAX_NAMED_PATHS } from "../../../sessions/changes/store-queries.ts";
 import { tryMerge } from "../../../sessions/changes/trees.ts";
@@ -24,7 +24,7 @@ import { findUnfinished } from "./unfinished.ts";
 import { actionError, UpdateWorkspace, type UpdateWorkspaceOptions } from "./update-workspace.ts";
 
 export interface BranchOperationsOptions extends BranchTipsOptions, UpdateWorkspaceOptions {
-  readonly diffs: Pick<Diffs, "ofUncommitted">;
+  readonly diffs: Pick<Diffs, "current">;
   readonly conventions: Pick<GitConventions, "of">;
   readonly trust: Pick<RepositoryTrust, "restrictedFiles">;
 }
@@ -52,7 +52,7 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
     return reportingGitErrors(async () => {
       const { record } = call.session;
       const { checkpoints } = this.#options.git;
-      const { checkpoint, warnings } = await this.#current(call, takeCheckpoint);
+      const { checkpoint, warnings } = await this.#options.diffs.current(call.membership.tenantId, call.session, takeCheckpoint);
       const { head } = checkpoint;
       const { tips, lastPush } = await this.#tipsOf(call, checkpoint, mayFetch);
       // The fetch may have created the mirror, from which the store borrows.
@@ -131,13 +131,6 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
     return receipt;
   }
 
-  async #current({ session, membership: { tenantId } }: SessionCall, isTaken: boolean): Promise<Pick<Diff, "checkpoint" | "warnings">> {
-    const { git, diffs } = this.#options;
-    const id = isTaken ? null : await this.#history.newest(session);
-    const checkpoint = id === null ? null : await (await git.checkpoints.storeOf(tenantId, session.record)).read(id);
-    return checkpoint === null ? diffs.ofUncommitted(tenantId, session) : { checkpoint, warnings: [] };
-  }
-
   async #tipsOf({ session, membership }: SessionCall, { branch }: Checkpoint, isForced: boolean) {
     const [lastPush] = await this.#history.delivered(session, "push");
     return { lastPush, tips: await this.#tips.of(membership.tenantId, session.record, { branch, isForced, lastPush }) };
@@ -154,6 +147,7 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
 
 async function countsOf(store: CheckpointStore, { id, head, merging }: Checkpoint, tip: string, side: Side): Promise<Counts> {
   if (head === null) return { ahead: 0, behind: Number(await store.git.text(["rev-list", "--count", tip, "--"])) };
+  if (head === tip) return { ahead: 0, behind: 0, conflicts: [] };
   const counted = await store.git.text(["rev-list", "--left-right", "--count", `${head}...${tip}`, "--"]);
   const [ahead = 0, all = 0] = counted.split("\t").map(Number);
   const behind = side === "pushed" && all > 0 ? (await lackingCommits(store, tip, head)).commits.length : all;

@@ -3,9 +3,9 @@ import { waitAtMost } from "../../../../packages/async/timeout.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { BoundedMap } from "../../../core/util/bounded-map.ts";
-import { resolveRevisions } from "../../../sessions/changes/store-queries.ts";
+import { mirrorTips } from "../../../sessions/changes/store-queries.ts";
 import { OBJECT_ID } from "../../../sessions/git/checkpoint.ts";
-import { Git, GitError } from "../../../sessions/git/git.ts";
+import { GitError } from "../../../sessions/git/git.ts";
 import { existingMirror, mirroredRef } from "../../../sessions/git/session-base.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { type FolderServer, folderServers, pushServer } from "../folders/folder-servers.ts";
@@ -191,8 +191,7 @@ function branchAt(remote: string | undefined, name: string | null): Candidate[] 
 /** Returns the first candidate of each list that a mirror has. */
 async function firstTips(mirror: string, lists: readonly (readonly Candidate[])[]): Promise<(Tip | undefined)[]> {
   const refs = lists.flat().map(({ ref }) => ref);
-  const revisions = refs.map((ref) => `${ref}^{commit}`);
-  const commits = await resolveRevisions(Git.outside(mirror, { GIT_DIR: mirror }), revisions);
+  const commits = await mirrorTips(mirror, refs);
   return lists.map((list) =>
     list
       .flatMap(({ ref, ...named }) => {

@@ -8,7 +8,7 @@ import { nullIfOutside, readInside } from "../../../files/workspace/workspace-pa
 import { nullIfGitFails } from "../failures.ts";
 import { type Folder, hasConsent } from "../folders/consent.ts";
 import { settingsOf, unacceptedHooks } from "../folders/folder-programs.ts";
-import { folderHooksPath, type Setting, settingPath, userGit, workingPath } from "../folders/user-git.ts";
+import { commonGitFolder, folderHooksPath, type Setting, settingPath, userGit, workingPath } from "../folders/user-git.ts";
 import { readConfig, textOrNull } from "../git-commands.ts";
 import { addSections, CONVENTIONS, writeConventions } from "./clone-config.ts";
 import { type ConventionsTarget, copyHooks } from "./folder-hooks.ts";
@@ -37,10 +37,7 @@ const LOCAL = [
 export async function copyConventions(source: Folder, target: ConventionsTarget): Promise<string[]> {
   const folder = source.location;
   const { root, workspace, isIsolated } = target;
-  const [all, common] = await Promise.all([
-    settingsOf(source),
-    textOrNull(userGit(folder, []), ["rev-parse", "--path-format=absolute", "--git-common-dir"]),
-  ]);
+  const [all, common] = await Promise.all([settingsOf(source), commonGitFolder(folder).catch(nullIfGitFails)]);
   const [found, only] = [all.usable, (await unacceptedHooks(source, all))?.usable];
   const [template = null, attributes, configured = null] = await Promise.all(
     ["commit.template", "core.attributesFile", "core.hooksPath"].map((key) => settingPath(folder, found, key)),
@@ -94,7 +91,7 @@ export async function copyIgnoreRules(source: Folder, clone: string): Promise<vo
   const folder = source.location;
   const [global, own] = await Promise.all([
     settingsOf(source).then(({ usable }) => settingPath(folder, usable, "core.excludesFile"), nullIfGitFails),
-    textOrNull(userGit(folder, []), ["rev-parse", "--git-path", "info/exclude"]),
+    commonGitFolder(folder).then((common) => join(common, "info/exclude"), nullIfGitFails),
   ]);
   // Later rules take precedence.
   await prependExclusions(clone, await Promise.all([global ?? usualFile("ignore"), own].map((file) => readRules(folder, file))));

@@ -199,3 +199,11 @@ test("without a sandbox, a commit runs nothing that an agent without commands ma
   expect(await changes()).toMatchObject({ items, commits: [{ subject: "First" }] });
   expect(await sh(workspace, "test ! -e ../ran; git -c core.fsmonitor=false ls-files")).toBe("a\nb");
 });
+
+test("the estimate of a review reads the working files, unless it is asked to use the newest checkpoint", async () => {
+  const { call, turn, work } = await startReview(await createRepository());
+  await turn("echo 1 > a");
+  await work("echo 2 > b");
+  expect(await call("GET", "/review-estimate?takeCheckpoint=false")).toMatchObject({ changes: { files: 1 } });
+  expect(await call("GET", "/review-estimate")).toMatchObject({ changes: { files: 2 } });
+});

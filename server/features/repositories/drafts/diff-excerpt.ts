@@ -4,6 +4,7 @@ import { shortened } from "../../../core/util/text.ts";
 import type { Diff } from "../../../sessions/changes/diffs.ts";
 import { markGenerated } from "../../../sessions/changes/generated-files.ts";
 import { decodeLines } from "../../../sessions/git/git.ts";
+import { objectOutput } from "../../../sessions/git/git-cache.ts";
 
 /** Length of the excerpt, in UTF-16 code units: about 10,000 tokens. */
 const EXCERPT_UNITS = 40_000;
@@ -29,7 +30,7 @@ export async function diffExcerpt({ store: { git }, base, from, checkpoint }: Di
   if (paths.length === 0) return "";
   const settings = ["--literal-pathspecs", "-c", `core.bigFileThreshold=${MAX_FILE_SIZE}`, "-c", "core.quotePath=false"];
   const args = ["diff-tree", "-r", "--patch", "--unified=2", "--no-ext-diff", "--no-textconv", "--find-renames", from, checkpoint.tree];
-  return sharedExcerpt(await git.bytes([...settings, ...args, "--", ...paths]));
+  return sharedExcerpt(await objectOutput(git, [...settings, ...args, "--", ...paths], [from, checkpoint.tree]));
 }
 
 /** Shortens the largest files of a patch until it fits, and removes what looks like a secret. Pure. */

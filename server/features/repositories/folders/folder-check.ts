@@ -42,10 +42,15 @@ export async function checkRepositoryFolder(access: Pick<FolderAccess, "check">,
   return folder;
 }
 
+/** Returns the paths that decide which repository git finds in a folder, and its settings. Pure. */
+export function decidingPaths(folder: string): string[] {
+  return DECIDING.map((path) => join(folder, ".git", path));
+}
+
 /** Returns the git directory of a folder and the common one. @throws GatewayError INVALID_STATE if the repository is unsuitable */
 async function gitFoldersOf(folder: string): Promise<[gitDir: string, commonDir: string]> {
   const usual = join(folder, ".git");
-  const found = await Promise.all(DECIDING.map((path) => stat(join(usual, path)).catch(() => null)));
+  const found = await Promise.all(decidingPaths(folder).map((path) => stat(path).catch(() => null)));
   const stamp = found.every((stats) => stats === null || isSettled(stats)) ? found.map((stats) => stats && stampOf(stats)).join() : null;
   if (suitable.use(folder) === stamp) return [usual, usual];
   const git = Git.outside(folder);

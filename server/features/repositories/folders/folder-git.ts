@@ -2,7 +2,7 @@ import { homedir } from "node:os";
 import { join } from "node:path";
 import type { Command } from "../../../agents/process/process-group.ts";
 import { decodePath, Git, GitError, NO_HOOKS, OUTSIDE, splitBytes } from "../../../sessions/git/git.ts";
-import { configEntries } from "../git-commands.ts";
+import { listSettings } from "./user-git.ts";
 
 type Setting = readonly [key: string, value: string];
 
@@ -52,9 +52,10 @@ export async function listUncommitted(folder: string, signal: AbortSignal): Prom
 }
 
 async function settingsOf(folder: string): Promise<Setting[]> {
-  const git = Git.outside(folder, { GIT_CONFIG_GLOBAL: join(homedir(), ".gitconfig") });
-  const found = await configEntries(git, ["--get-regexp", "^(filter\\..*|hook\\..*\\.event|core\\.(excludesfile|autocrlf))$"]);
+  const global = join(homedir(), ".gitconfig");
+  const all = await listSettings(Git.outside(folder, { GIT_CONFIG_GLOBAL: global }), folder, [global]);
+  const found = all.filter(({ key }) => /^(filter\..*|hook\..*\.event|core\.(excludesfile|autocrlf))$/s.test(key));
   // Such a name cannot be passed to git, so its program would stay on.
-  if (found.some(([key]) => key.includes("\uFFFD"))) throw new GitError("The name of a filter or hook of the folder is not UTF-8.");
-  return [...PASSIVE, ...found.map(([key, value]): Setting => [key, key.startsWith("core.") ? value : ""])];
+  if (found.some(({ key }) => key.includes("\uFFFD"))) throw new GitError("The name of a filter or hook of the folder is not UTF-8.");
+  return [...PASSIVE, ...found.map(({ key, value }): Setting => [key, key.startsWith("core.") ? value : ""])];
 }

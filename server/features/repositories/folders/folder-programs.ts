@@ -9,7 +9,7 @@ import { abbreviatedPaths } from "../git-commands.ts";
 import { type Folder, hasConsent } from "./consent.ts";
 import { isPassive } from "./passive-settings.ts";
 import { linesOf, readFiles } from "./read-files.ts";
-import { folderSettings, type Setting, settingValue, userGit } from "./user-git.ts";
+import { commonGitFolder, folderSettings, type Setting, settingValue } from "./user-git.ts";
 
 /* Finds the settings and hooks in the `.git` of a folder that stay unused without consent. The user's global settings always apply. */
 
@@ -47,7 +47,7 @@ export async function settingsOf(folder: Folder): Promise<FolderSettings> {
 /** Returns the hooks of a folder; null if there is consent for all. @throws GitError */
 export async function unacceptedHooks(folder: Folder, { usable: settings }: FolderSettings): Promise<FolderHooks | null> {
   if (await hasConsent(folder)) return null;
-  const common = await userGit(folder.location, []).text(["rev-parse", "--path-format=absolute", "--git-common-dir"]);
+  const common = await commonGitFolder(folder.location);
   const names = (await readdir(join(common, "hooks")).catch(() => [])).filter((name) => !/^\.|\.sample$/.test(name));
   const template = settingValue(settings, "init.templatedir")?.replace(/^~(?=\/)/, homedir());
   const [usable, withheld] = [[] as string[], new Map<string, string[]>()];

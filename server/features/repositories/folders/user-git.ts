@@ -1,10 +1,14 @@
-import { isAbsolute, relative, resolve, sep } from "node:path";
+import { lstat, realpath } from "node:fs/promises";
+import { homedir } from "node:os";
+import { isAbsolute, join, relative, resolve, sep } from "node:path";
 import { userEnvironment } from "../../../agents/process/process-environment.ts";
 import type { Command } from "../../../agents/process/process-group.ts";
 import type { Sandbox } from "../../../agents/process/sandbox.ts";
 import { VARIABLES } from "../../../core/config/variable-definitions.ts";
 import { configVariables, Git, type GitCall, OUTSIDE } from "../../../sessions/git/git.ts";
+import { cachedOutput } from "../../../sessions/git/git-cache.ts";
 import { NO_PROGRAMS, textOrNull } from "../git-commands.ts";
+import { decidingPaths } from "./folder-check.ts";
 
 /** Name and address for a commit. */
 export interface Author {
@@ -24,6 +28,8 @@ export interface Setting {
 
 /** Variables by which `Git` hides the settings of the machine and its user. */
 const USER_SETTINGS = ["GIT_CONFIG_GLOBAL", "GIT_CONFIG_SYSTEM", "GIT_CONFIG_NOSYSTEM", "GIT_ATTR_NOSYSTEM", "XDG_CONFIG_HOME"];
+/** Usual places of the machine's settings. */
+const SYSTEM_FILES = ["/etc/gitconfig", "/usr/local/etc/gitconfig", "/opt/homebrew/etc/gitconfig"];
 
 /**
  * Returns git on a user's folder with the user's own settings, so that line endings and filters give the files that their git would.
@@ -67,15 +73,39 @@ export function runScript(git: Git, script: string, args: readonly string[], cal
  * Returns the settings that the user's git has in a folder, with those of its conditional includes. Later ones take precedence. To pass
  * them on to git, use `settingsOf`, which considers consent.
  */
-export async function folderSettings(folder: string): Promise<Setting[]> {
-  const listed = await userGit(folder, []).text(["config", "--list", "-z", "--show-scope", "--show-origin"]);
+export function folderSettings(folder: string): Promise<Setting[]> {
+  const { GIT_CONFIG_GLOBAL, GIT_CONFIG_SYSTEM, XDG_CONFIG_HOME } = process.env;
+  const usual = [join(homedir(), ".gitconfig"), join(XDG_CONFIG_HOME || join(homedir(), ".config"), "git/config")];
+  const files = [GIT_CONFIG_GLOBAL ?? usual, GIT_CONFIG_SYSTEM ?? SYSTEM_FILES].flat();
+  return listSettings(userGit(folder, []), folder, files);
+}
+
+/**
+ * Returns all settings that a git has in a folder. Runs it only if their files have changed, or if they have further sources, as with an
+ * include or a linked worktree.
+ *
+ * @param outer the files outside of the folder that this git reads if they exist; null always runs git
+ */
+export async function listSettings(git: Git, folder: string, outer: readonly string[] | null): Promise<Setting[]> {
+  const files = outer && [...decidingPaths(folder), ...outer].map((file) => resolve(folder, file));
+  const listed = String(await cachedOutput(git, ["config", "--list", "-z", "--show-scope", "--show-origin"], files));
   const records = [...listed.matchAll(/(\w+)\0(?:file:)?([^\0]*)\0([^\n\0]*)(?:\n([^\0]*))?\0/gy)];
-  return records.map(([, scope, file = "", key = "", value = "true"]) => ({
+  const settings = records.map(([, scope, file = "", key = "", value = "true"]) => ({
     key,
     value,
     file,
     isLocal: scope === "local" || scope === "worktree",
   }));
+  const isCovered = ({ key, file }: Setting) => !key.startsWith("include") && files?.includes(resolve(folder, file));
+  const isCurrent = files === null || (settings.some(({ isLocal }) => isLocal) && settings.every(isCovered));
+  return isCurrent ? settings : listSettings(git, folder, null);
+}
+
+/** Returns the git directory that a folder shares with its linked worktrees. @throws GitError */
+export async function commonGitFolder(folder: string): Promise<string> {
+  const [config, link] = await Promise.all(["config", "commondir"].map((name) => lstat(join(folder, ".git", name)).catch(() => null)));
+  if (config && !link) return realpath(join(folder, ".git"));
+  return userGit(folder, []).text(["rev-parse", "--path-format=absolute", "--git-common-dir"]);
 }
 
 /** Returns the value that counts. Pure. */
@@ -86,7 +116,8 @@ export function settingValue(settings: readonly Setting[], key: string): string 
 /** Returns a setting of a folder that names a path, as git expands it; null if it is not set. @param settings see `folderSettings` */
 export async function settingPath(folder: string, settings: readonly Setting[], key: string): Promise<string | null> {
   const value = settingValue(settings, key.toLowerCase());
-  return value === undefined ? null : textOrNull(userGit(folder, [[key, value]]), ["config", "--type=path", "--get", key]);
+  if (value === undefined || !/^[~%:]/.test(value)) return value ?? null;
+  return textOrNull(userGit(folder, [[key, value]]), ["config", "--type=path", "--get", key]);
 }
 
 /** Whether a setting has another value than false. Pure. */
@@ -105,8 +136,8 @@ export async function folderAuthor(folder: string): Promise<Author | null> {
 
 /** Returns `core.hooksPath` of a folder, relative to it; null unless it names one of its subfolders. */
 export async function folderHooksPath(folder: string): Promise<string | null> {
-  const { output } = await userGit(folder, []).run(["config", "--get", "--type=path", "core.hooksPath"]);
-  return workingPath(folder, output.toString().trim());
+  const path = await settingPath(folder, await folderSettings(folder), "core.hooksPath");
+  return path === null ? null : workingPath(folder, path);
 }
 
 /** Returns a path relative to a folder; null unless it is among its working files. Follows no link. Pure. */

@@ -163,6 +163,8 @@ export async function renameInClone(place: GitPlace, former: string, name: strin
   const isCheckedOut = (await readHead(place.workspace))?.branch === former;
   if (!isCheckedOut && (await git.run(["show-ref", "--verify", "--quiet", ref], call)).exitCode !== 0) return;
   expectSuccess(await git.run(["branch", "--move", "--", former, name], call), "The branch cannot be renamed.");
+  const config = await readConfig(place.workspace).catch(() => null);
+  if (config !== null && !config.includes(JSON.stringify(name))) return;
   // `git push` rejects a branch that tracks another name.
   await git.run(["config", "--fixed-value", "--unset", `branch.${name}.merge`, ref], call);
 }

@@ -25,7 +25,7 @@ public final class ReviewsService {
    * <p><code>GET /api/v1/sessions/{sessionId}/review-estimate</code>. Requires {@code session:create} and {@code session:read}.
    */
   public ReviewEstimate estimate(String sessionId, ReviewsEstimateParams params, CallOption... options) {
-    return caller.fetch(ReviewEstimate.class, new Call("GET", "/api/v1/sessions/{sessionId}/review-estimate", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).query("agentType", params.agentType()));
+    return caller.fetch(ReviewEstimate.class, new Call("GET", "/api/v1/sessions/{sessionId}/review-estimate", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).query("agentType", params.agentType()).query("takeCheckpoint", params.takeCheckpoint()));
   }
 
   /**

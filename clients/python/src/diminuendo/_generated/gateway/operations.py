@@ -5551,6 +5551,7 @@ class ReviewsOperations:
         *,
         session_id: SessionId,
         agent_type: Optional[AgentType] = None,
+        take_checkpoint: Optional[bool] = None,
     ) -> ReviewEstimate:
         """Estimates a review. Fails with `INVALID_STATE` if the workspace is no git repository, or if the review needs a sandbox and has none.
 
@@ -5559,6 +5560,7 @@ class ReviewsOperations:
         Arguments:
 
         - agent_type: Agent that would review, with the default of `NewReview`.
+        - take_checkpoint: If false, uses the newest checkpoint, and reads no working file.
         """
         request = Request(
             "GET",
@@ -5570,6 +5572,7 @@ class ReviewsOperations:
                 {},
                 {
                     "agentType": agent_type,
+                    "takeCheckpoint": take_checkpoint,
                 },
             ),
         )

@@ -5550,6 +5550,7 @@ class SyncReviewsOperations:
         *,
         session_id: SessionId,
         agent_type: Optional[AgentType] = None,
+        take_checkpoint: Optional[bool] = None,
     ) -> ReviewEstimate:
         """Estimates a review. Fails with `INVALID_STATE` if the workspace is no git repository, or if the review needs a sandbox and has none.
 
@@ -5558,6 +5559,7 @@ class SyncReviewsOperations:
         Arguments:
 
         - agent_type: Agent that would review, with the default of `NewReview`.
+        - take_checkpoint: If false, uses the newest checkpoint, and reads no working file.
         """
         request = Request(
             "GET",
@@ -5569,6 +5571,7 @@ class SyncReviewsOperations:
                 {},
                 {
                     "agentType": agent_type,
+                    "takeCheckpoint": take_checkpoint,
                 },
             ),
         )

@@ -1,0 +1,36 @@
+import { hash } from "node:crypto";
+import { stat } from "node:fs/promises";
+import { BoundedMap } from "../../core/util/bounded-map.ts";
+import { stampOf } from "../../files/workspace/open-file.ts";
+import { OBJECT_ID } from "./checkpoint.ts";
+import type { Git } from "./git.ts";
+import { isSettled } from "./work-tree.ts";
+
+const MAX_OUTPUTS = 2000;
+const MAX_BYTES = 4 * 1024 * 1024;
+
+const outputs = new BoundedMap<string, Buffer>(MAX_OUTPUTS, { maxBytes: MAX_BYTES, bytesOf: ({ length }) => length });
+const running = new Map<string, Promise<Buffer>>();
+
+/**
+ * Like `Git.bytes`, but reuses the output of an equal command until one of some files is changed, created or deleted.
+ *
+ * @param files all that the output depends on, except for objects. A folder stands for the names in it. Null always runs git
+ */
+export async function cachedOutput(git: Git, args: readonly string[], files: readonly string[] | null, input = ""): Promise<Buffer> {
+  const found = await Promise.all((files ?? []).map((file) => stat(file).catch(() => null)));
+  if (files === null || found.some((stats) => stats !== null && !isSettled(stats))) return git.bytes(args, { input });
+  const key = hash("sha256", JSON.stringify([git.identity, args, input, files, found.map((stats) => stats && stampOf(stats))]));
+  const known = outputs.use(key) ?? running.get(key);
+  if (known !== undefined) return known;
+  const reading = git.bytes(args, { input });
+  running.set(key, reading);
+  const output = await reading.finally(() => running.delete(key));
+  if (output.length <= MAX_BYTES) outputs.set(key, output);
+  return output;
+}
+
+/** Like `cachedOutput`, for a command that reads only some objects. They never change if they are given by their IDs. */
+export function objectOutput(git: Git, args: readonly string[], objects: readonly string[], input?: string): Promise<Buffer> {
+  return cachedOutput(git, args, objects.every((name) => OBJECT_ID.test(name)) ? [] : null, input);
+}
