@@ -1,7 +1,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
-import { createRepository, git, shellAgents } from "../../../server/test/fixtures/git-repository.ts";
+import { createRepository, git, registerRepository, shellAgents } from "../../../server/test/fixtures/git-repository.ts";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { findings, findingsInBothThemes } from "./accessibility.ts";
@@ -78,5 +78,36 @@ test("a task on a folder with uncommitted work ends as a reviewed commit on a br
   await dialog.getByText(".husky/pre-push").waitFor();
   await dialog.getByRole("button", { name: "Rewind" }).click();
   await page.getByRole("link", { name: "Changes 1" }).waitFor();
+  expect(complaints).toEqual([]);
+});
+
+test("the changes follow an edit from outside, a commit of the same files, and a base that has moved", async () => {
+  const folder = await createRepository();
+  const gateway = await startTestGateway({ catalogue: shellAgents(), env: { REPOSITORY_ROOTS: `*=${dirname(folder)}` } });
+  const { id } = await registerRepository(gateway, { kind: "folder", location: folder });
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/?repository=${id}`);
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await page.clock.install();
+  const send = async (command: string) => {
+    await page.locator("textarea").first().fill(command);
+    await page.keyboard.press("Enter");
+  };
+  const changes = page.locator(".changes");
+  await page.getByLabel("Agent", { exact: true }).selectOption("shell");
+  await Promise.all([page.waitForResponse(/changes\?.*fetch=true/), send("pwd > place.txt")]);
+  const workspace = /\/.*/.exec(await page.locator(".diff-cell.added", { hasText: "workspace" }).innerText())?.[0] ?? "";
+  expect(workspace).toMatch(/workspace$/);
+  await page.getByRole("button", { name: "Rewind", exact: true }).waitFor();
+
+  await writeFile(join(workspace, "edited.txt"), "From an editor\n");
+  await send("true");
+  await changes.getByText("2 changed files").waitFor();
+
+  await send("git add edited.txt; git commit -qm 'Keep the edit'");
+  await changes.getByText("Keep the edit").waitFor({ state: "attached" });
+
+  await git(folder, "pull", "--ff-only", workspace, "HEAD");
+  const afterPolling = () => page.clock.fastForward(30_000).then(() => changes.innerText());
+  await expect.poll(afterPolling, { interval: 1000, timeout: 20_000 }).toContain("1 changed file");
   expect(complaints).toEqual([]);
 });

@@ -1,9 +1,10 @@
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { ChangedFilePage, Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { rest } from "../gateway/rest.ts";
 import { useReloads, useWindowFocus } from "../page/reloading.ts";
 import type { Loaded } from "../ui/use-loaded.ts";
+import { branchOf, lastChangeOf } from "./branch/branch-state.ts";
 
 /** The files that are compared. A turn is named by `turn` and its ID, an earlier state by `since` and its checkpoint. */
 export type Scope = "branch" | "push" | "uncommitted" | `turn ${string}` | `since ${string}`;
@@ -42,13 +43,26 @@ function queryOf(sessionId: string, scope: Scope): Query {
   return { sessionId, limit: PAGE, ...(scope.startsWith("turn ") ? { scope: "turn", turnId: id } : { scope: "since", checkpoint: id }) };
 }
 
-let latest: { readonly sessionId: string; readonly at: number; readonly changes: Promise<ChangedFilePage> } | null = null;
+let latest: { sessionId: string; at: number; request: { fetch: boolean; isSent: boolean }; changes: Promise<ChangedFilePage> } | null =
+  null;
 
-/** Reads the first page of the changes of a session's branch, without waiting for its server. @throws GatewayError */
-export function readBranch(sessionId: string): Promise<ChangedFilePage> {
-  const changes = Promise.resolve(rest.sessionChanges.list({ ...queryOf(sessionId, "branch"), fetch: false })).then(({ body }) => body);
-  latest = { sessionId, at: performance.now(), changes };
-  return changes;
+/**
+ * Reads the first page of the changes of a session's branch. The parts of a page that react to the same event share one request.
+ *
+ * @param fetch whether the base is fetched first
+ * @throws GatewayError
+ */
+export function readBranch(sessionId: string, fetch = false): Promise<ChangedFilePage> {
+  if (latest?.sessionId !== sessionId || latest.request.isSent) {
+    const request = { fetch, isSent: false };
+    const changes = new Promise((resolve) => setTimeout(resolve)).then(async () => {
+      request.isSent = true;
+      return (await rest.sessionChanges.list({ ...queryOf(sessionId, "branch"), fetch: request.fetch })).body;
+    });
+    latest = { sessionId, at: performance.now(), request, changes };
+  }
+  latest.request.fetch ||= fetch;
+  return latest.changes;
 }
 
 /** Like `readBranch`, but takes a reading that has just begun. The caller has to notice what has changed since. */
@@ -69,9 +83,10 @@ async function withNextPage(query: Query, changes: ChangedFilePage, cursor: stri
   return { ...changes, items: [...changes.items, ...items], nextCursor };
 }
 
-/** Returns the sequence number of the last event outside of turns that may have changed a session's files or its base. Pure. */
-export function lastChangeOf({ workspaceEvents }: SessionView): number | undefined {
-  return workspaceEvents.findLast(({ type }) => type !== "process.output" && type !== "checkpoint.failed")?.seq;
+/** Whether some changes have the newest checkpoint, and the last turn has not ended without one. Pure. */
+export function hasNewestCheckpoint(changes: ChangedFilePage, { checkpoint, activeTurn, turns }: SessionView): boolean {
+  const isRecorded = activeTurn !== null || (checkpoint?.moment === "after_turn" && checkpoint.turnId === turns.at(-1)?.id);
+  return isRecorded && changes.checkpoint === checkpoint?.checkpoint && changes.warning === undefined;
 }
 
 /** Returns a text that changes when the running turn has edited a file, or waits for an answer. Pure. */
@@ -79,12 +94,12 @@ function progressOf({ activeTurn, requests }: SessionView): string {
   const edits = activeTurn?.items.filter(
     (item) => item.type === "tool" && item.status === "completed" && EDITING.includes(item.kind ?? ""),
   );
-  return `${edits?.length} ${requests.at(-1)?.requestId}`;
+  return `${edits?.length ?? 0} ${requests.at(-1)?.requestId}`;
 }
 
 /**
  * Loads the changes of a session, and again after each event that may have changed them. Reading takes a checkpoint, so checkpoints are
- * not among these events: two pages would keep each other loading.
+ * not among these events: two pages would keep each other loading. A turn that leaves the checkpoint as it is causes no reading.
  *
  * @param visit changes when the person returns to them; null while nobody sees them, and they are not renewed
  */
@@ -97,9 +112,24 @@ export function useChanges(session: Session, view: SessionView, scope: Scope, ig
   const running = useRef<Promise<unknown>>(Promise.resolve());
   useWindowFocus(reload);
   const turns = `${view.turns.length} ${view.activeTurn === null}`;
+  const moves = branchOf(sessionId).moves.value;
+  const events = [
+    visit,
+    archived,
+    scope,
+    ignoreWhitespace,
+    reloads,
+    moves,
+    view.files,
+    view.rewoundTo,
+    progressOf(view),
+    lastChangeOf(view),
+  ];
+  const cause = useMemo(() => ({ isRead: false }), events);
+  const moment = view.checkpoint?.turnId === view.activeTurn?.id ? view.checkpoint?.moment : undefined;
   const causes = useRef<readonly unknown[]>([]);
-  if (visit !== null)
-    causes.current = [visit, archived, scope, ignoreWhitespace, reloads, view.files, turns, progressOf(view), lastChangeOf(view)];
+  // A turn reports its files between its last checkpoint and its end.
+  if (visit !== null && moment !== "after_turn") causes.current = [cause, turns, moment === "before_turn"];
   useEffect(() => {
     let isReplaced = false;
     const show = (value: Review) => {
@@ -111,9 +141,12 @@ export function useChanges(session: Session, view: SessionView, scope: Scope, ig
     running.current = running.current
       .then(async () => {
         if (isReplaced) return;
+        if (cause.isRead && known.current !== null && !scope.startsWith("turn ") && hasNewestCheckpoint(known.current.shown, view))
+          return show({ ...known.current, turns });
         // The first files do not wait for the server of the base.
         const fetch = known.current?.scope === scope || scope === "uncommitted" || scope.startsWith("turn ");
-        await readReview(sessionId, { scope, ignoreWhitespace, turns }, fetch, known.current, show);
+        await readReview(session, { scope, ignoreWhitespace, turns }, fetch, known.current, show);
+        cause.isRead = fetch;
         if (!fetch && !isReplaced) timer = setTimeout(reload, FETCH_DELAY_MS);
       })
       .catch((problem: Error) => {
@@ -132,7 +165,7 @@ export function useChanges(session: Session, view: SessionView, scope: Scope, ig
 
 /** Reads all pages of a review. Shows them as they arrive, unless that would shorten the list of the same scope. */
 async function readReview(
-  sessionId: string,
+  { id: sessionId, source }: Session,
   wanted: Omit<Review, "shown" | "hasUnpushed">,
   fetch: boolean,
   known: Review | null,
@@ -140,8 +173,10 @@ async function readReview(
 ): Promise<void> {
   const { scope, ignoreWhitespace } = wanted;
   const query = { ...queryOf(sessionId, scope), ignoreWhitespace, fetch };
-  const isOpening = known === null && scope === "branch" && !ignoreWhitespace;
-  let shown = isOpening ? await recentBranch(sessionId) : (await rest.sessionChanges.list(query)).body;
+  // The header's button shares the reading, and must not wait for a server.
+  const isShared = scope === "branch" && !ignoreWhitespace && (!fetch || source?.kind === "folder");
+  const read = known === null ? recentBranch : readBranch;
+  let shown = isShared ? await read(sessionId, fetch) : (await rest.sessionChanges.list(query)).body;
   const hasUnpushed = scope === "branch" || scope === "push" ? shown.unpushed !== undefined : known?.hasUnpushed === true;
   const earlier = known?.scope === scope ? known.shown : null;
   if (earlier?.checkpoint === shown.checkpoint && earlier.from === shown.from && known?.ignoreWhitespace === ignoreWhitespace) {

@@ -8,12 +8,13 @@ import { runTurn } from "../../gateway/run-turn.ts";
 import { announce } from "../../page/announce.ts";
 import { showProblem } from "../../page/problems.ts";
 import { useInterval, useRecovery, useWindowFocus } from "../../page/reloading.ts";
-import { lastChangeOf } from "../use-changes.ts";
 
 /** The branch of a session on this page. */
 interface Branch {
   /** Null until it is loaded. */
   readonly state: Signal<BranchState | null>;
+  /** Counts how often the branches that it is compared with have moved. */
+  readonly moves: Signal<number>;
   /** Set while its dialog is open. */
   readonly dialog: Signal<{ readonly from?: BranchSide | undefined; readonly error?: Error } | null>;
   /** The method that the person has chosen for its repository. */
@@ -33,6 +34,7 @@ const branches = new Map<string, Branch>();
 export function branchOf(sessionId: string): Branch {
   const branch = branches.get(sessionId) ?? {
     state: signal(null),
+    moves: signal(0),
     dialog: signal(null),
     method: signal(undefined),
     update: signal(null),
@@ -58,7 +60,15 @@ export async function loadBranch(sessionId: string, fetch = false): Promise<void
     ({ body }) => body,
     ({ message }: Error) => branch.state.value && { ...branch.state.value, isFetching: false, warning: message },
   );
-  if (request === branch.requests) branch.state.value = state;
+  if (request !== branch.requests) return;
+  const earlier = branch.state.value ?? state;
+  if (earlier?.base?.commit !== state?.base?.commit || earlier?.folder?.commit !== state?.folder?.commit) branch.moves.value++;
+  branch.state.value = state;
+}
+
+/** Returns the sequence number of the last event outside of turns that may have changed a session's files or its base. Pure. */
+export function lastChangeOf({ workspaceEvents }: SessionView): number | undefined {
+  return workspaceEvents.findLast(({ type }) => type !== "process.output" && type !== "checkpoint.failed")?.seq;
 }
 
 /** Returns the state of a branch, and keeps it fresh while the page is visible. */

@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { ChangedFilePage, DeliveryWays, Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { ACTIVITIES, isWay } from "../../../../shared/delivery.ts";
@@ -24,7 +24,7 @@ import { Button } from "../../ui/button.tsx";
 import { useAction } from "../../ui/form.tsx";
 import { Menu, MenuItem } from "../../ui/menu.tsx";
 import { Dot } from "../../ui/status.tsx";
-import { branchOf, showBranch } from "../branch/branch-state.ts";
+import { branchOf, lastChangeOf, showBranch } from "../branch/branch-state.ts";
 import { MergeDialog } from "../pull-request/merge-dialog.tsx";
 import { StepDialog } from "../pull-request/step-dialogs.tsx";
 import {
@@ -37,7 +37,7 @@ import {
   stepAction,
 } from "../pull-request/steps.ts";
 import { originOf } from "../session-origin.ts";
-import { lastChangeOf, readBranch, recentBranch } from "../use-changes.ts";
+import { hasNewestCheckpoint, readBranch, recentBranch } from "../use-changes.ts";
 import { DeliveryDialog, OutcomeDialog } from "./delivery-dialog.tsx";
 import { type Run, runOf } from "./delivery-run.ts";
 import { savePatch } from "./run-status.tsx";
@@ -167,6 +167,8 @@ function useWork(session: Session, view: SessionView, outcome: object | undefine
   // News of the pull request arrives at any time and changes no file, so the button stays usable while it is followed.
   const workspaceEvents = view.workspaceEvents.filter(({ type }) => type !== "pull_request.updated");
   const moment = `${view.turns.length} ${lastChangeOf({ ...view, workspaceEvents })}`;
+  const events = [lastChangeOf(view), outcome, reloads, view.files, view.rewoundTo, recoveries.value, branchOf(session.id).moves.value];
+  const cause = useMemo<{ changes?: ChangedFilePage }>(() => ({}), events);
   useEffect(() => {
     if (!isCloned || (!isIdle && work !== null)) return;
     const read = work === null && loading.current === null ? recentBranch : readBranch;
@@ -175,16 +177,18 @@ function useWork(session: Session, view: SessionView, outcome: object | undefine
     const finish = (loaded: Omit<Work, "isBehind"> | null) => {
       if (loading.current !== request) return;
       loading.current = null;
+      if (loaded !== null) cause.changes = loaded.changes;
       setWork((last) => {
         const current = loaded ?? last;
         return current && { ...current, moment };
       });
     };
-    Promise.all([read(session.id), readWays(rest, session)]).then(
+    const reading = cause.changes !== undefined && hasNewestCheckpoint(cause.changes, view) ? cause.changes : read(session.id);
+    Promise.all([reading, readWays(rest, session)]).then(
       ([changes, ways]) => finish({ changes, ways }),
       () => finish(null),
     );
-  }, [isCloned, isIdle, moment, lastChangeOf(view), outcome, reloads, isIdle && view.files, recoveries.value]);
+  }, [isCloned, isIdle, moment, lastChangeOf(view), reloads, isIdle && cause, recoveries.value]);
   const checkpoint = view.checkpoint?.checkpoint;
   useEffect(() => {
     // Reading takes a checkpoint. Only the focused page follows those of others, so that two pages do not keep each other loading.

@@ -37,7 +37,13 @@ export function ReviewOffer({ session, action, onStart }: ReviewOfferProps): JSX
     reload,
   } = useLoaded(async () => {
     await connected();
-    return (await rest.reviews.estimate({ sessionId: session.id, ...(chosen.agentType && { agentType: chosen.agentType }) })).body;
+    return (
+      await rest.reviews.estimate({
+        sessionId: session.id,
+        takeCheckpoint: false,
+        ...(chosen.agentType && { agentType: chosen.agentType }),
+      })
+    ).body;
   }, [chosen.agentType, JSON.stringify(session.changes)]);
   const { agentType = session.agentType, permissions = "ask" } = { ...estimate, ...chosen };
   const isEstimated = estimate?.agentType === agentType;
