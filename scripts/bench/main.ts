@@ -6,12 +6,13 @@ import { fileURLToPath } from "node:url";
 import { orElse } from "../../server/agents/process/process-table.ts";
 import { updateBundle } from "../build/bundle.ts";
 import { CONCORDANCE, GATEWAY } from "../build/bundles.ts";
+import { updateWebFolder, WEB_FOLDERS } from "../build/web/update.ts";
 import { CHECKOUT } from "./gateway-process.ts";
 import { type Options, parseOptions } from "./options.ts";
 import { type RowResult, secondsSince } from "./result.ts";
 import { runRow } from "./run-row.ts";
 import { lines, table } from "./table.ts";
-import { BASELINE_COMMIT, installCommit } from "./whole/baseline.ts";
+import { installCommit, RELEASES, releaseOf } from "./whole/baseline.ts";
 
 /*
  * Runs rows of the benchmark, and prints their figures. docs/reference/benchmarks.md has the options and the method.
@@ -22,11 +23,14 @@ const ROWS = fileURLToPath(new URL("rows/", import.meta.url));
 const IN_MEMORY = { row: "large-repository", folder: "/dev/shm", bytes: 3 * 2 ** 30 };
 
 const { rows, baseline, json, minutes, tiny } = await readOptions().catch((error: Error) => exitWithUsage(error.message));
-const compared = await findBaseline();
-const environment = { BENCH_BASELINE: compared.checkout ?? "", BENCH_TINY: String(tiny) };
+const compared = new Map<string, Awaited<ReturnType<typeof findBaseline>>>();
+for (const [release, names] of Map.groupBy(rows, releaseOf)) compared.set(release, await findBaseline(release, names));
 // Measure what `npm ci` installs, even if the sources have changed since.
-await Promise.all([GATEWAY, CONCORDANCE].map(updateBundle));
-const notes = [compared.note, ...(tiny ? ["With --tiny, the figures only show that the rows run."] : [])];
+await Promise.all([...[GATEWAY, CONCORDANCE].map(updateBundle), ...WEB_FOLDERS.map(updateWebFolder)]);
+const notes = [
+  ...new Set(compared.values().map(({ note }) => note)),
+  ...(tiny ? ["With --tiny, the figures only show that the rows run."] : []),
+];
 const interruption = new AbortController();
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
   process.on(signal, () => {
@@ -57,6 +61,7 @@ async function measure(row: string): Promise<RowResult> {
   const isInMemory = row === IN_MEMORY.row && orElse(() => freeBytesIn(IN_MEMORY.folder), 0) >= IN_MEMORY.bytes;
   if (isInMemory) notes.push(`The files of ${row} were in memory.`);
   const timeLimit = AbortSignal.timeout(Math.ceil(minutes * 60_000));
+  const environment = { BENCH_BASELINE: compared.get(releaseOf(row))?.checkout ?? "", BENCH_TINY: String(tiny) };
   const variables = isInMemory ? { ...environment, TMPDIR: IN_MEMORY.folder } : environment;
   return runRow(`${ROWS}${row}.ts`, AbortSignal.any([interruption.signal, timeLimit]), variables).catch((error: Error) => {
     process.exitCode ??= 1;
@@ -75,12 +80,15 @@ async function readOptions(): Promise<Options> {
   return parseOptions(process.argv.slice(2), available);
 }
 
-async function findBaseline(): Promise<{ checkout?: string; note: string }> {
+async function findBaseline(release: keyof typeof RELEASES, names: readonly string[]): Promise<{ checkout?: string; note: string }> {
   const absent = "The baseline was not measured.";
   if (baseline === "none") return { note: absent };
   if (baseline === undefined) {
-    return installCommit(CHECKOUT, BASELINE_COMMIT).then(
-      (checkout) => ({ checkout, note: `The baseline is release 0.2.0, commit ${BASELINE_COMMIT.slice(0, 8)}.` }),
+    return installCommit(CHECKOUT, RELEASES[release]).then(
+      (checkout) => ({
+        checkout,
+        note: `The baseline of ${names.join(", ")} is release ${release}, commit ${RELEASES[release].slice(0, 8)}.`,
+      }),
       (error: Error) => ({ note: `${absent} ${error.message}` }),
     );
   }

@@ -28,7 +28,7 @@ const OPTIONS = {
 /** Options of `npm run bench`. docs/reference/benchmarks.md describes them. */
 export interface Options {
   rows: string[];
-  /** Checkout to compare with, or `none`; undefined for `BASELINE_COMMIT`. */
+  /** Checkout to compare with, or `none`; undefined for the release of each row. */
   baseline: string | undefined;
   json: string | undefined;
   minutes: number;

@@ -3,7 +3,7 @@ import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { inTemporaryFolder } from "../processes.ts";
-import { BASELINE_COMMIT, installCommit } from "./baseline.ts";
+import { installCommit, RELEASES } from "./baseline.ts";
 
 test("a commit is installed once, and a missing one is explained", () =>
   inTemporaryFolder(async (folder) => {
@@ -15,7 +15,7 @@ test("a commit is installed once, and a missing one is explained", () =>
     git("add", ".");
     git("-c", "user.name=test", "-c", "user.email=test@example.com", "commit", "--no-gpg-sign", "-m", "release");
     const commit = git("rev-parse", "HEAD");
-    await expect(installCommit(folder, BASELINE_COMMIT, cache)).rejects.toThrow("git fetch --unshallow");
+    await expect(installCommit(folder, RELEASES["0.2.0"], cache)).rejects.toThrow("git fetch --unshallow");
 
     const installed = await installCommit(folder, commit, cache);
     await rm(join(folder, ".git"), { recursive: true });

@@ -5,12 +5,17 @@ import { homedir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 
-/** Commit of release 0.2.0. The targets of the rows are ratios to it, so change them together. */
-export const BASELINE_COMMIT = "de662984dcbabe41450e677deab483fc7b4f6746";
+/** Commits of the releases that rows are compared with. */
+export const RELEASES = { "0.2.0": "de662984dcbabe41450e677deab483fc7b4f6746", "0.3.0": "c1ac43d0f17804c5c2f73034b58c2cba4a9ff251" };
 /** Outside of the checkout, because Node.js does not run TypeScript below `node_modules`. */
 const CACHE = join(process.env["XDG_CACHE_HOME"] || join(homedir(), ".cache"), "diminuendo", "bench");
 
 const run = promisify(execFile);
+
+/** Returns the baseline of a row. Its targets are ratios to that release, so change them together. Pure. */
+export function releaseOf(row: string): keyof typeof RELEASES {
+  return row === "repository" || row === "large-repository" ? "0.3.0" : "0.2.0";
+}
 
 /**
  * Installs a commit, unless an earlier call has, and returns its folder.

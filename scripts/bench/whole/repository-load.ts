@@ -3,18 +3,24 @@ import { appendFileSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import type { Browser } from "playwright-core";
+import { onPath } from "../../test/find-programs.ts";
+import { startBrowser } from "../browser.ts";
 import { cpuTimeOfChildren } from "../cpu-time.ts";
 import { GatewayClient } from "../gateway-client.ts";
 import { inTemporaryFolder } from "../processes.ts";
-import { type Figure, progress } from "../result.ts";
-import { alternate, compare, forAllSystems, type Lineup, type Sample } from "./compare.ts";
+import { type Figure, notMeasured, progress } from "../result.ts";
+import { alternate, compare, forAllSystems, forEachSystem, type Lineup, type Sample } from "./compare.ts";
+import { ConsoleUser } from "./console-user.ts";
 import { joinSession } from "./echo-load.ts";
-import { type MeasuredGateway, SHELL_AGENT, withAndWithoutSandbox } from "./gateway.ts";
+import { CHECKOUTS, type MeasuredGateway, SHELL_AGENT, withAndWithoutSandbox } from "./gateway.ts";
+import { traceGit } from "./git-commands.ts";
 import { generateRepository, git, registerRepository, WARM_UP_BRANCH } from "./repository.ts";
 import { rounds, size } from "./settings.ts";
 import { BRIEFLY, cpuTimeWithSandboxes, settle } from "./usage.ts";
 
 const CHANGED_FILES = 5;
+const EDIT = `edit=${CHANGED_FILES}`;
 /** Time in ms after which git trusts the timestamp of a file. People take longer to send their second turn. */
 const RACY_MS = size(2500, 0);
 
@@ -27,31 +33,51 @@ export interface RepositoryPlan {
   turnsPerRound: number;
   /** Target for a later turn, as a ratio to git. */
   maxLaterRatio?: number;
-  /** Target for the disk space, as a ratio to the baseline. */
-  maxDiskRatio?: number;
+  /** Whether git commands are counted too. Their number does not depend on the files. */
+  countsCommands?: boolean;
 }
 
 /** A gateway or plain git, with the repository in place. */
 interface System {
   /** Holds all that it stores. */
   readonly folder: string;
-  /** Makes a new checkout. A gateway also runs the first turn in it. */
-  begin(): Promise<void>;
-  /** Changes files in the latest checkout, and records them. */
-  turn(): Promise<void>;
-  /** Returns the CPU time of a load and of its background work, in ms. */
-  cpuTimeOf(load: () => Promise<void>, patience?: typeof BRIEFLY): Promise<number>;
+  /** Does what precedes a task, and is not measured. */
+  open?(): Promise<void>;
+  /** Makes a new checkout. A gateway also runs the first turn in it. Returns the time for which a person waits, in ms. */
+  begin(): Promise<number>;
+  /** Changes a number of files in the latest checkout, and records them. */
+  turn(files: number): Promise<void>;
+  /** Returns the CPU time of a load, in ms. */
+  cpuTimeOf(load: () => Promise<void>): Promise<number>;
 }
 
-/** Measures sessions on a generated repository, beside plain git. */
-export function measureRepository(plan: RepositoryPlan): Promise<Figure[]> {
+/** Measures sessions in the console on a generated repository, beside plain git. */
+export async function measureRepository(plan: RepositoryPlan): Promise<Figure[]> {
+  if (onPath("chromium") === null) return [notMeasured("sessions in the console", "Chromium is not installed")];
+  await using browser = await startBrowser();
+  return [...(plan.countsCommands ? await countCommands(browser) : []), ...(await measureCosts(browser, plan))];
+}
+
+async function countCommands(browser: Browser): Promise<Figure[]> {
+  progress("counting git commands");
+  const counts = await forEachSystem(CHECKOUTS, async (checkout) => {
+    const { first, unchanged } = await traceGit(browser, checkout, EDIT);
+    return { first: first.length, unchanged: unchanged.length };
+  });
+  return compare(counts, [
+    { key: "first", name: "git commands of a first task", unit: "", maxRatio: 0.5 },
+    { key: "unchanged", name: "git commands of a turn without changes", unit: "" },
+  ]);
+}
+
+function measureCosts(browser: Browser, plan: RepositoryPlan): Promise<Figure[]> {
   return inTemporaryFolder(async (folder) => {
     const origin = join(folder, "origin");
     await generateRepository(origin, plan.files);
     const bare = await plainGit(origin, join(folder, "worktrees"));
     progress("starting gateways");
     return withAndWithoutSandbox(SHELL_AGENT, async (gateways) =>
-      measure(plan, [bare, ...(await forAllSystems(gateways, (gateway) => gatewayWith(origin, gateway)))]),
+      measure(plan, [bare, ...(await forAllSystems(gateways, (gateway) => gatewayWith(browser, origin, gateway)))]),
     );
   });
 }
@@ -65,16 +91,18 @@ async function measure(plan: RepositoryPlan, systems: Lineup<System>): Promise<F
   const first = await alternate(plan.sessions, systems, firstTurn);
   progress("later turns");
   await sleep(RACY_MS);
-  const later = await alternate(rounds(), systems, (system) => laterTurn(system, plan.turnsPerRound));
+  const later = await alternate(rounds(), systems, (system) => laterTurn(system, plan.turnsPerRound, CHANGED_FILES));
+  progress("turns without changes");
+  const unchanged = await alternate(rounds(), systems, (system) => laterTurn(system, plan.turnsPerRound, 0));
   progress("removing files");
   const worktree = "`git worktree add`";
   const figuresAt = (index: number, prefix: string) => [
     ...compare(
       [first[index], first[2], first[0]],
       [
-        { key: "cpu", name: `${prefix}: first turn, CPU time`, unit: "ms", maxRatio: 0.4, beside: { name: worktree, maxRatio: 1.5 } },
-        { key: "wall", name: "the same, wall time", unit: "ms", beside: { name: worktree } },
-        { key: "disk", name: "disk of the session", unit: "MiB", maxRatio: plan.maxDiskRatio, beside: { name: worktree } },
+        { key: "cpu", name: `${prefix}: first task, CPU time`, unit: "ms", beside: { name: worktree } },
+        { key: "wall", name: "from Send to the end of its turn", unit: "ms" },
+        { key: "disk", name: "disk of the session", unit: "MiB", beside: { name: worktree } },
       ],
     ),
     ...compare(
@@ -84,10 +112,14 @@ async function measure(plan: RepositoryPlan, systems: Lineup<System>): Promise<F
           key: "cpu",
           name: "later turn, CPU time",
           unit: "ms",
-          maxRatio: 0.5,
           beside: { name: "`git status`, `git add`", maxRatio: plan.maxLaterRatio },
         },
       ],
+    ),
+    // The baseline has no sandbox.
+    ...compare(
+      [unchanged[index], unchanged[2]],
+      [{ key: "cpu", name: "turn without changes, CPU time", unit: "ms", maxRatio: index === 1 ? 0.35 : undefined }],
     ),
   ];
   return [
@@ -97,41 +129,38 @@ async function measure(plan: RepositoryPlan, systems: Lineup<System>): Promise<F
 }
 
 async function firstTurn(system: System): Promise<Sample<"cpu" | "wall" | "disk">> {
-  progress("a first turn");
+  progress("a first task");
+  await system.open?.();
   const before = diskMiB(system.folder);
   let wall = 0;
   const cpu = await system.cpuTimeOf(async () => {
-    const began = performance.now();
-    await system.begin();
-    wall = performance.now() - began;
+    wall = await system.begin();
   });
   return { cpu, wall, disk: diskMiB(system.folder) - before };
 }
 
-async function laterTurn(system: System, turns: number): Promise<Sample<"cpu">> {
+async function laterTurn(system: System, turns: number, files: number): Promise<Sample<"cpu">> {
   const cpu = await system.cpuTimeOf(async () => {
-    for (let turn = 0; turn < turns; turn++) await system.turn();
-  }, BRIEFLY);
+    for (let turn = 0; turn < turns; turn++) await system.turn(files);
+  });
   return { cpu: cpu / turns };
 }
 
-async function gatewayWith(origin: string, { pid, port, dataDir }: MeasuredGateway): Promise<System> {
+async function gatewayWith(browser: Browser, origin: string, gateway: MeasuredGateway): Promise<System> {
+  const { pid, port, dataDir } = gateway;
   const source = await registerRepository(port, origin);
   const client = await GatewayClient.connect(port);
-  let sessionId = "";
-  const turn = () => client.runTurn(sessionId, `edit=${CHANGED_FILES}`);
-  const begin = async (ref = "main") => {
-    ({ sessionId } = await joinSession(client, await client.createSession("measured", { ...source, ref })));
-    await turn();
-  };
-  await begin(WARM_UP_BRANCH);
-  await turn();
+  const { sessionId } = await joinSession(client, await client.createSession("measured", { ...source, ref: WARM_UP_BRANCH }));
+  for (let turn = 0; turn < 2; turn++) await client.runTurn(sessionId, EDIT);
+  client.close();
   await settle(pid, BRIEFLY);
+  const user = await ConsoleUser.of(browser, gateway);
   return {
     folder: dataDir,
-    begin,
-    turn,
-    cpuTimeOf: (load, patience) => cpuTimeWithSandboxes(pid, () => load().then(() => settle(pid, patience))),
+    open: () => user.open(source.repositoryId),
+    begin: () => user.firstTask(EDIT),
+    turn: (files) => user.turn(`edit=${files}`),
+    cpuTimeOf: (load) => cpuTimeWithSandboxes(pid, load),
   };
 }
 
@@ -143,10 +172,12 @@ async function plainGit(origin: string, folder: string): Promise<System> {
     folder,
     async begin() {
       count++;
+      const began = performance.now();
       await git(origin, ["worktree", "add", "--quiet", "--detach", latest()]);
+      return performance.now() - began;
     },
-    async turn() {
-      for (let file = 0; file < CHANGED_FILES; file++) appendFileSync(join(latest(), `src/0/${file}.txt`), `${performance.now()}\n`);
+    async turn(files) {
+      for (let file = 0; file < files; file++) appendFileSync(join(latest(), `src/0/${file}.txt`), `${performance.now()}\n`);
       await git(latest(), ["status", "--porcelain"]);
       await git(latest(), ["add", "--all"]);
     },
