@@ -15,7 +15,7 @@ scalar FindingNumber extends int32;
 
 /**
  * State of a review.
- * - `reviewing`: the reviewer works.
+ * - `reviewing`: the reviewer works. A review returns to this state once if the reviewer has to repair tests.
  * - `waiting`: the reviewer needs a permission or an answer in its session.
  * - `testing`: the gateway runs the tests of the findings.
  * - `ready`: the results are complete.
@@ -73,10 +73,10 @@ model ReviewerAnswer {
 /** Result of a finding's test on one version of the files. */
 model FindingRun {
   /**
-   * - `failed`: it has run and failed, and the suite without it does not fail in that way.
+   * - `failed`: a test of the file has failed, by an assertion or by an error from the tested code.
    * - `passed`: it has run and passed.
    * - `incompatible`: it names something that these files do not have.
-   * - `inconclusive`: it does not load, is flaky, or has not run.
+   * - `inconclusive`: it does not load, fails by an error of its own, is flaky, or has not run.
    */
   outcome: "failed" | "passed" | "incompatible" | "inconclusive";
 
@@ -114,7 +114,7 @@ model Finding {
 
   /**
    * - `pending`: its test has not run yet.
-   * - `reproduced`: its test fails twice on the reviewed work. The test can still expect the wrong thing.
+   * - `reproduced`: its test fails in every run on the reviewed work. The test can still expect the wrong thing.
    * - `not_reproduced`: its test passes.
    * - `unchecked`: it has no test with a result, and `message` has the reason.
    */

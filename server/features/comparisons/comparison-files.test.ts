@@ -49,3 +49,18 @@ test("the code of each side is run with the tests of each side, and shares a run
     ...["a with base,b with base", "a with a,b with a", "a with b,b with b"],
   ]);
 });
+
+test.each([
+  ["a a a ab a a", "failed"],
+  ["a a a a a -", "error"],
+  ["ab a b", "error"],
+])("a cell whose runs fail the tests %s has the status %s", async (failures, status) => {
+  const results = failures
+    .split(" ")
+    .map((names) => ({ status: names === "-" ? "passed" : "failed", output: names.replace(/\w/g, "not ok 1 - $&\n") }));
+  const runner = { run: async () => results.shift(), rulesFor: async () => ({}) };
+  const files = new ComparisonFiles(stub({ sessions: { records: { find: async () => ({}) } }, runner }));
+  const comparison: StoredComparison = stub({ progress: { settings: { command: "npm test" } } });
+  expect(await files.test("acme", comparison, stub({ tests: { id: "base" } }), AbortSignal.any([]))).toMatchObject({ status });
+  expect(results).toEqual([]);
+});

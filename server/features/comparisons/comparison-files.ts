@@ -12,6 +12,7 @@ import { CheckpointDiff, type DiffSide } from "./checkpoint-diff.ts";
 import type { ComparisonStore } from "./comparison-store.ts";
 import { attemptOf } from "./decisions.ts";
 import { type Cell, matrixOf, resultsOf } from "./progress.ts";
+import { isFlaky } from "./runs/repeats.ts";
 import { isRunnerFile, settingsMerge } from "./runs/runner-settings.ts";
 import type { TestRunner } from "./runs/test-runner.ts";
 import { BASE, type Progress, type Snapshot, type StoredAttempt, type StoredComparison, type StoredRun } from "./stored-comparison.ts";
@@ -28,6 +29,8 @@ export interface ComparisonFilesOptions {
   /** Calls `Checkpoints.copyFromFork` on the owner of a session. */
   readonly copyFromFork: SessionOperation<{ readonly forkId: string; readonly id: string; readonly head: string | null }, null>;
 }
+
+const FLAKY = "The tests are flaky: none of them failed in every run.";
 
 type AttemptFiles = Pick<StoredAttempt, "snapshot" | "changes" | "testChanges">;
 
@@ -113,21 +116,26 @@ export class ComparisonFiles {
     throw new GatewayError("INVALID_STATE", "Files can be compared only in a git repository, and after the attempt has ended.");
   }
 
-  /** Runs the test command for a cell. */
-  async test(
-    tenantId: string,
-    { id, sessionId, task, progress }: StoredComparison,
-    { code, tests }: Cell,
-    signal: AbortSignal,
-  ): Promise<RunResult> {
+  /** Runs the test command for a cell. A failure counts only if it repeats. */
+  async test(tenantId: string, comparison: StoredComparison, cell: Cell, signal: AbortSignal): Promise<RunResult> {
+    const [{ id, sessionId, progress }, { code, tests }] = [comparison, cell];
     const { runner, sessions } = this.#options;
     const { command, paths: testPaths, setupCommand, timeLimitMs } = progress.settings;
     if (command === null) throw new Error("A comparison without a test command has a cell.");
     const session = await runner.rulesFor(tenantId, (await sessions.records.find(tenantId, sessionId)).record, progress.attempts);
     const settings = { command, testPaths, setupCommand, timeLimitMs };
-    const ended = await runner.run({ ...settings, tenantId, group: id, session, code, tests, signal });
-    if (ended.status === "cancelled") throw new GatewayError("SHUTTING_DOWN", "The test run was interrupted.");
-    const result = { ...ended, ...(ended.message !== undefined && { message: safeMessage(ended.message) }) };
+    const run = async () => {
+      const ended = await runner.run({ ...settings, tenantId, group: id, session, code, tests, signal });
+      if (ended.status === "cancelled") throw new GatewayError("SHUTTING_DOWN", "The test run was interrupted.");
+      return { ...ended, ...(ended.message !== undefined && { message: safeMessage(ended.message) }) };
+    };
+    const first = await run();
+    const result = await this.#judge(tenantId, comparison, cell, first);
+    return result.status === "failed" && (await isFlaky(tenantId, first, run)) ? { ...result, status: "error", message: FLAKY } : result;
+  }
+
+  /** Marks a failed run as incompatible if its tests only lack the names of their author. */
+  async #judge(tenantId: string, { task, progress }: StoredComparison, { code, tests }: Cell, result: RunResult): Promise<RunResult> {
     if (result.status !== "failed" || tests.id === BASE || tests.id === code.id) return result;
     const [authorChanges, testedChanges] = await Promise.all([
       this.#changes(tenantId, progress, BASE, tests.id, "code"),

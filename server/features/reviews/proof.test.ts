@@ -3,6 +3,7 @@ import { stub } from "../../core/request/testing/access-checks.ts";
 import type { TestRunRequest, TestRunResult } from "../comparisons/runs/test-run.ts";
 import { Suite, testFindings } from "./proof.ts";
 import { confirm, presentReview, type StoredReview } from "./stored-review.ts";
+import RECORDED from "./testing/findings.json" with { type: "json" };
 
 test.each([
   ["fails twice", "passed failed failed", { outcome: "failed" }],
@@ -22,8 +23,56 @@ test.each([
     const status = statuses.shift() ?? "cancelled";
     return { status, output: status, message: status };
   });
-  expect(await suite.twice({ path: "tests/a.sh", source: "true", mode: "100644" })).toMatchObject(expected);
+  expect(await suite.repeated({ path: "tests/a.sh", source: "true", mode: "100644" })).toMatchObject(expected);
   expect(statuses).toEqual([]);
+});
+
+/** Expected results by the first word of the name of a recorded test. */
+const RESULTS: Record<string, object> = {
+  asserts: { outcome: "failed" },
+  crashes: { outcome: "failed" },
+  passes: { outcome: "passed" },
+  slips: { outcome: "inconclusive", isBroken: true },
+  has: { outcome: "inconclusive", isBroken: true },
+  hides: { outcome: "inconclusive", isBroken: true },
+  lacks: { outcome: "incompatible", isBroken: true },
+  is: { outcome: "inconclusive" },
+};
+
+test.each(RECORDED)("findings get their labels from the recorded output of $runner", async ({ runner, path, passing, failing, tests }) => {
+  for (const { name, source, alone, whole } of tests) {
+    const judge = (before: object, withTest: (prefersAlone?: boolean) => object) => {
+      const suite = new Suite("acme", async (added, prefersAlone) =>
+        stub(added?.source === source ? withTest(prefersAlone) : added ? failing : before),
+      );
+      return suite.repeated({ path, source, mode: "100644" });
+    };
+    const expected = RESULTS[name.split(" ")[0] ?? ""] ?? { name };
+    let runs = 0;
+    // A flaky test passes only in its sixth run.
+    const nextAlone = () => ({ ...alone.at(++runs === 6 ? -1 : 0), isAlone: true });
+    expect.soft(await judge(failing, (prefersAlone) => (prefersAlone ? nextAlone() : (whole ?? failing))), name).toMatchObject(expected);
+    if (whole === undefined) continue;
+    // Another test begins to fail. Cargo stops there, and Go does not list passed tests.
+    const isHidden = runner === "cargo" || (runner === "go" && name === "passes");
+    const { outcome } = await judge(passing, () => whole);
+    if (name === "passes" || isHidden)
+      expect.soft(outcome, `${name} in the suite`).toMatch(isHidden ? /inconclusive/ : /inconclusive|passed/);
+    else expect.soft(expected, `${name} in the suite`).toMatchObject({ outcome });
+    expect
+      .soft(await judge(failing, () => whole), `${name} in a failing suite`)
+      .toMatchObject(isHidden ? { outcome: "inconclusive" } : expected);
+  }
+});
+
+test.each([
+  ["lacks the hooks of another file", "failed", " 1 failing\n1) a:\nAssertionError\nat (test/a.js:1:1)", "3 passing", "passed"],
+  ["is ignored by a runner that runs the others", "passed", "2 passing", "2 passing", "inconclusive"],
+] as const)("the whole command decides if a file alone %s", async (_, status, output, ofWhole, outcome) => {
+  const suite = new Suite("acme", async (added, prefersAlone) =>
+    prefersAlone ? { status, output, isAlone: true } : { status: "passed", output: added ? ofWhole : "2 passing" },
+  );
+  expect(await suite.repeated({ path: "test/a.js", source: "", mode: "100644" })).toMatchObject({ outcome });
 });
 
 const TEST = { path: "tests/claim.sh", source: "false", mode: "100644" };
@@ -56,7 +105,7 @@ function reviewed(passes: (code: string, added: TestRunRequest["added"]) => bool
     const parts = {
       store: { change: async (_key: object, edit: (one: StoredReview) => void) => edit(review) },
       sessions: { records: { find: async () => ({ record: {} }) } },
-      runner: async () => ({ run, rulesFor: async () => ({}), release: async () => undefined }),
+      runner: async () => ({ run, rulesFor: async () => ({}), release: async () => expect(review.state).toBe("ready") }),
     };
     await testFindings(stub(parts), structuredClone(review), stub({ tenantId: "acme", sessionId: "author" }), AbortSignal.any([]));
     return [...runs];

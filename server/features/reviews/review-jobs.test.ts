@@ -73,6 +73,6 @@ test("a review whose member has lost access ends with that reason, and its job i
     storage: { onEntries: () => () => undefined },
     sessions: { owners: { define: () => () => Promise.reject(new GatewayError("FORBIDDEN", "Access has ended.")) } },
   };
-  await askJob(stub(parts)).run(STEP, CONTEXT);
+  await askJob(stub(parts), async () => undefined).run(STEP, CONTEXT);
   expect(review).toMatchObject({ state: "failed", message: "Access has ended.", allowance: { rounds: 0 } });
 });

@@ -14,21 +14,14 @@ import { onTestWorker } from "../comparisons/test-worker.ts";
 import { ANNOUNCE_JOB, ASK_JOB, FIX_JOB, type StepInput, TEST_JOB } from "./review-store.ts";
 import { fixPrompt } from "./review-texts.ts";
 import type { ReviewParts } from "./reviews.ts";
-import { confirm, interrupt, presentReview, type ReviewKey, reproduced, type StoredReview, spend } from "./stored-review.ts";
+import { confirm, interrupt, needsReviewer, presentReview, type ReviewKey, reproduced, type StoredReview, spend } from "./stored-review.ts";
 
 type Step = ReviewKey & StepInput;
+type ArchiveReviewer = (step: Step, signal: AbortSignal) => Promise<void>;
 
-/** Returns the job that gets the findings from the reviewer, and then archives its session. */
-export function askJob(parts: ReviewParts): JobDefinition<StepInput> {
+/** Returns a function that archives the reviewer of a step, unless it may still have to repair tests. A later step then does so. */
+export function reviewerArchiver(parts: ReviewParts): ArchiveReviewer {
   const { owners, sessions } = parts.sessions;
-  const fork = owners.define<StepInput, string | null>("review.fork", async (author, step) => {
-    author.runningRequests++;
-    return (await import("./reviewer.ts")).forkReviewer(parts, author, step).finally(() => author.runningRequests--);
-  });
-  const ask = owners.define<StepInput, null>("review.ask", async (reviewer, step, signal) => {
-    await (await import("./reviewer.ts")).askReviewer(parts, reviewer, step, signal);
-    return null;
-  });
   const archive = owners.define<StepInput, null>("review.archive", async (reviewer, step, signal) => {
     await stopTurns(reviewer, () => true);
     await untilAborted(reviewer.whenNoTurnRuns(), signal);
@@ -40,23 +33,42 @@ export function askJob(parts: ReviewParts): JobDefinition<StepInput> {
     else await sessions.archiveSession({ type: "archive_session", sessionId: step.sessionId }, call);
     return null;
   });
+  return async (step, signal) => {
+    if (step.reviewerId === undefined) return;
+    const review = await parts.store.read(step);
+    if (review !== null && needsReviewer(review)) return;
+    await archive({ ...step, sessionId: step.reviewerId }, signal).catch(nullIfDeleted);
+  };
+}
+
+/** Returns the job that gets findings or repaired tests from the reviewer. */
+export function askJob(parts: ReviewParts, archive: ArchiveReviewer): JobDefinition<StepInput> {
+  const { owners } = parts.sessions;
+  const fork = owners.define<StepInput, string | null>("review.fork", async (author, step) => {
+    author.runningRequests++;
+    return (await import("./reviewer.ts")).forkReviewer(parts, author, step).finally(() => author.runningRequests--);
+  });
+  const ask = owners.define<StepInput, null>("review.ask", async (reviewer, step, signal) => {
+    await (await import("./reviewer.ts")).askReviewer(parts, reviewer, step, signal);
+    return null;
+  });
   return {
     ...TURN_JOB,
     type: ASK_JOB,
     async run(input, context) {
       const step = { ...input, tenantId: context.tenantId };
-      let sessionId = (await parts.store.read(step))?.reviewerSessionId;
+      let sessionId = input.reviewerId ?? (await parts.store.read(step))?.reviewerSessionId;
       await runStep(parts, step, context, async (signal) => {
         // A stop waits for the fork, which would otherwise stay unarchived.
         sessionId = (await fork(step, context.signal)) ?? sessionId;
         if (sessionId !== undefined) await ask({ ...step, sessionId }, signal);
       });
-      if (sessionId !== undefined) await archive({ ...step, sessionId }, context.signal).catch(nullIfDeleted);
+      await archive({ ...step, reviewerId: sessionId }, context.signal);
     },
   };
 }
 
-export function testJob(parts: ReviewParts): JobDefinition<StepInput> {
+export function testJob(parts: ReviewParts, archive: ArchiveReviewer): JobDefinition<StepInput> {
   const test = onTestWorker(parts, TEST_JOB, async (step: Step, signal) => {
     const review = await parts.store.read(step);
     if (review?.step === step.step) await (await import("./proof.ts")).testFindings(parts, review, step, signal);
@@ -65,9 +77,10 @@ export function testJob(parts: ReviewParts): JobDefinition<StepInput> {
   return {
     ...COMMAND_JOB,
     type: TEST_JOB,
-    run(input, context) {
+    async run(input, context) {
       const step = { ...input, tenantId: context.tenantId };
-      return runStep(parts, step, context, (signal) => test(step, signal));
+      await runStep(parts, step, context, (signal) => test(step, signal));
+      await archive(step, context.signal);
     },
   };
 }

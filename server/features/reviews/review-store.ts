@@ -7,10 +7,12 @@ import { retryOnConflict } from "../../core/request/resource.ts";
 import { BY_GATEWAY, eventEntry } from "../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
-import { type Allowance, ENDED_STATES, type ReviewKey, type StoredReview } from "./stored-review.ts";
+import { type Allowance, ENDED_STATES, needsReviewer, type ReviewKey, type StoredReview } from "./stored-review.ts";
 
 export interface StepInput extends Pick<StoredReview, "sessionId" | "step"> {
   readonly reviewId: string;
+  /** Session that the job has to archive, even if the review is deleted meanwhile. */
+  readonly reviewerId?: string | undefined;
 }
 
 /** A turn that has completed, or the round that follows a fix. */
@@ -136,11 +138,12 @@ function consequences(before: StoredReview | null, after: StoredReview): Stateme
   const [input, type] = [{ reviewId, sessionId, step }, JOBS[state]];
   const announce = addJob({ type: ANNOUNCE_JOB, input: { ...input, state }, lane: `reviews/${sessionId}` });
   if (step === before?.step) return announce;
+  const reviewerId = needsReviewer(after) ? after.reviewerSessionId : undefined;
   const isReviewedAgain = state === "ready" && before?.state === "confirming" && allowance.rounds > 0;
   return [
     ...(state === "ready" || state === "failed" ? [eventEntry(BY_GATEWAY, { type: `review.${state}`, ...aboutReview(after) })] : []),
     ...announce,
-    ...(type === undefined ? [] : addJob({ type, input })),
+    ...(type === undefined ? [] : addJob({ type, input: { ...input, reviewerId } })),
     ...(isReviewedAgain ? addJob({ type: AUTOMATIC_JOB, input: { sessionId, userId, allowance } }) : []),
   ];
 }

@@ -10,7 +10,7 @@ import { codePointCount, shortened } from "../../core/util/text.ts";
 import { nullIfDeleted } from "../../sessions/api/background/background-sessions.ts";
 import { runJobTurn } from "../../sessions/api/background/job-turn.ts";
 import { memberCall } from "../../sessions/api/background/member-call.ts";
-import { costOf } from "../../sessions/api/background/turn-outcome.ts";
+import { addUsage, costOf } from "../../sessions/api/background/turn-outcome.ts";
 import { upToDateQuery } from "../../sessions/history/history.ts";
 import { readLastMessage } from "../../sessions/history/turn-report.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
@@ -18,8 +18,19 @@ import { CheckpointDiff } from "../comparisons/checkpoint-diff.ts";
 import { testPathMatcher } from "../comparisons/verdicts/test-paths.ts";
 import { correctionPrompt, promptWithSchema } from "../turn-calls/output/prompts.ts";
 import type { StepInput } from "./review-store.ts";
+import { repairPrompt } from "./review-texts.ts";
 import { answerSchema, type ReviewParts } from "./reviews.ts";
-import { advance, interrupt, numbersOf, type ReviewKey, type StoredFinding, type StoredReview, spend } from "./stored-review.ts";
+import {
+  advance,
+  finishRepair,
+  interrupt,
+  numbersOf,
+  presentReview,
+  type ReviewKey,
+  type StoredFinding,
+  type StoredReview,
+  spend,
+} from "./stored-review.ts";
 
 const MAX_CORRECTIONS = 2;
 
@@ -44,7 +55,7 @@ export async function forkReviewer(parts: ReviewParts, author: SessionRuntime, k
   return sessionId;
 }
 
-/** Runs the reviewer's turn and its corrections, and stores the findings. A repeated call continues. Runs on the reviewer's owner. */
+/** Runs the reviewer's turn and its corrections, or its repair, and stores the findings. A repeated call continues. Runs on its owner. */
 export async function askReviewer(
   parts: ReviewParts,
   reviewer: SessionRuntime,
@@ -54,6 +65,32 @@ export async function askReviewer(
   const { store, storage, checker } = parts;
   const review = await store.read(key);
   if (review?.step !== key.step) return;
+  const runTurn = async (number: number, text: string, usage?: TurnUsage) =>
+    runJobTurn(parts, {
+      ...{ usage, signal, permissions: review.permissions, maxCost: review.allowance.cost },
+      call: await memberCall(parts, reviewer, review.requester, key.reviewId),
+      requester: review.requester,
+      id: `${review.id}.${key.step}.${number}`,
+      prompt: async () => ({ text, writtenBy: "gateway" }),
+      isStopped: async () => !(await store.isAt(key)),
+      onWaiting: (isWaiting) => store.change(key, (changed) => Object.assign(changed, { state: isWaiting ? "waiting" : "reviewing" })),
+    });
+  const account = (changed: StoredReview, usage: TurnUsage | undefined) => {
+    if (usage !== undefined) changed.usage = changed.usage === undefined ? usage : addUsage(changed.usage, usage);
+    if (reviewer.record.authorship === "others") changed.isDirectedByOthers = true;
+    spend(changed, costOf(usage));
+  };
+  if (review.repairStep === key.step) {
+    const broken = presentReview(review, false).findings.filter(({ number }) => review.due.includes(number));
+    const { state, end, usage } = await runTurn(0, repairPrompt(broken));
+    const findings = broken.map((finding) => ({ ...finding, ...omitUndefined({ testPath: finding.test?.path }) }));
+    const repaired = state === "completed" && end !== null ? await withTests(parts, review, reviewer, end.turnId, { findings }) : [];
+    return store.change(key, (changed) => {
+      account(changed, usage);
+      if (state === "stopped") interrupt(changed);
+      else finishRepair(changed, new Map(broken.map(({ number }, index) => [number, repaired[index]?.test])));
+    });
+  }
   const schema = await answerSchema();
   let text = promptWithSchema(review.prompt ?? "", schema);
   let usage: TurnUsage | undefined;
@@ -61,15 +98,7 @@ export async function askReviewer(
   let findings: StoredFinding[] | undefined;
   let failure: string | undefined;
   for (let correction = 0; correction <= MAX_CORRECTIONS; correction++) {
-    const turn = await runJobTurn(parts, {
-      ...{ usage, signal, permissions: review.permissions, maxCost: review.allowance.cost },
-      call: await memberCall(parts, reviewer, review.requester, key.reviewId),
-      requester: review.requester,
-      id: `${review.id}.${key.step}.${correction}`,
-      prompt: async () => ({ text, writtenBy: "gateway" }),
-      isStopped: async () => !(await store.isAt(key)),
-      onWaiting: (isWaiting) => store.change(key, (changed) => Object.assign(changed, { state: isWaiting ? "waiting" : "reviewing" })),
-    });
+    const turn = await runTurn(correction, text, usage);
     [usage, failure] = [turn.usage, turn.error];
     if (turn.state === "stopped") findings = undefined;
     if (turn.state !== "completed" || turn.end === null) break;
@@ -92,9 +121,7 @@ export async function askReviewer(
     }
   }
   return store.change(key, (changed) => {
-    changed.usage = usage;
-    if (reviewer.record.authorship === "others") changed.isDirectedByOthers = true;
-    spend(changed, costOf(usage));
+    account(changed, usage);
     if (findings === undefined) return interrupt(changed, failure);
     const due = numbersOf(findings.filter(({ test }) => test !== undefined));
     advance(changed, due.length > 0 ? "testing" : "ready", { findings, due });

@@ -4,7 +4,7 @@ import { CheckpointHistory } from "../../sessions/changes/checkpoint-history.ts"
 import type { Sessions } from "../../sessions/sessions-module.ts";
 import type { ReviewRun } from "../automations/turns/agent-turns.ts";
 import type { repositoriesModule } from "../repositories/repositories-module.ts";
-import { announceJob, askJob, fixJob, testJob } from "./review-jobs.ts";
+import { announceJob, askJob, fixJob, reviewerArchiver, testJob } from "./review-jobs.ts";
 import { ReviewStore } from "./review-store.ts";
 import { type ReviewParts, Reviews } from "./reviews.ts";
 import { ReviewsOperations } from "./reviews-operations.ts";
@@ -35,11 +35,12 @@ export function reviewsModule(context: ModuleContext, { sessions, people, reposi
     checker: turnCalls.checker,
   };
   const service = new Reviews(parts);
+  const archive = reviewerArchiver(parts);
   return {
     service,
     reviewRun: reviewRuns(parts, service),
     operations: { reviews: new ReviewsOperations(parts, service) },
-    jobs: [askJob(parts), testJob(parts), fixJob(parts), announceJob(parts), automaticJob(parts, service)],
+    jobs: [askJob(parts, archive), testJob(parts, archive), fixJob(parts), announceJob(parts), automaticJob(parts, service)],
     readers: [completedTurns(parts)],
   } satisfies Module & { service: Reviews; reviewRun: ReviewRun };
 }

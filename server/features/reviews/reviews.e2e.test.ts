@@ -59,3 +59,23 @@ test("claims are tested without the reviewer's edits, and only a real fix counts
   expect((await api.until(sessionId)).findings[0]?.status).toBe("fixed");
   expect(await description()).toContain("**Fixed, but other tests failed:**");
 });
+
+test("broken tests go back to the reviewer once, and each file runs alone", async () => {
+  const api = await startReviewing();
+  const write = (name: string, body: string) => `echo 'require("node:test")("${name}", () => { ${body} })' > tests/${name}.test.js`;
+  const findings = ["a", "b"].map((claim) => ({ path: "slug.sh", severity: "low", claim, testPath: `tests/${claim}.test.js` }));
+  const review = `case $PROMPT in
+    *"prove nothing"*"reading 'slip'"*) ${write("a", 'require("node:assert").equal(1, 2)')}; ${write("b", "[][0].again")}; echo Repaired;;
+    *) ${write("a", "[][0].slip")}; ${write("b", "[][0].slip")}; echo '${JSON.stringify({ findings })}';;
+  esac`;
+  const sessionId = await api.open({ review }, { testCommand: "npm test" });
+  await api.run(sessionId, `${write("other", "throw 1")}; echo '{ "scripts": { "test": "node --test tests/*.js" } }' > package.json`);
+  await api.post(`/sessions/${sessionId}/reviews`, {});
+  const ready = await api.until(sessionId);
+  expect(ready.findings).toMatchObject([
+    { proof: "reproduced", test: { onWork: { output: expect.not.stringContaining("other") } } },
+    { proof: "unchecked", message: expect.stringContaining("no assertion"), test: { source: expect.stringContaining("again") } },
+  ]);
+  expect(await api.events(ready.reviewerSessionId ?? "", "turn_started")).toHaveLength(2);
+  await expect.poll(() => api.call("GET", `/sessions/${ready.reviewerSessionId}`)).toMatchObject({ archived: true });
+});

@@ -30,6 +30,8 @@ export interface StoredFinding extends Pick<Finding, "number" | "path" | "line" 
   readonly test?: TestFile;
   /** Reason why it has no test. */
   readonly message?: string;
+  /** Set if its test seems to have a mistake, which the reviewer can repair. */
+  isBroken?: true;
   onWork?: FindingRun;
   onBase?: FindingRun;
   /** Has the event at which the files were tested, so that a rewind undoes it. */
@@ -68,6 +70,8 @@ export interface StoredReview
   allowance: Allowance;
   reviewerSessionId?: string;
   isForked?: true;
+  /** The step in which the reviewer repairs its broken tests. A review has at most one. */
+  repairStep?: number;
   /** Whether anybody but the person who has started the review directed the reviewer before it answered. */
   isDirectedByOthers?: true;
   /** Whether the reviewed work passes its own tests. Absent until they have run. */
@@ -126,11 +130,33 @@ export function confirm(review: StoredReview, fix: WorkVersion, findings: readon
   advance(review, findings.length > 0 ? "confirming" : "ready", { fix, due: numbersOf(findings) });
 }
 
-/** Ends the test runs. If a round remains, the findings that still fail go to the author. */
+/** Whether a reviewer that has answered repairs its tests, or may still have to. */
+export function needsReviewer({ state, step, repairStep }: StoredReview): boolean {
+  return repairStep === undefined ? state === "testing" : repairStep === step;
+}
+
+/** Ends the test runs. Broken tests go back to the reviewer once. Then, if a round remains, the findings that still fail go to the author. */
 export function finishTests(review: StoredReview): void {
   const [due, { allowance }] = [numbersOf(unfixed(review)), review];
-  if (due.length === 0 || allowance.rounds === 0) advance(review, "ready");
+  const broken = numbersOf(review.findings.filter(({ isBroken, isDismissed }) => isBroken && !isDismissed));
+  if (broken.length > 0 && review.repairStep === undefined && review.state === "testing")
+    advance(review, "reviewing", { due: broken, repairStep: review.step + 1 });
+  else if (due.length === 0 || allowance.rounds === 0) advance(review, "ready");
   else advance(review, "fixing", { due, allowance: { ...allowance, rounds: allowance.rounds - 1 } });
+}
+
+/** Begins to run the tests that the reviewer has changed. The other findings stay as they are. @param tests by the numbers of findings */
+export function finishRepair(review: StoredReview, tests: ReadonlyMap<number, TestFile | undefined>): void {
+  const due: number[] = [];
+  review.findings = review.findings.map((finding) => {
+    const test = tests.get(finding.number);
+    if (test === undefined || test.source === finding.test?.source) return finding;
+    due.push(finding.number);
+    const { onWork: _onWork, isBroken: _isBroken, ...untested } = finding;
+    return { ...untested, test };
+  });
+  if (due.length > 0) advance(review, "testing", { due });
+  else finishTests(review);
 }
 
 export function isRewound(seq: number | undefined, rewound: readonly LogRange[]): boolean {

@@ -3099,7 +3099,7 @@ export interface Finding {
   claim: string;
   /**
    * - `pending`: its test has not run yet.
-   * - `reproduced`: its test fails twice on the reviewed work. The test can still expect the wrong thing.
+   * - `reproduced`: its test fails in every run on the reviewed work. The test can still expect the wrong thing.
    * - `not_reproduced`: its test passes.
    * - `unchecked`: it has no test with a result, and `message` has the reason.
    */
@@ -3126,10 +3126,10 @@ export type FindingNumbers = FindingNumber[];
 /** Result of a finding's test on one version of the files. */
 export interface FindingRun {
   /**
-   * - `failed`: it has run and failed, and the suite without it does not fail in that way.
+   * - `failed`: a test of the file has failed, by an assertion or by an error from the tested code.
    * - `passed`: it has run and passed.
    * - `incompatible`: it names something that these files do not have.
-   * - `inconclusive`: it does not load, is flaky, or has not run.
+   * - `inconclusive`: it does not load, fails by an error of its own, is flaky, or has not run.
    */
   outcome: "failed" | "passed" | "incompatible" | "inconclusive";
   /** Reason why the test has neither failed nor passed. After a fix, also a warning that other tests now fail. */
@@ -7349,7 +7349,7 @@ export interface ReviewPage {
 
 /**
  * State of a review.
- * - `reviewing`: the reviewer works.
+ * - `reviewing`: the reviewer works. A review returns to this state once if the reviewer has to repair tests.
  * - `waiting`: the reviewer needs a permission or an answer in its session.
  * - `testing`: the gateway runs the tests of the findings.
  * - `ready`: the results are complete.
@@ -9471,7 +9471,7 @@ export type TestRunId = string;
  * - `passed`, `failed`: the result of the test command.
  * - `incompatible`: the tests fail only because they use names that this code does not have. This is no verdict on the code.
  * - `timed_out`: the command exceeded the repository's `testTimeLimitMs`.
- * - `error`: the command could not run, for example because the set-up failed.
+ * - `error`: the command could not run, for example because the set-up failed, or its failure did not repeat.
  * - `cancelled`: it was stopped, or one of its attempts did not complete.
  */
 export type TestRunStatus = "pending" | "running" | "passed" | "failed" | "incompatible" | "timed_out" | "error" | "cancelled";

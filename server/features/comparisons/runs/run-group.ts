@@ -4,16 +4,21 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { removeSessionFiles } from "../../../core/storage/data-folder/remove-tree.ts";
 import { nullIfAbsent } from "../../../core/util/files.ts";
+import { parsedJson } from "../../../core/util/json.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
 import { holdScratchFolders, scratchFolders, scratchSessionId } from "../../../sessions/agent/scratch-sessions.ts";
 import { copyStore } from "../../../sessions/api/forking/forked-repository.ts";
+import { resolveRevisions } from "../../../sessions/changes/store-queries.ts";
 import type { Checkpoint } from "../../../sessions/git/checkpoint.ts";
 import { CheckpointStore, ONLY_CHECKPOINTS } from "../../../sessions/git/checkpoint-store.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import { existingMirror, sessionBase } from "../../../sessions/git/session-base.ts";
 import { SetupOutput } from "../../repositories/clones/setup-output.ts";
+import { readTexts } from "../checkpoint-diff.ts";
 import { combine } from "./combine.ts";
 import { type RunServices, RunWorkspace } from "./run-workspace.ts";
+import { singleFileCommand } from "./single-file.ts";
 import type { StoredCheckpoint, TestRunRequest, TestRunResult } from "./test-run.ts";
 
 /** Maximum number of set-ups that wait for further runs. */
@@ -44,6 +49,8 @@ export class RunGroup {
   async run(request: TestRunRequest, isIsolated: boolean): Promise<TestRunResult> {
     const { signal } = request;
     const { store, checkpoint, storeCommits, notes } = await this.#queue.run("store", () => this.#combine(request));
+    const alone = await commandForAdded(store, checkpoint, request);
+    const command = alone ?? request.command;
     const reused = await this.#takeIdle(checkpoint, request);
     // Without a sandbox, a set-up can replace what an earlier one has installed outside of its workspace.
     await this.#trim(isIsolated ? MAX_IDLE : 0);
@@ -53,10 +60,10 @@ export class RunGroup {
       const limited = AbortSignal.any([signal, AbortSignal.timeout(LIMITS.cloneTimeout)]);
       if (reused === null) await storeCommits();
       await (reused === null ? workspace.checkOut(limited) : workspace.reset(checkpoint, reused.changes, limited));
-      const result = (reused === null ? await setUp(workspace, request) : null) ?? (await runTests(workspace, request));
+      const result = (reused === null ? await setUp(workspace, request) : null) ?? (await runTests(workspace, { ...request, command }));
       isKept = workspace.isReusable && !signal.aborted;
       const message = [result.message ?? [], notes, workspace.notes].flat().join(" ");
-      return { ...result, ...(message !== "" && { message }) };
+      return { ...result, ...(alone !== null && { isAlone: true }), ...(message !== "" && { message }) };
     } finally {
       if (isKept) this.#idle.add(workspace);
       else await workspace.remove();
@@ -131,6 +138,15 @@ export class RunGroup {
       logger.warn({ error }, "removing the folder of a test run failed");
     }
   }
+}
+
+/** Returns the command that runs only the added file; null if the whole command has to run. */
+async function commandForAdded({ git }: CheckpointStore, { tree }: Checkpoint, request: TestRunRequest): Promise<string | null> {
+  const { command, added, prefersAlone } = request;
+  if (added === undefined || !prefersAlone) return null;
+  const [id] = /npm|yarn/.test(command) ? await resolveRevisions(git, [`${tree}:package.json`]) : [];
+  const manifest = id && parsedJson((await readTexts(git, new Set([id]))).get(id) ?? "");
+  return singleFileCommand(command, added, isRecord(manifest) && isRecord(manifest["scripts"]) ? manifest["scripts"] : {});
 }
 
 /** Returns the result of the run if the set-up fails, else null. */

@@ -25,6 +25,8 @@ export interface TestRunRequest {
   readonly tests: StoredCheckpoint;
   /** A file that is added to the tests. */
   readonly added?: TestFile | undefined;
+  /** Whether only `added` runs, if the runner of the command is known. */
+  readonly prefersAlone?: boolean | undefined;
   /** Null for the default patterns. */
   readonly testPaths: readonly string[] | null;
   readonly setupCommand: string | null;
@@ -36,6 +38,8 @@ export interface TestRunRequest {
 
 export interface TestRunResult {
   readonly status: "passed" | "failed" | "timed_out" | "error" | "cancelled";
+  /** Set if the command was narrowed to the added file. */
+  readonly isAlone?: true;
   readonly exitCode?: number;
   /** Time of the test command alone. */
   readonly durationMs?: number;

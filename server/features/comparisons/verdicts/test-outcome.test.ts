@@ -13,6 +13,14 @@ const OUTCOMES: Record<string, string> = {
 };
 /** Go and AVA then do not count passed tests, and Cargo stops at the first file that fails. */
 const HIDDEN_BY_FAILURE = ["go passes", "ava passes", "cargo passes", "cargo fails"];
+const PATHS: Record<string, string> = {
+  jest: "test/c.test.js",
+  mocha: "test/c.test.js",
+  pytest: "test_c.py",
+  unittest: "test_c.py",
+  go: "c_test.go",
+  cargo: "tests/c.rs",
+};
 
 const passing = (output: string) => ({ hasPassed: true, output });
 const failing = (output: string) => ({ hasPassed: false, output });
@@ -22,7 +30,7 @@ test.each(RECORDED)(
   ({ runner, withoutTest, tests }) => {
     for (const [name, added] of Object.entries(tests)) {
       const isHidden = !withoutTest.hasPassed && HIDDEN_BY_FAILURE.includes(`${runner} ${name}`);
-      const { outcome, isUncounted = false } = judgeAddedTest({ ...added, withoutTest });
+      const { outcome, isUncounted = false } = judgeAddedTest({ ...added, path: PATHS[runner] ?? "test/c.test.mjs", withoutTest });
       expect.soft(outcome, name).toBe(isHidden ? "inconclusive" : OUTCOMES[name]);
       expect.soft(isUncounted, name).toBe(runner === "go" && outcome === "passed");
     }
@@ -47,20 +55,21 @@ test.each([
   ["an unknown runner fails anyway", failing("bad"), failing("worse"), "also fails without"],
   ["a shell cannot parse it", passing(""), failing('sh: 1: tests/a.sh: Syntax error: "then" unexpected'), "does not load"],
 ])("a test has no result if %s", (_, withoutTest, withTest, reason) => {
-  expect(judgeAddedTest({ source: "", withoutTest, withTest })).toMatchObject({
+  expect(judgeAddedTest({ path: "c.py", source: "", withoutTest, withTest })).toMatchObject({
     outcome: "inconclusive",
     message: expect.stringContaining(reason),
   });
 });
 
 test("the first test of a project counts, and so does a syntax error that the tested code throws", () => {
-  const withTest = failing("SyntaxError: Unexpected end of JSON input\n1 failed");
-  expect(judgeAddedTest({ source: "", withoutTest: failing("No tests found"), withTest }).outcome).toBe("failed");
+  const withTest = failing("SyntaxError: Unexpected end of JSON input\nat parse (./lib.js:1:1)\n1 failed");
+  expect(judgeAddedTest({ path: "c.test.js", source: "", withoutTest: failing("No tests found"), withTest }).outcome).toBe("failed");
 });
 
 test("a long output keeps the failure in its middle", () => {
   const others = "ok 1 - old\n".repeat(2000);
   const { output } = judgeAddedTest({
+    path: "c.test.js",
     source: "",
     withoutTest: passing(others),
     withTest: failing(`${others}not ok 2 - new\n${others}# fail 1`),

@@ -10,6 +10,7 @@ import type { AddedTest, AddedTestResult } from "./test-outcome.ts";
 export interface VerdictTasks {
   testChanges: { request: readonly FileChange[]; result: TestChange[] };
   missingNames: { request: FailedRun; result: string[] };
+  failedNames: { request: string; result: string[] };
   judgeAddedTest: { request: AddedTest; result: AddedTestResult };
   feedbackPrompt: { request: { command: string; failures: readonly FeedbackFailure[] }; result: string };
 }
@@ -33,6 +34,11 @@ export async function judgeFailure(
   if (names.length === 0) return { status: "failed" };
   if (!run.outputTruncated) return { status: "incompatible", missingNames: names };
   return { status: "failed", message: "The tests use names that this code lacks. The output is too long to rule out other failures." };
+}
+
+/** Returns the names of the failed tests of a run; none if the runner is unknown, or the output is incomplete. */
+export async function failedNames(tenantId: string, run: Pick<FailedRun, "output"> & Pick<TestRun, "outputTruncated">): Promise<string[]> {
+  return run.outputTruncated ? [] : POOL.run(tenantId, "failedNames", run.output);
 }
 
 /** Runs `judgeAddedTest`. */

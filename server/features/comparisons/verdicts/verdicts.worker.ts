@@ -1,4 +1,5 @@
 import { serveTasks } from "../../../core/threads/serve-tasks.ts";
+import { failedTests } from "./failed-tests.ts";
 import { feedbackPrompt } from "./feedback-prompt.ts";
 import { missingNames } from "./missing-names.ts";
 import { testChanges } from "./test-changes.ts";
@@ -9,5 +10,6 @@ serveTasks<VerdictTasks>({
   missingNames,
   judgeAddedTest,
   testChanges,
+  failedNames: (output) => failedTests(output).map(({ name }) => name),
   feedbackPrompt: ({ command, failures }) => feedbackPrompt(command, failures),
 });

@@ -607,7 +607,7 @@ ReviewState: TypeAlias = Literal[
     "failed",
 ]
 """State of a review.
-- `reviewing`: the reviewer works.
+- `reviewing`: the reviewer works. A review returns to this state once if the reviewer has to repair tests.
 - `waiting`: the reviewer needs a permission or an answer in its session.
 - `testing`: the gateway runs the tests of the findings.
 - `ready`: the results are complete.
@@ -3651,7 +3651,7 @@ TestRunStatus: TypeAlias = Literal[
 - `passed`, `failed`: the result of the test command.
 - `incompatible`: the tests fail only because they use names that this code does not have. This is no verdict on the code.
 - `timed_out`: the command exceeded the repository's `testTimeLimitMs`.
-- `error`: the command could not run, for example because the set-up failed.
+- `error`: the command could not run, for example because the set-up failed, or its failure did not repeat.
 - `cancelled`: it was stopped, or one of its attempts did not complete.
 """
 
@@ -5853,10 +5853,10 @@ class FindingRun(TypedDict):
     """Result of a finding's test on one version of the files."""
 
     outcome: Literal["failed", "passed", "incompatible", "inconclusive"]
-    """- `failed`: it has run and failed, and the suite without it does not fail in that way.
+    """- `failed`: a test of the file has failed, by an assertion or by an error from the tested code.
     - `passed`: it has run and passed.
     - `incompatible`: it names something that these files do not have.
-    - `inconclusive`: it does not load, is flaky, or has not run.
+    - `inconclusive`: it does not load, fails by an error of its own, is flaky, or has not run.
     """
     message: NotRequired[ErrorMessage]
     """Reason why the test has neither failed nor passed. After a fix, also a warning that other tests now fail."""
@@ -5894,7 +5894,7 @@ class Finding(TypedDict):
     """The fault and the case in which it occurs, in one to three sentences."""
     proof: Literal["pending", "reproduced", "not_reproduced", "unchecked"]
     """- `pending`: its test has not run yet.
-    - `reproduced`: its test fails twice on the reviewed work. The test can still expect the wrong thing.
+    - `reproduced`: its test fails in every run on the reviewed work. The test can still expect the wrong thing.
     - `not_reproduced`: its test passes.
     - `unchecked`: it has no test with a result, and `message` has the reason.
     """

@@ -11,7 +11,7 @@ package diminuendo.model;
  * @param claim The fault and the case in which it occurs, in one to three sentences.
  * @param proof <ul>
  * <li>{@code pending}: its test has not run yet.
- * <li>{@code reproduced}: its test fails twice on the reviewed work. The test can still expect the wrong thing.
+ * <li>{@code reproduced}: its test fails in every run on the reviewed work. The test can still expect the wrong thing.
  * <li>{@code not_reproduced}: its test passes.
  * <li>{@code unchecked}: it has no test with a result, and {@code message} has the reason.
  * </ul>

@@ -5,10 +5,10 @@ package diminuendo.model;
 /**
  * Result of a finding's test on one version of the files.
  * @param outcome <ul>
- * <li>{@code failed}: it has run and failed, and the suite without it does not fail in that way.
+ * <li>{@code failed}: a test of the file has failed, by an assertion or by an error from the tested code.
  * <li>{@code passed}: it has run and passed.
  * <li>{@code incompatible}: it names something that these files do not have.
- * <li>{@code inconclusive}: it does not load, is flaky, or has not run.
+ * <li>{@code inconclusive}: it does not load, fails by an error of its own, is flaky, or has not run.
  * </ul>
  * @param message Reason why the test has neither failed nor passed. After a fix, also a warning that other tests now fail. Optional.
  * @param output Output of the test command. Of a long one, the part that the test has added; gaps are marked.

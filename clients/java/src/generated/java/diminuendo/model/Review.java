@@ -11,7 +11,7 @@ import java.util.List;
  * @param sessionId Session whose work is reviewed. Those who can see it can see the review.
  * @param state State of a review.
  * <ul>
- * <li>{@code reviewing}: the reviewer works.
+ * <li>{@code reviewing}: the reviewer works. A review returns to this state once if the reviewer has to repair tests.
  * <li>{@code waiting}: the reviewer needs a permission or an answer in its session.
  * <li>{@code testing}: the gateway runs the tests of the findings.
  * <li>{@code ready}: the results are complete.
