@@ -43,6 +43,19 @@ test("a copy of a bundled node serves calls and documents, and its stack traces 
   expect((await readFile(join(ROOT, "concordance/process.ts"), "utf8")).split("\n")[row - 1]).toContain("args");
 });
 
+test.each([GATEWAY, CONCORDANCE])("bundle %# comes with the licence of each package in it", async (bundle) => {
+  await updateBundle(bundle);
+  const [files, read] = [await bundleFiles(bundle), (file: string) => readFile(new URL(file, bundle.folder), "utf8")];
+  const maps = await Promise.all(files.filter((file) => file.endsWith(".map")).map(read));
+  const sources = maps.flatMap((map): string[] => JSON.parse(map).sources);
+  const packages = new Set(sources.flatMap((path) => /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(path)?.[1] ?? []));
+  const licences = await read("licenses.txt");
+  expect(files).toContain("licenses.txt");
+  expect(packages).toContain("ws");
+  expect([...packages].filter((name) => !licences.includes(`\n## ${name} - `))).toEqual([]);
+  expect(licences).toContain((await readFile(join(ROOT, "node_modules/ws/LICENSE"), "utf8")).trim());
+});
+
 test("the gateway starts from files of one byte per character, which import no package and name no folder of the checkout", async () => {
   await updateBundle(GATEWAY);
   const stages = (await bundleFiles(GATEWAY)).filter((file) => /^stage-.*\.js$/.test(file));

@@ -6,6 +6,7 @@ import { fileURLToPath } from "node:url";
 import type { OutputOptions, RolldownOutput } from "rolldown";
 import { digestOf, isCurrent, timesOf } from "../../packages/bundle/bundle.js";
 import { type Bundle, fileOf, ROOT, relocate, tuned } from "./bundles.ts";
+import { licencesOf } from "./licences.ts";
 
 /** Native modules, and optional ones that are not installed. */
 const EXTERNAL = ["better-sqlite3", "bufferutil", "utf-8-validate"];
@@ -13,7 +14,7 @@ const EXTERNAL = ["better-sqlite3", "bufferutil", "utf-8-validate"];
 const UNUSED = ["@fastify/ajv-compiler", "@fastify/fast-json-stringify-compiler", "light-my-request"];
 const PACKAGE = /^.*\/node_modules\/(@[^/]+\/)?[^/]+\//;
 const TRACES = "packages/bundle/stack-traces.js";
-const BUILDERS = [TRACES, "scripts/build/bundle.ts", "scripts/build/bundles.ts"];
+const BUILDERS = [TRACES, "scripts/build/bundle.ts", "scripts/build/bundles.ts", "scripts/build/licences.ts"];
 /** With a hash, so that a running process never loads a file of another version. */
 const HASHED = "[name]-[hash].js";
 
@@ -28,7 +29,8 @@ export async function updateBundle(bundle: Bundle): Promise<void> {
   // A sandbox shows a program only its own package.
   await copyFile(join(ROOT, TRACES), join(folder, "stack-traces.js"));
   await writeFile(join(folder, "package.json"), '{ "type": "module" }\n');
-  files.push("stack-traces.js", "package.json");
+  await writeFile(join(folder, "licenses.txt"), licencesOf(read));
+  files.push("stack-traces.js", "package.json", "licenses.txt");
   const kept = new Set([...previous, ...files]);
   for (const entry of await readdir(folder, { withFileTypes: true })) {
     if (entry.isFile() && !kept.has(entry.name)) await rm(join(folder, entry.name));
