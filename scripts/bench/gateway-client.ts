@@ -83,8 +83,8 @@ export class GatewayClient {
 }
 
 /** Calls an endpoint below `/api/v1`, and returns the response. @throws Error if the gateway rejects the request */
-export async function callRest(port: number, method: string, path: string, body: object): Promise<Response> {
-  const request = { method, headers: { "content-type": "application/json" }, body: JSON.stringify(body) };
+export async function callRest(port: number, method: string, path: string, body?: object): Promise<Response> {
+  const request = { method, ...(body && { headers: { "content-type": "application/json" }, body: JSON.stringify(body) }) };
   const response = await fetch(`http://127.0.0.1:${port}/api/v1${path}`, request);
   if (!response.ok) throw new Error(`${method} ${path}: ${await response.text()}`);
   return response;

@@ -1,11 +1,11 @@
 import { parseArgs } from "node:util";
 
 /** Rows of a run without names, in the order of the table. */
-export const DEFAULT_ROWS = ["repository", "large-repository", "claude-code", "stream", "turns", "start", "fan-out"];
+export const DEFAULT_ROWS = ["repository", "large-repository", "claude-code", "review", "stream", "turns", "start", "fan-out"];
 const GROWTH_ROWS = ["growth-turns", "growth-sessions", "growth-tenants"];
 /** Rows that support `--tiny`. */
 const WHOLE_ROWS = [...DEFAULT_ROWS, "sync", ...GROWTH_ROWS];
-const ROWS_WITH_BASELINE = [...DEFAULT_ROWS, "growth-sessions"];
+const ROWS_WITH_BASELINE = [...DEFAULT_ROWS.filter((row) => row !== "review"), "growth-sessions"];
 
 /** Rows of release 0.2.0 that no longer exist, by the row that comes closest to them. */
 const REMOVED_ROWS: readonly (readonly [closest: string | null, names: string])[] = [

@@ -4,6 +4,7 @@ import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
+import type { SourceReference } from "../../../generated/gateway/types.ts";
 import { signalGroup } from "../../../server/agents/process/process-group.ts";
 import { API_KEY } from "../../verify-agents/model/model-api.ts";
 import { ScriptedModel } from "../../verify-agents/model/scripted-model.ts";
@@ -16,6 +17,7 @@ import { type Figure, progress, report } from "../result.ts";
 import { alternate, compare, forAllSystems, type Lineup, type Sample } from "../whole/compare.ts";
 import { joinSession } from "../whole/echo-load.ts";
 import { type MeasuredGateway, withAndWithoutSandbox } from "../whole/gateway.ts";
+import { registerProject, timeInstallation } from "../whole/project.ts";
 import { generateRepository, registerRepository, WARM_UP_BRANCH } from "../whole/repository.ts";
 import { rounds, size } from "../whole/settings.ts";
 import { BRIEFLY, settle } from "../whole/usage.ts";
@@ -25,6 +27,10 @@ import { BRIEFLY, settle } from "../whole/usage.ts";
  * agent's own command, and through its ACP adapter without a gateway. Prints the result of the row.
  */
 
+/** Folder of the project with dependencies. */
+const PROJECT = String(process.argv[2]);
+/** Runs for every session, because the gateway saves only the result of a plain installation. */
+const UNSAVED_SETUP = "npm ci && echo Installed";
 const FILES = size(5000, 50);
 /** Time between the request to prepare a session and its first task, in ms. */
 const TYPING_MS = size(4000, 0);
@@ -73,7 +79,11 @@ const { entry } = AGENTS.claude((await ScriptedModel.start()).url);
 const figures = await inTemporaryFolder(async (folder) => {
   const [origin, home] = [join(folder, "origin"), join(folder, "home")];
   await Promise.all([generateRepository(origin, FILES), mkdir(home)]);
-  return withAndWithoutSandbox(entry, (gateways) => measure(gateways, origin, home), KEYS);
+  const measureAll = async (gateways: Lineup<MeasuredGateway>) => [
+    ...(await measure(gateways, origin, home)),
+    ...(gateways[0] === undefined ? [] : await measureWithSetup(gateways[0], home)),
+  ];
+  return withAndWithoutSandbox(entry, measureAll, KEYS);
 });
 report({ row: "claude-code", figures });
 process.exit(0);
@@ -115,31 +125,60 @@ async function measure(gateways: Lineup<MeasuredGateway>, origin: string, home: 
   ];
 }
 
+/** Measures sessions on the project with dependencies, whose task takes as long to type as `npm ci` takes to run. */
+async function measureWithSetup(gateway: MeasuredGateway, home: string): Promise<Figure[]> {
+  progress("conversations with a set-up");
+  const [source, installationMs] = [await registerProject(gateway.port, PROJECT), await timeInstallation(PROJECT)];
+  const withSetup = (setupCommand: string, typingMs: number) => async () => {
+    await callRest(gateway.port, "PATCH", `/repositories/${source.repositoryId}`, { setupCommand });
+    return talkToGateway(gateway, source, typingMs);
+  };
+  await talkToGateway(gateway, source);
+  const [command, saved, unsaved, longer] = await alternate(
+    rounds(),
+    [
+      () => talkToCommand(PROJECT, home, 0),
+      withSetup("npm ci", installationMs),
+      withSetup(UNSAVED_SETUP, installationMs),
+      withSetup(UNSAVED_SETUP, installationMs + TYPING_MS),
+    ],
+    (converse) => converse(),
+  );
+  const beside = { name: "`claude -p`", value: command?.first ?? null, maxRatio: 1.5 };
+  return [
+    { name: "with dependencies, after typing for as long as `npm ci` takes", value: saved?.first ?? null, unit: "ms", beside },
+    { name: "the same without a saved set-up", value: unsaved?.first ?? null, unit: "ms", beside },
+    { name: `and after typing for ${TYPING_MS / 1000} s more`, value: longer?.first ?? null, unit: "ms", beside },
+  ];
+}
+
 /** Returns the conversations of a gateway, after a first one, which pays for the mirror and the start of the agent host. */
-async function conversationsOn({ pid, port }: MeasuredGateway, origin: string): Promise<Record<"plain" | "prepared", Conversation>> {
-  const source = await registerRepository(port, origin);
+async function conversationsOn(gateway: MeasuredGateway, origin: string): Promise<Record<"plain" | "prepared", Conversation>> {
+  const source = await registerRepository(gateway.port, origin);
+  await talkToGateway(gateway, { ...source, ref: WARM_UP_BRANCH });
+  return { plain: () => talkToGateway(gateway, source), prepared: () => talkToGateway(gateway, source, TYPING_MS) };
+}
+
+/** @param typingMs time between the request to prepare the session and its first task. Without it, the session is not prepared. */
+async function talkToGateway({ pid, port }: MeasuredGateway, source: SourceReference, typingMs?: number): ReturnType<Conversation> {
   const client = await GatewayClient.connect(port);
-  const firstText = async (sessionId: string, began: number) => {
-    const text = client.event("text_delta").then(({ text }) => timeOfAnswer(text, began));
+  if (typingMs !== undefined) {
+    await callRest(port, "PUT", "/prepared-session", { agentType: "measured", source, prepareSetup: true });
+    await sleep(typingMs);
+  }
+  const began = performance.now();
+  const { sessionId } = await joinSession(client, await client.createSession("measured", source));
+  const firstText = async (since: number) => {
+    const text = client.event("text_delta").then(({ text }) => timeOfAnswer(text, since));
     return (await Promise.all([text, client.runTurn(sessionId, TASK)]))[0];
   };
-  const plain = async (from = source) => {
-    const began = performance.now();
-    const { sessionId } = await joinSession(client, await client.createSession("measured", from));
-    const first = await firstText(sessionId, began);
-    await sleep(READING_MS);
-    const later = await firstText(sessionId, performance.now());
-    await client.request({ type: "delete_session", sessionId });
-    await settle(pid, BRIEFLY);
-    return { first, later };
-  };
-  const prepared = async () => {
-    await callRest(port, "PUT", "/prepared-session", { agentType: "measured", source });
-    await sleep(TYPING_MS);
-    return plain();
-  };
-  await plain({ ...source, ref: WARM_UP_BRANCH });
-  return { plain, prepared };
+  const first = await firstText(began);
+  await sleep(READING_MS);
+  const later = await firstText(performance.now());
+  await client.request({ type: "delete_session", sessionId });
+  client.close();
+  await settle(pid, BRIEFLY);
+  return { first, later };
 }
 
 /**
