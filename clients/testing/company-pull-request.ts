@@ -1,6 +1,6 @@
 import type { Session } from "#sdk";
+import { startGithub } from "../../server/repositories/hosts/github/testing/mock-github-host.ts";
 import { registerRepository, runShell, shellAgents } from "../../server/test/fixtures/git-repository.ts";
-import { startGithub } from "../../server/test/fixtures/mock-github-host.ts";
 import { startTestGateway } from "../../server/test/fixtures/test-gateway.ts";
 
 /** Starts a gateway whose session has an open pull request with `login.js` in the company's repository. */

@@ -1,7 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { Layout } from "../../server/core/storage/data-folder/layout.ts";
-import { SessionBranches } from "../../server/features/repositories/remotes/session-branches.ts";
+import { SessionBranches } from "../../server/repositories/remotes/session-branches.ts";
 import { RELEASED } from "./releases.ts";
 
 test.each([1, 2])("a session keeps the branches that are stored in format %i", async (format) => {

@@ -79,7 +79,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
   },
   {
     reason: "Runs once for a deleted repository, and each member has at most `permissionRules` rows.",
-    statements: ["server/features/repositories/permission-rules/permission-rules.ts: WHERE repository_id = ?"],
+    statements: ["server/repositories/permission-rules/permission-rules.ts: WHERE repository_id = ?"],
   },
   {
     reason: "Stops after a number of prompts, or reads backwards to a recent turn or change.",
@@ -100,8 +100,8 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
   {
     reason: "Ends with its page, and skips only the comparisons of other people's private sessions.",
     statements: [
-      "server/features/comparisons/comparison-store.ts: FROM comparisons WHERE TRUE",
-      "server/features/comparisons/comparison-store.ts: FROM comparisons WHERE state",
+      "server/repositories/comparisons/comparison-store.ts: FROM comparisons WHERE TRUE",
+      "server/repositories/comparisons/comparison-store.ts: FROM comparisons WHERE state",
     ],
   },
   {

@@ -1,10 +1,10 @@
 import { expect, onTestFinished } from "vitest";
 import { CommandProcess } from "../../clients/cli/testing/command-process.ts";
 import type { PullRequestFeedback } from "../../clients/typescript/src/index.ts";
-import type { TestHost } from "../../server/features/repositories/pull-requests/testing/mock-hosts.ts";
-import { startGitea } from "../../server/features/repositories/pull-requests/testing/real-gitea.ts";
+import { startGitea } from "../../server/repositories/hosts/gitea/testing/real-gitea.ts";
+import { startGithub } from "../../server/repositories/hosts/github/testing/mock-github-host.ts";
+import type { TestHost } from "../../server/repositories/pull-requests/testing/mock-hosts.ts";
 import { git } from "../../server/test/fixtures/git-repository.ts";
-import { startGithub } from "../../server/test/fixtures/mock-github-host.ts";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
 import { Rig } from "./rig/rig.ts";
 import { wasSent } from "./rig/scripted-session.ts";

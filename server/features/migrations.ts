@@ -7,6 +7,17 @@ import { QUOTA_TABLES } from "../files/uploads/quota-migration.ts";
 import { UPLOAD_TABLES } from "../files/uploads/uploads-migration.ts";
 import { DIRECTORY_TABLES } from "../identity/people/directory/directory-migration.ts";
 import { UNVERIFIED_EMAIL_COLUMN } from "../identity/people/members/members-migration.ts";
+import { COMPARISON_TABLES } from "../repositories/comparisons/comparisons-migration.ts";
+import { PERMISSION_RULE_TABLE } from "../repositories/permission-rules/permission-rules-migration.ts";
+import { SESSION_PUSHES_TABLE } from "../repositories/remotes/session-pushes-migration.ts";
+import {
+  BRANCH_PATTERN_COLUMN,
+  REPOSITORY_SETUP_COLUMNS,
+  REPOSITORY_TABLES,
+  TRUST_COLUMNS,
+  WORKER_LABELS_COLUMN,
+} from "../repositories/repositories-migration.ts";
+import { REVIEW_TABLE } from "../repositories/reviews/reviews-migration.ts";
 import { ATTEMPT_ACCESS_COLUMNS, VISIBILITY_TABLES } from "../sessions/api/sharing/visibility-migration.ts";
 import { INSTRUCTIONS_COLUMN } from "../sessions/instructions-migration.ts";
 import { MCP_SERVER_TABLES } from "../sessions/mcp/mcp-servers-migration.ts";
@@ -15,22 +26,11 @@ import { RESTRICTIONS_COLUMN } from "../sessions/restrictions-migration.ts";
 import { STATUS_TABLES } from "../sessions/status-migration.ts";
 import { AGENT_TABLES } from "./agents/agents-migration.ts";
 import { AUTOMATION_TABLES } from "./automations/automations-migration.ts";
-import { GITHUB_POST_COLUMN } from "./automations/github/github-posts-migration.ts";
+import { GITHUB_POST_COLUMN } from "./automations/posts/github-posts-migration.ts";
 import { UNATTENDED_WORK_TABLES } from "./automations/unattended-work-migration.ts";
-import { COMPARISON_TABLES } from "./comparisons/comparisons-migration.ts";
 import { PERSONAL_CREDENTIAL_TABLES } from "./credentials/personal-migration.ts";
 import { TRANSFER_TABLES } from "./import-export/transfers-migration.ts";
 import { NOTIFICATION_TABLES } from "./notifications/notifications-migration.ts";
-import { PERMISSION_RULE_TABLE } from "./repositories/permission-rules/permission-rules-migration.ts";
-import { SESSION_PUSHES_TABLE } from "./repositories/remotes/session-pushes-migration.ts";
-import {
-  BRANCH_PATTERN_COLUMN,
-  REPOSITORY_SETUP_COLUMNS,
-  REPOSITORY_TABLES,
-  TRUST_COLUMNS,
-  WORKER_LABELS_COLUMN,
-} from "./repositories/repositories-migration.ts";
-import { REVIEW_TABLE } from "./reviews/reviews-migration.ts";
 import { ROOM_AGENT_TABLES, VISITOR_USE_COLUMN } from "./rooms/agents/room-agents-migration.ts";
 import { TENANT_TABLES } from "./tenants/tenants-migration.ts";
 import { WEBHOOK_TABLES } from "./webhooks/webhooks-migration.ts";

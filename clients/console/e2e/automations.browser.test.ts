@@ -1,7 +1,7 @@
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import type { AutomationPage } from "#sdk";
-import { withGithub } from "../../../server/features/automations/github/testing/posting-gateway.ts";
+import { withGithub } from "../../../server/features/automations/posts/testing/posting-gateway.ts";
 import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";

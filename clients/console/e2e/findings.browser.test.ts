@@ -1,7 +1,7 @@
 import { tmpdir } from "node:os";
 import { expect, test } from "vitest";
 import { AgentCatalogue } from "../../../server/agents/catalogue.ts";
-import { reviewClient, reviewScript, reviewTeam, TRUE_CLAIM } from "../../../server/features/reviews/testing/test-reviews.ts";
+import { reviewClient, reviewScript, reviewTeam, TRUE_CLAIM } from "../../../server/repositories/reviews/testing/test-reviews.ts";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { expectGoodPage } from "./accessibility.ts";

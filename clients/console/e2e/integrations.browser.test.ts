@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { MockSlack } from "../../../server/features/integrations/slack/testing/mock-slack.ts";
-import { MockGithub } from "../../../server/test/fixtures/mock-github.ts";
-import { GITHUB_APP, MockGithubApp } from "../../../server/test/fixtures/mock-github-app.ts";
+import { MockGithub } from "../../../server/repositories/hosts/github/testing/mock-github.ts";
+import { GITHUB_APP, MockGithubApp } from "../../../server/repositories/hosts/github/testing/mock-github-app.ts";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { findings, findingsInBothThemes } from "./accessibility.ts";

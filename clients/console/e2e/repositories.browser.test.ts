@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { GITHUB_TOKEN, MockGithub } from "../../../server/repositories/hosts/github/testing/mock-github.ts";
 import { GitServer } from "../../../server/test/fixtures/git-repository.ts";
-import { GITHUB_TOKEN, MockGithub } from "../../../server/test/fixtures/mock-github.ts";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { findings, findingsInBothThemes } from "./accessibility.ts";

@@ -18,7 +18,7 @@ test("only createSandbox decides that programs run without a sandbox", () => {
     "server/agents/sandbox/network/packet-rules.ts",
     "server/agents/sandbox/runner/spawner.ts",
     // Copies a folder while no program runs in it.
-    "server/features/comparisons/runs/run-workspace.ts",
+    "server/repositories/test-runs/run-workspace.ts",
     // Installs the programs of agents in the gateway's own folder, without their install scripts.
     "server/features/setup/npm.ts",
     "server/sessions/git/git-sandboxes.ts",

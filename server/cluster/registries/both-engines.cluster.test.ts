@@ -6,7 +6,7 @@ import { BY_GATEWAY, eventEntry } from "../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
 import { PRIVATE_AMONG } from "../../core/storage/session-visibility.ts";
 import { openTestStorage } from "../../core/storage/testing/test-storage.ts";
-import { recordPush } from "../../features/repositories/remotes/session-pushes.ts";
+import { recordPush } from "../../repositories/remotes/session-pushes.ts";
 import { newRecord } from "../../sessions/session-record.ts";
 import { insertSession } from "../../sessions/session-store.ts";
 import { seededRandom } from "../../test/fixtures/seeded-random.ts";

@@ -4,7 +4,7 @@ import type { Comparison, Session } from "../../../generated/gateway/types.ts";
 import { eventually } from "../../../scripts/test/eventually.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
 import { SHELL_AGENT } from "../../agents/sandbox/testing/shell-agent-entry.ts";
-import { labelsOf, reviewClient, reviewScript } from "../../features/reviews/testing/test-reviews.ts";
+import { labelsOf, reviewClient, reviewScript } from "../../repositories/reviews/testing/test-reviews.ts";
 import { createRepository, registerRepository } from "../../test/fixtures/git-repository.ts";
 import { useBucketClusters } from "../testing/seaweedfs-cluster.ts";
 import type { ClusterGateway } from "../testing/test-cluster.ts";

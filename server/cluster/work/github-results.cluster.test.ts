@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { Project } from "../../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
-import { withGithub } from "../../features/automations/github/testing/posting-gateway.ts";
+import { withGithub } from "../../features/automations/posts/testing/posting-gateway.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
 import { ADA, PATIENT } from "./testing/two-gateways.ts";
 

@@ -6,7 +6,7 @@ import { MockLinear } from "../../features/integrations/linear/testing/mock-line
 import { threadId } from "../../features/integrations/slack/slack-events.ts";
 import { buttonsOf, isOpenRequest, MockSlack } from "../../features/integrations/slack/testing/mock-slack.ts";
 import { answered, sessionsOf } from "../../features/integrations/slack/testing/slack-gateway.ts";
-import { GITHUB_TOKEN, MockGithub } from "../../test/fixtures/mock-github.ts";
+import { GITHUB_TOKEN, MockGithub } from "../../repositories/hosts/github/testing/mock-github.ts";
 import type { ClusterGateway } from "../testing/test-cluster.ts";
 import { ADA, ask, PATIENT, startTwoGateways } from "./testing/two-gateways.ts";
 

@@ -1,6 +1,6 @@
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { AutomationReport, GithubResults } from "../../../generated/gateway/types.ts";
-import { githubRule } from "./github/github-answer.ts";
+import { githubRule } from "./posts/github-answer.ts";
 import { renderTemplate, type TemplateData } from "./template.ts";
 
 /** Answer by which agents say that there is nothing to report. */

@@ -17,7 +17,7 @@ import type {
   RunStatus,
   SettingValues,
 } from "../../../generated/gateway/types.ts";
-import type { StoredPost } from "./github/stored-post.ts";
+import type { StoredPost } from "./posts/stored-post.ts";
 
 /** Prompt, triggers, policies and limits of an automation. */
 export interface Definition {

@@ -1,7 +1,7 @@
 import type { EncryptedColumn, Module, ModuleContext } from "../../core/modules/module.ts";
 import type { People } from "../../identity/people/people-module.ts";
+import type { RepositoryRegistry } from "../../repositories/registration.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
-import type { RepositoryRegistry } from "../repositories/registration.ts";
 import type { Settings } from "../settings/settings-module.ts";
 import { AutomationRunsOperations } from "./automation-runs-operations.ts";
 import { AutomationStore } from "./automation-store.ts";

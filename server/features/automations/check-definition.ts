@@ -5,13 +5,13 @@ import { GatewayError, invalidField } from "../../core/request/gateway-error.ts"
 import { checkFields, checkSettingFields } from "../../core/request/known-fields.ts";
 import { found } from "../../core/request/resource.ts";
 import { HostRules } from "../../core/security/host-rules.ts";
+import type { RepositoryStore } from "../../repositories/remotes/repository-store.ts";
 import { checkEntryTypes } from "../audit/entry-types.ts";
-import type { RepositoryStore } from "../repositories/remotes/repository-store.ts";
 import { SESSION_RETENTION } from "../settings/values/known-settings.ts";
 import type { Definition } from "./automation.ts";
 import { automationAgents, type CostLimitChecks } from "./check-cost-limit.ts";
-import { checkGithubResults } from "./github/check-github.ts";
 import { hasAgentOfAutomation } from "./policy.ts";
+import { checkGithubResults } from "./posts/check-github.ts";
 import { cronSchedule, isTimeZone } from "./triggers/cron-schedule.ts";
 
 const STEP_REFERENCE = /\{\{\s*steps\.([\w-]+)/g;

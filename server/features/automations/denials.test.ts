@@ -5,7 +5,7 @@ import { expectNeedsMember, memberWithout, outcomeOf, pass, stub } from "../../c
 import type { Statement } from "../../core/storage/requests.ts";
 import { openTestSessions } from "../../sessions/testing/test-sessions.ts";
 import { AccessTenant, type ApiRequest } from "../../test/fixtures/access-tenant.ts";
-import { postJob } from "./github/post-job.ts";
+import { postJob } from "./posts/post-job.ts";
 import { runJob, WITHOUT_OWNER } from "./run-job.ts";
 import { RemoteTurns } from "./turns/agent-turns.ts";
 

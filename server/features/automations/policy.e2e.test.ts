@@ -1,9 +1,9 @@
 import { expect } from "vitest";
 import type { Automation, Project, RecordedRun } from "../../../generated/gateway/types.ts";
 import { testWith } from "../../../scripts/test/needs.ts";
+import { startClones } from "../../repositories/clones/testing/test-clones.ts";
 import { GitServer, git, registerRepository } from "../../test/fixtures/git-repository.ts";
 import type { TestGateway } from "../../test/fixtures/test-gateway.ts";
-import { startClones } from "../repositories/clones/testing/test-clones.ts";
 
 const test = testWith("bwrap");
 

@@ -2,8 +2,8 @@ import type { Automation, AutomationStep, RecordedRun, RecordedStep } from "../.
 import { omitNull } from "../../core/util/objects.ts";
 import { isoTime } from "../../core/util/text.ts";
 import type { StoredAutomation, StoredRun } from "./automation.ts";
-import { toPost } from "./github/stored-post.ts";
 import { effectivePolicy, statedPolicy } from "./policy.ts";
+import { toPost } from "./posts/stored-post.ts";
 import { obstacleToRepeat } from "./repeat-run.ts";
 import { type StoredStep, stepsBefore } from "./steps/stored-step.ts";
 

@@ -2,7 +2,7 @@ import { mkdir } from "node:fs/promises";
 import { expect, test } from "vitest";
 import type { ScriptedTurn } from "../../agents/testing/scripted-agents.ts";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
-import { FailedPushes } from "../repositories/remotes/session-pushes.ts";
+import { FailedPushes } from "../../repositories/remotes/session-pushes.ts";
 import { AutomatedGateway } from "./testing/automated-gateway.ts";
 
 /** Narrates, uses a tool, and answers. */

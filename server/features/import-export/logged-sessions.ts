@@ -1,12 +1,12 @@
 import type { SessionSource } from "../../../generated/gateway/types.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import { knownAgentOf } from "../../agents/known-agents.ts";
+import { isGitReference } from "../../repositories/clones/source-finder.ts";
+import { orElse } from "../../repositories/failures.ts";
+import type { RepositoryFields } from "../../repositories/remotes/repository-store.ts";
 import { takesPersonalCredentials } from "../../sessions/credential-scope.ts";
 import { sessionBranch } from "../../sessions/git/session-branch.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
-import { isGitReference } from "../repositories/clones/source-finder.ts";
-import { orElse } from "../repositories/failures.ts";
-import type { RepositoryFields } from "../repositories/remotes/repository-store.ts";
 import { recordIn } from "./archive/conversations/conversation.ts";
 import type { Checkout, LogOrigin, ReadSession } from "./archive/session-source.ts";
 import { NOT_CLONED } from "./imported-checkpoints.ts";

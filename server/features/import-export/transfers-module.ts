@@ -1,10 +1,10 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import type { Uploads } from "../../files/uploads/uploads.ts";
 import type { People } from "../../identity/people/people-module.ts";
+import type { RepositoryRegistry } from "../../repositories/registration.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { SessionRepositories } from "../../sessions/session-repositories.ts";
 import type { Automations } from "../automations/automations.ts";
-import type { RepositoryRegistry } from "../repositories/registration.ts";
 import type { RoomDirectory } from "../rooms/room-directory.ts";
 import { RoomTransfer } from "../rooms/room-transfer.ts";
 import type { Settings } from "../settings/settings-module.ts";

@@ -1,10 +1,10 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
+import type { Connection, HookAnswer, Integration, ReceivedRequest } from "../../core/modules/integration.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { OwnedElsewhereError, type Peer, Unreachable } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
-import type { Connection, HookAnswer, Integration, ReceivedRequest } from "./integration.ts";
 import type { IntegrationStore } from "./integration-store.ts";
 
 export interface ConnectionHoldersOptions extends Pick<ModuleContext, "gate" | "gateways" | "logger"> {

@@ -1,11 +1,11 @@
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
+import type { Connection, IntegrationSettings } from "../../core/modules/integration.ts";
 import type { SealedSecrets } from "../../core/security/sealed-secrets.ts";
 import { type Columns, fromRows, group, json } from "../../core/storage/columns.ts";
 import { type Actor, journalEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { transactAsMember } from "../../identity/people/members/holdings.ts";
-import type { Connection, IntegrationSettings } from "./integration.ts";
 
 declare module "../../core/storage/change-notifications.ts" {
   interface ChangeNotifications {

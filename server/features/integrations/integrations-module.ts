@@ -1,7 +1,7 @@
 import type { EncryptedColumn, Module, ModuleContext } from "../../core/modules/module.ts";
-import { GithubIntegration } from "./github/github-integration.ts";
-import { GithubJournal } from "./github/github-journal.ts";
-import { GithubOperations } from "./github/github-operations.ts";
+import { GithubIntegration } from "../../repositories/hosts/github/github-integration.ts";
+import { GithubJournal } from "../../repositories/hosts/github/github-journal.ts";
+import { GithubOperations } from "../../repositories/hosts/github/github-operations.ts";
 import { IntegrationStore, rejectStrangers } from "./integration-store.ts";
 import { IntegrationsOperations } from "./integrations-operations.ts";
 import { IntegrationsService } from "./integrations-service.ts";

@@ -1,4 +1,5 @@
 import type { NewIntegration } from "../../../generated/gateway/types.ts";
+import type { Connection, HookAnswer, Integration, ReceivedRequest, SecretName } from "../../core/modules/integration.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
@@ -7,7 +8,6 @@ import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { type Queue, SerialQueue } from "../../core/util/queues.ts";
 import { ConnectionHolders } from "./connection-holders.ts";
-import type { Connection, HookAnswer, Integration, ReceivedRequest, SecretName } from "./integration.ts";
 import type { IntegrationStore, StoredConnection } from "./integration-store.ts";
 
 export interface IntegrationsServiceOptions extends Pick<ModuleContext, "gate" | "gateways" | "logger" | "now"> {

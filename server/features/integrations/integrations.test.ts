@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { Integration, ProblemDetails } from "../../../generated/gateway/types.ts";
 import { modelValidator } from "../../../spec/test/reference-validators.ts";
-import { GITHUB_TOKEN, MockGithub } from "../../test/fixtures/mock-github.ts";
+import { GITHUB_TOKEN, MockGithub } from "../../repositories/hosts/github/testing/mock-github.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
 

@@ -21,8 +21,8 @@ import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import { syncDisk } from "../../core/util/durable-files.ts";
 import { namesIn, nullIfAbsent } from "../../core/util/files.ts";
 import { parsedRecord } from "../../core/util/json.ts";
+import { runCommand } from "../../repositories/setup/run-command.ts";
 import type { StartingSession } from "../../sessions/agent/launch-settings.ts";
-import { runCommand } from "../repositories/clones/run-command.ts";
 import { commandFileOf, type NpxCall, parseNpxCall } from "./npx-call.ts";
 
 /** Interval at which a package without an exact version is updated, in ms. */

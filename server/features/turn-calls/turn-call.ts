@@ -12,8 +12,8 @@ import { readTurnReport, type TurnReport } from "../../sessions/history/turn-rep
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import { isOpenTurn } from "../../sessions/runtime/stop-turns.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
-import { errorMessage, type OutputChecker } from "./output/output-checker.ts";
-import { correctionPrompt } from "./output/prompts.ts";
+import { errorMessage, type OutputChecker } from "../../sessions/structured-output/output-checker.ts";
+import { correctionPrompt } from "../../sessions/structured-output/prompts.ts";
 import { addCallJob, type StoredCall } from "./stored-call.ts";
 import { turnResult } from "./turn-result.ts";
 

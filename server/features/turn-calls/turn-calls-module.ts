@@ -4,8 +4,8 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import type { People } from "../../identity/people/people-module.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
+import { OutputChecker } from "../../sessions/structured-output/output-checker.ts";
 import { callJob } from "./call-job.ts";
-import { OutputChecker } from "./output/output-checker.ts";
 import { TurnsOperations } from "./turns-operations.ts";
 
 interface Needs {

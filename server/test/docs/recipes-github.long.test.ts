@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { testWith } from "../../../scripts/test/needs.ts";
 import { type Reply, startModelEndpoint } from "../../agents/model/testing/model-endpoint.ts";
-import { PATIENT, withGithub } from "../../features/automations/github/testing/posting-gateway.ts";
+import { PATIENT, withGithub } from "../../features/automations/posts/testing/posting-gateway.ts";
+import { GITHUB_TOKEN } from "../../repositories/hosts/github/testing/mock-github.ts";
 import { GatewayProcess } from "../fixtures/gateway-process.ts";
-import { GITHUB_TOKEN } from "../fixtures/mock-github.ts";
 import { temporaryFolder } from "../fixtures/temporary-folder.ts";
 import { Page } from "./page.ts";
 

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import type { InboxPage, RecordedRun } from "../../../generated/gateway/types.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
 import { startEndpoint } from "../../agents/model/testing/start-endpoint.ts";
-import { withGithub } from "../../features/automations/github/testing/posting-gateway.ts";
+import { withGithub } from "../../features/automations/posts/testing/posting-gateway.ts";
 import { commitFiles, GitServer, git } from "../fixtures/git-repository.ts";
 import { startMailServer } from "../fixtures/mail-server.ts";
 import { temporaryFolder } from "../fixtures/temporary-folder.ts";

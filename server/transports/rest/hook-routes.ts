@@ -1,8 +1,8 @@
 import type { FastifyInstance } from "fastify";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
+import type { Integration } from "../../core/modules/integration.ts";
 import type { TenantGate } from "../../core/platform/tenant-gate.ts";
 import type { WebhookReceiver } from "../../features/automations/triggers/webhook-receiver.ts";
-import type { Integration } from "../../features/integrations/integration.ts";
 import type { IntegrationsService } from "../../features/integrations/integrations-service.ts";
 import { unknownPathError } from "../http/send-problem.ts";
 

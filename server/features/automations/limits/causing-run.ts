@@ -2,7 +2,7 @@ import type { NotificationKind } from "../../../../generated/gateway/types.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import { isRecord } from "../../../core/util/objects.ts";
 import { notificationReason } from "../../notifications/channels/message.ts";
-import { findPostingRun, findPushingRun } from "../github/own-work.ts";
+import { findPostingRun, findPushingRun } from "../posts/own-work.ts";
 
 /** Fields in which chats send the text of a message. */
 const TEXT_FIELDS = ["text", "content", "body", "message", "msg"] as const;

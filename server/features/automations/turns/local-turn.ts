@@ -5,6 +5,7 @@ import { Call } from "../../../core/request/call.ts";
 import type { Member } from "../../../core/request/membership.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
+import { readFailedPush } from "../../../repositories/remotes/session-pushes.ts";
 import { currentSettings } from "../../../sessions/agent/settings/chosen-settings.ts";
 import { type MemberCallParts, requireWriter } from "../../../sessions/api/background/member-call.ts";
 import type { RequestPolicy } from "../../../sessions/api/background/request-policy.ts";
@@ -16,7 +17,6 @@ import { readLastMessage } from "../../../sessions/history/turn-report.ts";
 import type { Subscriber } from "../../../sessions/log/broadcaster.ts";
 import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
-import { readFailedPush } from "../../repositories/remotes/session-pushes.ts";
 
 export type LocalTurnOptions = SupervisorParts & Pick<MemberCallParts, "members" | "logger">;
 

@@ -1,8 +1,8 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { canonicalId, requirePermission } from "../../../core/request/authorize.ts";
 import { isoTime } from "../../../core/util/text.ts";
-import { checkSettings, isAt, newSettings, presentCloneSettings } from "../../repositories/registration.ts";
-import type { RepositoryFields } from "../../repositories/remotes/repository-store.ts";
+import { checkSettings, isAt, newSettings, presentCloneSettings } from "../../../repositories/registration.ts";
+import type { RepositoryFields } from "../../../repositories/remotes/repository-store.ts";
 import { listEntry } from "../archive/archive-format.ts";
 import { TransferError } from "../transfer-error.ts";
 import { type ArchivePart, timeIn } from "./archive-part.ts";

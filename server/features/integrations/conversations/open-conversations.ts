@@ -1,5 +1,6 @@
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
 import type { Catalogues } from "../../../agents/catalogue.ts";
+import type { IntegrationSettings } from "../../../core/modules/integration.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
 import type { BackgroundSessions } from "../../../sessions/api/background/background-sessions.ts";
@@ -8,7 +9,6 @@ import type { OwnerCalls } from "../../../sessions/directory/owner-calls.ts";
 import type { Broadcaster } from "../../../sessions/log/broadcaster.ts";
 import type { ConfigStore } from "../../settings/config-store.ts";
 import { projectDefaults } from "../../settings/projects/project-defaults.ts";
-import type { IntegrationSettings } from "../integration.ts";
 import type { IntegrationsService } from "../integrations-service.ts";
 import { type Channel, RejectedError } from "./channel.ts";
 import { ConversationStore } from "./conversation-store.ts";

@@ -1,4 +1,5 @@
 import type { Catalogues } from "../../../agents/catalogue.ts";
+import type { IntegrationSettings } from "../../../core/modules/integration.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { addFact, replaceFact } from "../../../core/platform/gateway-facts.ts";
 import { requirePermission } from "../../../core/request/authorize.ts";
@@ -6,7 +7,6 @@ import { GatewayError, invalidField } from "../../../core/request/gateway-error.
 import type { Membership } from "../../../core/request/membership.ts";
 import { neededToGrant } from "../../../core/request/role-grant.ts";
 import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
-import type { IntegrationSettings } from "../integration.ts";
 
 export interface SettingsCheckOptions extends Pick<ModuleContext, "storage" | "platform"> {
   readonly catalogues: Catalogues;

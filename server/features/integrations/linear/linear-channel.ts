@@ -1,10 +1,10 @@
 import { hash } from "node:crypto";
 import { markdownWithoutMentions } from "../../../core/markdown/without-mentions.ts";
+import type { IntegrationSettings } from "../../../core/modules/integration.ts";
 import { fenced } from "../../../core/util/escaping.ts";
 import { type Channel, type Person, type PostContext, RejectedError, type ThreadHistory } from "../conversations/channel.ts";
 import type { Post } from "../conversations/post.ts";
 import type { Progress } from "../conversations/thread-posts.ts";
-import type { IntegrationSettings } from "../integration.ts";
 import type { LinearApi } from "./linear-api.ts";
 import type { LinearFiles } from "./linear-files.ts";
 import { isClosed, NOBODY } from "./linear-issue.ts";

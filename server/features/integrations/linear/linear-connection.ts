@@ -1,10 +1,10 @@
 import { setTimeout as delay } from "node:timers/promises";
+import type { Connection } from "../../../core/modules/integration.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
 import { RejectedError } from "../conversations/channel.ts";
 import { ConversationStore } from "../conversations/conversation-store.ts";
 import type { Conversations } from "../conversations/conversations.ts";
 import { type ConversationParts, openConversations, reportCall } from "../conversations/open-conversations.ts";
-import type { Connection } from "../integration.ts";
 import { LinearApi, type LinearData } from "./linear-api.ts";
 import { LinearChannel } from "./linear-channel.ts";
 import { LinearFiles } from "./linear-files.ts";

@@ -1,9 +1,9 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { WebSocket } from "ws";
+import type { Connection } from "../../../core/modules/integration.ts";
 import { isRecord } from "../../../core/util/objects.ts";
 import type { Conversations } from "../conversations/conversations.ts";
 import { type ConversationParts, openConversations, reportCall } from "../conversations/open-conversations.ts";
-import type { Connection } from "../integration.ts";
 import { SlackApi, SlackFiles } from "./slack-api.ts";
 import { toClick, toIncomingMessage } from "./slack-events.ts";
 import { isForBot, type SlackBot } from "./slack-workspace.ts";

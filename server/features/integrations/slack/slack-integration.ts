@@ -1,3 +1,4 @@
+import type { Connection, Integration, ReceivedRequest } from "../../../core/modules/integration.ts";
 import { invalidField } from "../../../core/request/gateway-error.ts";
 import type { Membership } from "../../../core/request/membership.ts";
 import { restrictedFetch } from "../../../core/security/restricted-fetch.ts";
@@ -9,7 +10,6 @@ import type { ConversationParts } from "../conversations/open-conversations.ts";
 import { unansweredCheck } from "../conversations/service-api.ts";
 import type { SettingsCheck } from "../conversations/settings-check.ts";
 import { TenantConnections } from "../conversations/tenant-connections.ts";
-import type { Connection, Integration, ReceivedRequest } from "../integration.ts";
 import { SlackApi, SlackError } from "./slack-api.ts";
 import { botOf, SLACK, SLACK_URL, SlackConnection } from "./slack-connection.ts";
 

@@ -1,0 +1,38 @@
+import type { UnfinishedOperation } from "../../../generated/gateway/types.ts";
+import { MAX_NAMED_PATHS } from "../../sessions/changes/store-queries.ts";
+
+/* Texts of the turns that hand an update to the agent. They quote names, which other people choose. All functions are pure. */
+
+const KEEP_BOTH =
+  "Keep the intent of both sides, and check that the result works. Do not push. Do not abort, which can lose uncommitted changes.";
+
+/** Asks the agent to complete an operation. */
+export function resolvePrompt(kind: UnfinishedOperation["kind"], conflicts: readonly string[], message?: string): string {
+  const commit = message === undefined ? "`git commit --no-edit`" : `a commit with the message ${JSON.stringify(message.trim())}`;
+  const steps = {
+    uncommitted:
+      "The uncommitted changes conflict with new commits. Resolve the conflicts, and unstage the files with `git reset`. Do not commit.",
+    merge: `A merge has stopped. Resolve the conflicts, stage only these files, and complete it with ${commit}.`,
+  };
+  const other = `A ${kind} has stopped. Resolve the conflicts, stage the files, and run \`git -c core.editor=true ${kind} --continue\` until it is complete.`;
+  const task = kind === "merge" || kind === "uncommitted" ? steps[kind] : other;
+  return `${task} If you cannot run git, only edit the files. ${KEEP_BOTH}${listOf(conflicts)}`;
+}
+
+/** Asks the agent to do an update that the gateway cannot do. @param command of git, without `git` */
+export function updatePrompt(branch: string, command: string, conflicts: readonly string[]): string {
+  const task = `Bring the new commits of ${JSON.stringify(branch)} into this branch with \`git ${command}\`, and resolve the conflicts.`;
+  const care = "Uncommitted changes must stay uncommitted. Lose no untracked or ignored file: first set aside those that are in the way.";
+  return `${task} ${care} ${KEEP_BOTH}${listOf(conflicts)}`;
+}
+
+/** Asks the agent to run the commands that download what an update lacks. */
+export function downloadPrompt(commands: readonly string[]): string {
+  return `The update of this branch needs further downloads. Run ${commands.map((command) => `\`${command}\``).join(" and ")}.`;
+}
+
+function listOf(paths: readonly string[]): string {
+  const lines = paths.slice(0, MAX_NAMED_PATHS).map((path) => `\n- ${JSON.stringify(path)}`);
+  if (paths.length > MAX_NAMED_PATHS) lines.push("\n- and more, which `git status` lists");
+  return lines.length === 0 ? "" : `\n${lines.join("")}`;
+}

@@ -1,0 +1,100 @@
+import { join } from "node:path";
+import type { UnfinishedOperation } from "../../../generated/gateway/types.ts";
+import { replaceFile } from "../../core/util/durable-files.ts";
+import { readIfExists } from "../../core/util/files.ts";
+import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
+import { MAX_NAMED_PATHS } from "../../sessions/changes/store-queries.ts";
+import { changedPaths } from "../../sessions/changes/tree-diff.ts";
+import { type Checkpoint, EMPTY_TREE } from "../../sessions/git/checkpoint.ts";
+import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
+import { splitRecords } from "../../sessions/git/git.ts";
+import { OPERATIONS } from "../git-commands.ts";
+import { resolvePrompt } from "./prompts.ts";
+
+/** The last update that has left conflicts. */
+interface StoppedUpdate {
+  /** IDs of the checkpoints around it. */
+  readonly before: string;
+  readonly after: string;
+  /** Message of its merge commit. */
+  readonly message: string;
+}
+
+/** A `StoppedUpdate` that is still unfinished. */
+interface OwnUpdate {
+  readonly before: Checkpoint;
+  readonly after: Checkpoint;
+  readonly message: string;
+  /** The files that it has left unmerged. */
+  readonly conflicts: ReadonlySet<string>;
+}
+
+/** An operation that has stopped in a workspace. */
+export interface Unfinished {
+  readonly view: UnfinishedOperation;
+  /** All unmerged files. */
+  readonly conflicts: readonly string[];
+  /** The conflicting files that still have conflict markers. */
+  readonly marked: readonly string[];
+  /** Set if the gateway has begun it. */
+  readonly own: OwnUpdate | null;
+}
+
+/** File of a store with its `StoppedUpdate`. */
+const RECORD = "update.json";
+const MARKER = "^(<{7}|>{7}) ";
+
+/** Records an update that leaves conflicts, so that it can be continued and aborted. */
+export function recordStopped(store: CheckpointStore, update: StoppedUpdate): Promise<void> {
+  return replaceFile(join(store.path, RECORD), JSON.stringify(update));
+}
+
+/** Returns the operation that has stopped in a workspace; null if there is none. Runs no git in it. */
+export async function findUnfinished(store: CheckpointStore, workspace: string, checkpoint: Checkpoint): Promise<Unfinished | null> {
+  const kind = await kindOf(workspace, checkpoint);
+  if (kind === null) return null;
+  const conflicts = await unmergedPaths(store, checkpoint);
+  const own = kind === "merge" || kind === "uncommitted" ? await ownUpdate(store, checkpoint) : null;
+  const marked = await markedPaths(store, checkpoint.tree, conflicts);
+  const view = {
+    kind,
+    conflicts: conflicts.slice(0, MAX_NAMED_PATHS),
+    hasMarkers: marked.length > 0,
+    canAbort: own !== null || kind !== "uncommitted",
+    prompt: resolvePrompt(kind, conflicts, own?.message),
+  };
+  return { view, conflicts, marked, own };
+}
+
+async function kindOf(workspace: string, { merging, conflicts }: Checkpoint): Promise<UnfinishedOperation["kind"] | null> {
+  for (const [entry, kind] of Object.entries(OPERATIONS)) if ((await statWorkspaceEntry(workspace, `.git/${entry}`)) !== null) return kind;
+  if (merging !== undefined) return "merge";
+  return conflicts === undefined ? null : "uncommitted";
+}
+
+async function unmergedPaths({ git }: CheckpointStore, { conflicts }: Checkpoint): Promise<string[]> {
+  const entries = conflicts === undefined ? [] : await git.records(["ls-tree", "-r", "-z", "--name-only", conflicts]);
+  return [...new Set(entries.map((entry) => entry.slice("1/".length)))].sort();
+}
+
+async function markedPaths({ git }: CheckpointStore, tree: string, paths: readonly string[]): Promise<string[]> {
+  const marked: string[] = [];
+  for (let at = 0; at < paths.length; at += MAX_NAMED_PATHS) {
+    const some = paths.slice(at, at + MAX_NAMED_PATHS);
+    const { output } = await git.run(["--literal-pathspecs", "grep", "-l", "-z", "-E", MARKER, tree, "--", ...some]);
+    marked.push(...splitRecords(output).map((entry) => entry.slice(`${tree}:`.length)));
+  }
+  return marked;
+}
+
+async function ownUpdate(store: CheckpointStore, { head, branch, merging, conflicts = EMPTY_TREE }: Checkpoint): Promise<OwnUpdate | null> {
+  const text = await readIfExists(join(store.path, RECORD));
+  if (text === null) return null;
+  const stopped = JSON.parse(text) as StoppedUpdate;
+  const [before, after] = await Promise.all([store.read(stopped.before), store.read(stopped.after)]);
+  if (before === null || after?.head !== head || after.branch !== branch || String(after.merging) !== String(merging)) return null;
+  // A later operation, such as `git stash pop`, can leave other conflicts in the same files.
+  const stages = await changedPaths(store.git, after.conflicts ?? EMPTY_TREE, conflicts);
+  if (stages.some((stage) => stage.after !== null)) return null;
+  return { before, after, message: stopped.message, conflicts: new Set(await unmergedPaths(store, after)) };
+}

@@ -1,0 +1,111 @@
+import { realpath } from "node:fs/promises";
+import { join, resolve } from "node:path";
+import { removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
+import { isWithin, withFolder } from "../../files/workspace/workspace-path.ts";
+import { GitError, gitFailure } from "../../sessions/git/git.ts";
+import { folderGit } from "../folders/folder-git.ts";
+import type { Author } from "../folders/user-git.ts";
+import { urlAtServer } from "../git-address.ts";
+import { configEntries, textOrNull } from "../git-commands.ts";
+import { type CloneTarget, copyFromFolder, gitIn, isProxied } from "./clone.ts";
+import { addSections } from "./clone-config.ts";
+import { addLargeFiles } from "./large-files.ts";
+
+interface Submodule {
+  readonly path: string;
+  readonly commit: string;
+  /** Null if `.gitmodules` has none. */
+  readonly url: string | null;
+}
+
+/** Maximum depth of submodules within submodules. A repository can contain itself. */
+const MAX_DEPTH = 5;
+
+/**
+ * Checks out the recorded commit of each submodule, without its history: from the user's folder, or from the repository's server.
+ *
+ * @param prefix path of this repository in the workspace
+ * @returns sentences about the submodules that stay empty
+ */
+export async function addSubmodules(place: CloneTarget, author: Author, prefix = "", depth = 1): Promise<string[]> {
+  if (!(await statWorkspaceEntry(place.root, ".gitmodules"))?.isFile()) return [];
+  const notes: string[] = [];
+  for (const submodule of await submodulesOf(place)) {
+    const { path } = submodule;
+    if ((await statWorkspaceEntry(place.root, `${path}/.git`)) !== null) continue;
+    if ((await withFolder(place.root, path, { createsFolders: true }, async (_folder, real) => real)) !== path) continue;
+    try {
+      if (depth > MAX_DEPTH) throw new GitError(`It is nested more than ${MAX_DEPTH} levels deep.`);
+      const inner = await checkOut(place, submodule, author);
+      notes.push(...(await addLargeFiles(inner)), ...(await addSubmodules(inner, author, `${prefix}${path}/`, depth + 1)));
+    } catch (error) {
+      if (!(error instanceof GitError)) throw error;
+      await removeTreeInside(place.root, `${path}/.git`);
+      notes.push(`The submodule ${prefix}${path} is empty. ${error.message}`);
+    }
+  }
+  return notes;
+}
+
+async function submodulesOf(place: CloneTarget): Promise<Submodule[]> {
+  const [git, { signal }] = [gitIn(place), place];
+  const links = (await git.records(["ls-files", "--stage", "-z"], { signal })).filter((line) => line.startsWith("160000 "));
+  // Resolves relative URLs. It fails for a submodule without a URL, which only matters for that one.
+  for (const line of links) await git.run(["--literal-pathspecs", "submodule", "--quiet", "init", "--", pathOf(line)], { signal });
+  const paths = await configEntries(git, ["--file=.gitmodules", "--get-regexp", String.raw`^submodule\..*\.path$`], signal);
+  const urls = new Map(await configEntries(git, ["--local", "--get-regexp", String.raw`^submodule\..*\.url$`], signal));
+  return links.map((line) => {
+    const [key = ""] = paths.find(([, path]) => path === pathOf(line)) ?? [];
+    return { path: pathOf(line), commit: line.split(" ")[1] ?? "", url: urls.get(key.replace(/path$/, "url")) ?? null };
+  });
+}
+
+function pathOf(indexLine: string): string {
+  return indexLine.slice(indexLine.indexOf("\t") + 1);
+}
+
+async function checkOut(outer: CloneTarget, { path, commit, url: named }: Submodule, author: Author): Promise<CloneTarget> {
+  const url = outer.url === null || named === null ? named : (urlAtServer(outer.url, named) ?? named);
+  const folder = outer.folder === null ? null : await folderOf(outer.folder, path);
+  if (folder === null && (url === null || !(await isProxied(outer, url)))) {
+    throw new GitError("It is not on the server of the repository. The agent or the set-up command can run git submodule update.");
+  }
+  const place = { ...outer, root: join(outer.root, path), folder, url, remote: undefined };
+  const [git, { root, signal }] = [gitIn(place), place];
+  await git.bytes(["init", "--quiet", "--template="], { signal });
+  const remote = url === null ? {} : { 'remote "origin"': { url, fetch: "+refs/heads/*:refs/remotes/origin/*" } };
+  await addSections(root, { user: { ...author }, ...remote });
+  if (folder === null) await fetchCommit(place, commit);
+  else {
+    await writeWorkspaceFile(root, ".git/shallow", `${commit}\n`);
+    await copyFromFolder(folder, place, ["--no-walk", commit]);
+  }
+  await git.bytes(["checkout", "--quiet", "--force", "--detach", commit], { signal });
+  return place;
+}
+
+/** @throws GitError with the remedy if the gateway has no access */
+async function fetchCommit(place: CloneTarget, commit: string): Promise<void> {
+  const { url, proxyPort, signal } = place;
+  const { exitCode, lines } = await gitIn(place).run(["fetch", "--quiet", "--depth=1", "--no-tags", "origin", commit], { signal });
+  if (exitCode === 0) return;
+  if (lines.some((line) => /returned error: 403$|^fatal: repository .* not found$/.test(line))) {
+    throw new GitError(`The gateway cannot read ${url}. Register it with a credential, then fork the session or start a new one.`);
+  }
+  const reasons = lines.filter((line) => !line.includes(`:${proxyPort}/git/`));
+  throw new GitError(gitFailure(`Its commit cannot be fetched from ${url}.`, reasons));
+}
+
+/** Returns the folder of a submodule that the user has checked out. Its repository must be part of the outer one. @throws GitError */
+async function folderOf(outer: string, path: string): Promise<string> {
+  const folder = join(outer, path);
+  const gitFolder = async (of: string) => {
+    const found = await textOrNull(folderGit(of), ["rev-parse", "--git-common-dir"]);
+    return found === null ? null : realpath(resolve(of, found));
+  };
+  const [own, outers] = (await statWorkspaceEntry(outer, `${path}/.git`)) === null ? [] : await Promise.all([folder, outer].map(gitFolder));
+  if (own == null || outers == null || own === outers || !(isWithin(outers, own) || isWithin(outer, own))) {
+    throw new GitError("It is not checked out in the folder: run git submodule update --init there.");
+  }
+  return folder;
+}

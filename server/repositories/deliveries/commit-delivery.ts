@@ -1,0 +1,97 @@
+import { resolve } from "node:path";
+import type { DeliveryReceipt, NewDelivery } from "../../../generated/gateway/types.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import type { Queue } from "../../core/util/queues.ts";
+import { CheckpointHistory } from "../../sessions/changes/checkpoint-history.ts";
+import { isSessionCommit, resolveRevisions } from "../../sessions/changes/store-queries.ts";
+import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
+import type { Checkpoints } from "../../sessions/git/checkpoints.ts";
+import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
+import type { SessionCall } from "../../sessions/session-call.ts";
+import type { Author } from "../folders/user-git.ts";
+import type { BranchNames } from "../remotes/branch-names.ts";
+import { deliverApply } from "./deliver-apply.ts";
+import { deliverBranch } from "./deliver-branch.ts";
+import { deliverMerge } from "./deliver-merge.ts";
+import type { SessionConventions } from "./git-conventions.ts";
+import { type Staging, withStaging } from "./staging.ts";
+
+/** The folder that gets the work of a session. */
+export interface Destination {
+  readonly folder: string;
+  /** Author of a merge commit. */
+  readonly author: Author;
+  /** Null unless the folder is that of the gateway's own user. */
+  readonly conventions: SessionConventions | null;
+}
+
+/** Number of earlier deliveries by `apply` that the files of a folder are compared with. */
+const MAX_APPLIED = 10;
+
+/** Brings the work of sessions into folders, one delivery to a folder at a time. Reads commits only from the session's store. */
+export class CommitDelivery {
+  readonly #storage: Storage;
+  readonly #checkpoints: Checkpoints;
+  readonly #history: CheckpointHistory;
+  readonly #queue: Queue;
+  readonly #names: BranchNames;
+
+  /** @param queue orders the deliveries to a folder on all gateways */
+  constructor(storage: Storage, checkpoints: Checkpoints, queue: Queue, names: BranchNames) {
+    this.#names = names;
+    this.#queue = queue;
+    this.#storage = storage;
+    this.#checkpoints = checkpoints;
+    this.#history = new CheckpointHistory(storage);
+  }
+
+  /** Appends `commit.delivered`. @throws GatewayError NOT_FOUND, CONFLICT, INVALID_STATE; GitError */
+  async deliver(request: NewDelivery, destination: Destination, call: SessionCall): Promise<DeliveryReceipt> {
+    const { how = "branch", replaces } = request;
+    let { commit } = request;
+    const { folder, author, conventions } = destination;
+    const { session } = call;
+    const { tenantId, userId } = call.membership;
+    const store = await this.#checkpoints.storeOf(tenantId, session.record);
+    if (!(await isSessionCommit(store, commit))) {
+      if ((await store.read(commit)) === null) throw new GatewayError("NOT_FOUND", `The session has no commit ${commit}.`);
+      if (how !== "apply") throw new GatewayError("INVALID_STATE", "A checkpoint can only be applied. Commit the files first.");
+    }
+    const run = async (staging: Staging): Promise<Omit<DeliveryReceipt, "how"> & { isChanged: boolean }> => {
+      if (how === "merge") return deliverMerge(staging, await this.#names.follow(tenantId, session), commit, conventions);
+      if (how === "apply")
+        return { isChanged: await deliverApply(staging, { bases: await this.#basesOf(session, store), target: commit }) };
+      const write = async (branch: string) => ({ branch, commit, isChanged: await deliverBranch(staging, branch, commit, replaces) });
+      return this.#names.writeInFolder(tenantId, session, commit, write);
+    };
+    const { layout } = this.#storage;
+    const [workspace, scratch] = [layout.workspace(session.record.id), resolve(layout.session(session.record.id), "delivery")];
+    return this.#queue.run(folder, async () => {
+      commit = (await conventions?.signWork(commit)) ?? commit;
+      const { isChanged, ...place } = await withStaging({ folder, workspace, scratch, store: store.path, author }, run);
+      const warning = how === "merge" && isChanged ? await conventions?.finishMerge() : undefined;
+      const receipt = { how, ...place, ...(isChanged ? {} : { unchanged: true }), ...(warning !== undefined && { warning }) };
+      if (session.deletion !== null) return receipt;
+      session.append([
+        { type: "commit.delivered", commit, how, ...(receipt.branch === undefined ? {} : { branch: receipt.branch }), userId },
+      ]);
+      session.log.keepAnswer(call.keptAnswer({ status: 200, body: receipt }));
+      return receipt;
+    });
+  }
+
+  /** See `States`. */
+  async #basesOf(session: SessionRuntime, { git }: CheckpointStore): Promise<string[]> {
+    const [first, applied] = await Promise.all([this.#history.first(session), this.#history.delivered(session, "apply")]);
+    const commits = [...[...new Set(applied)].slice(0, MAX_APPLIED), first];
+    const found = await resolveRevisions(
+      git,
+      commits.map((commit) => `${commit}^{commit}`),
+    );
+    if (first === null || found.at(-1) === null) {
+      throw new GatewayError("INVALID_STATE", "The first checkpoint of the session is missing. Commit the work, and merge it instead.");
+    }
+    return found.filter((commit) => commit !== null);
+  }
+}

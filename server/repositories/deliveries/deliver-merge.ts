@@ -1,0 +1,109 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { mergeBase, resolveRevisions } from "../../sessions/changes/store-queries.ts";
+import { changedPaths, type TreeChange } from "../../sessions/changes/tree-diff.ts";
+import { mergeTree } from "../../sessions/changes/trees.ts";
+import { EMPTY_TREE } from "../../sessions/git/checkpoint.ts";
+import { configVariables, decodePath, splitBytes } from "../../sessions/git/git.ts";
+import { NO_PROGRAMS, OPERATIONS } from "../git-commands.ts";
+import { FolderFiles } from "./folder-files.ts";
+import type { SessionConventions } from "./git-conventions.ts";
+import { copyLfsContent } from "./lfs-objects.ts";
+import { expectNoNewFilters } from "./new-filters.ts";
+import { addObjects, filesConflict, newObjects, type Staging } from "./staging.ts";
+import { writeFolder } from "./write-folder.ts";
+
+/** The folder's branch after a merge. */
+interface Merged {
+  readonly branch: string;
+  readonly commit: string;
+  readonly isChanged: boolean;
+}
+
+/**
+ * Merges a commit into the branch that is checked out in the folder. The merge is computed apart, so that the folder only fast-forwards.
+ *
+ * @param source name of the session's branch, for the message
+ * @throws GatewayError CONFLICT, INVALID_STATE
+ */
+export async function deliverMerge(
+  staging: Staging,
+  source: string,
+  commit: string,
+  conventions: SessionConventions | null,
+): Promise<Merged> {
+  const { git, bare } = staging;
+  const branch = await currentBranch(staging);
+  const [head = null] = await resolveRevisions(git, ["HEAD"]);
+  const merged = head === null ? commit : await merge(staging, { branch, head, source, commit }, conventions);
+  if (merged === head) return { branch, commit: merged, isChanged: false };
+  const before = head ?? EMPTY_TREE;
+  const changes = await changedPaths(bare, before, merged);
+  await expectNoNewFilters(staging, changes);
+  await expectUntouched(staging, changes);
+  const objects = await newObjects(staging, merged);
+  await copyLfsContent(staging, objects, true);
+  await addObjects(staging, objects);
+  // The options of the branch could ask for a squash.
+  const environment = { ...configVariables([...NO_PROGRAMS, [`branch.${branch}.mergeOptions`, ""]]), GIT_REFLOG_ACTION: `merge ${source}` };
+  const options = ["--quiet", "--ff-only", "--no-overwrite-ignore", "--no-autostash", "--no-stat"];
+  await writeFolder(staging, {
+    changes,
+    write: (signal) => git.run(["merge", ...options, merged], { environment, signal }),
+    // Git writes the index before the branch, which may be locked.
+    revert: () => git.bytes(["read-tree", "-i", "-m", merged, before]),
+  });
+  return { branch, commit: merged, isChanged: true };
+}
+
+async function currentBranch({ git, gitDir }: Staging): Promise<string> {
+  for (const [entry, operation] of Object.entries({ MERGE_HEAD: "merge", ...OPERATIONS })) {
+    if (!existsSync(join(gitDir, entry))) continue;
+    throw new GatewayError("INVALID_STATE", `A ${operation} is in progress in the folder. Complete or abort it first.`);
+  }
+  const branch = await git.text(["branch", "--show-current"]);
+  if (branch !== "") return branch;
+  throw new GatewayError("INVALID_STATE", "No branch is checked out in the folder. Switch to one, or deliver the work as a branch.");
+}
+
+/** Returns a commit that contains both. */
+async function merge(
+  { bare, scratch }: Staging,
+  sides: { branch: string; head: string; source: string; commit: string },
+  conventions: SessionConventions | null,
+): Promise<string> {
+  const { branch, head, source, commit } = sides;
+  const base = await mergeBase(bare, head, commit);
+  if (base === head) return commit;
+  if (base === commit) return head;
+  if (base === null) {
+    throw new GatewayError("INVALID_STATE", `The work has no commit in common with ${branch}. Apply it, or deliver it as a branch.`);
+  }
+  const { tree, isClean, conflicts } = await mergeTree(bare, head, commit);
+  if (!isClean) {
+    throw filesConflict(
+      "/commit",
+      conflicts,
+      `The work conflicts with ${branch}`,
+      `Ask the agent to fetch and merge ${branch} of the folder.`,
+    );
+  }
+  const message = `Merge branch '${source}' into ${branch}\n`;
+  const input = (await conventions?.checkMerge(message)) ?? message;
+  const merged = await bare.text(["commit-tree", "-p", head, "-p", commit, tree], { input });
+  return (await conventions?.signMerge(scratch, merged)) ?? merged;
+}
+
+/** Git would reject most of these, too, but not name them reliably, and overwrites ignored files on a branch without commits. */
+async function expectUntouched({ git, folder }: Staging, changes: readonly TreeChange[]): Promise<void> {
+  const status = await git.bytes(["status", "--porcelain", "-z", "--no-renames", "--untracked-files=no", "--ignore-submodules=all"]);
+  const dirty = new Set(splitBytes(status, "\0").map((entry) => decodePath(entry.subarray("XY ".length))));
+  const lost = [
+    ...changes.map(({ path }) => path).filter((path) => dirty.has(path)),
+    ...(await new FolderFiles(folder, changes).obstacles(changes)),
+  ];
+  if (lost.length === 0) return;
+  const cause = "The merge would overwrite uncommitted, untracked, ignored or protected files of the folder";
+  throw filesConflict("/how", lost, cause, "Commit or move them, or apply the work instead.");
+}

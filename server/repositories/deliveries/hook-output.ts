@@ -1,0 +1,55 @@
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { currentProgress, reportStep } from "../../core/request/progress.ts";
+import { safeMessage } from "../../core/security/error-message.ts";
+import { withoutEscapes } from "../../core/util/text.ts";
+import type { Git, GitCall } from "../../sessions/git/git.ts";
+import { runScript } from "../folders/user-git.ts";
+
+/** Number of last lines of the hooks' output that an error contains. */
+const SHOWN_LINES = 50;
+/** Runs the hook `$1` if there is one. `git hook run` passes standard input only from version 2.40 on. */
+const RUN_HOOK = 'hook=$(git rev-parse --path-format=absolute --git-path hooks)/$1; shift; test -x "$hook" || return 0; "$hook" "$@" >&2';
+
+/** Keeps the end of what hooks print, and reports it as the progress of the request. */
+export class HookOutput {
+  readonly #lines: string[] = [];
+  readonly #reports: readonly string[];
+  readonly #progress = currentProgress.getStore();
+
+  /** @param reports see `GitPlace.reports` */
+  constructor(reports: readonly string[] = []) {
+    this.#reports = reports;
+  }
+
+  /** For `GitCall.onLine`. */
+  readonly add = (line: string): boolean => {
+    if (this.#lines.push(line) > SHOWN_LINES) this.#lines.shift();
+    this.#progress?.print(withoutEscapes(line));
+    return true;
+  };
+
+  /** Returns an error whose details have the output, and the field that skips the hooks. */
+  rejection(summary: string): GatewayError {
+    const lines = [...this.#lines, ...this.#reports].slice(-SHOWN_LINES).map((line) => withoutEscapes(line).trim());
+    const details = lines.filter((line) => line !== "").map((line) => ({ path: "", message: safeMessage(line) }));
+    const skip = { path: "/skipHooks", message: "must be true to continue without hooks" };
+    return new GatewayError("INVALID_STATE", summary, { details: [...details, skip] });
+  }
+}
+
+/**
+ * Runs a hook of a repository, if it has that.
+ *
+ * @param hook its name and arguments
+ * @throws GatewayError INVALID_STATE if it fails
+ */
+export async function runHook(git: Git, hook: readonly string[], output: HookOutput, { input, signal: stop }: GitCall = {}): Promise<void> {
+  reportStep(`Running the hook ${hook[0]}`);
+  const limit = AbortSignal.timeout(LIMITS.commitTimeout);
+  const signal = stop === undefined ? limit : AbortSignal.any([limit, stop]);
+  const { exitCode } = await runScript(git, RUN_HOOK, hook, { input, signal, onLine: output.add }).catch((error: unknown) => {
+    throw limit.aborted ? output.rejection(`The hook ${hook[0]} took longer than ${LIMITS.commitTimeout / 60_000} minutes.`) : error;
+  });
+  if (exitCode !== 0) throw output.rejection(`The hook ${hook[0]} has failed.`);
+}

@@ -1,0 +1,71 @@
+import { expect, test } from "vitest";
+import type { GatewayError } from "../../core/request/gateway-error.ts";
+import { mergeTree } from "../../sessions/changes/trees.ts";
+import { Git } from "../../sessions/git/git.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { expectNoNewFilters, filtersOf } from "./new-filters.ts";
+
+const OWN = "filter.own.clean\nsh './tools/clean.sh'|tidy\0filter.own.smudge\nnode --require=hook.js /home/ada/site/smudge.js\0";
+const LFS = "filter.lfs.process\ngit-lfs filter-process\0";
+
+/** Whether the change of a file is rejected. @param config the filters, as `git config -z` lists them */
+async function isRejected(config: string, path: string, after: string | null, before: string | null = null, mode = "100644") {
+  // The ID of a blob stands for its content.
+  const staging = { git: { run: async () => ({ output: Buffer.from(config) }) }, bare: { text: async (args: string[]) => args.at(-1) } };
+  const fileOf = (id: string | null) => (id === null ? null : { mode, id });
+  return expectNoNewFilters(staging as never, [{ path, bytes: Buffer.from(path), before: fileOf(before), after: fileOf(after) }]).then(
+    () => false,
+    ({ code, data }: GatewayError) => {
+      expect([code, data.details]).toEqual(["CONFLICT", [{ path: "/commit", message: path }]]);
+      return true;
+    },
+  );
+}
+
+test("a new line of attributes is rejected if it may select a filter of the user", async () => {
+  const rejected = [
+    "* filter=own",
+    "* text\tfilter=own\r",
+    "* filter=own\0x",
+    '"a filter=own "',
+    "* macro",
+    "* text textual",
+    "* subtext",
+    "a# m",
+  ];
+  const accepted = [
+    ...["", "a", " \t# a filter=own", "* filter=lfs", "* filter=other", "* -filter !macro eol=lf", '"a \\" b" text', "  a text"],
+    "* text binary diff merge delta crlf ident whitespace lockable export-ignore export-subst linguist-vendored gitlab-generated",
+  ];
+  for (const line of [...rejected, ...accepted]) {
+    const result = await isRejected(OWN + LFS, ".gitattributes", `old filter=own\n${line}\n`, "old filter=own\n");
+    expect(result, line).toBe(rejected.includes(line));
+  }
+  expect(await isRejected(LFS, ".gitattributes", "* macro filter=own")).toBe(false);
+  expect(await isRejected(OWN, ".gitattributes", "* filter=own", null, "100755")).toBe(true);
+  expect(await isRejected(OWN, ".gitattributes", "* filter=own", null, "120000")).toBe(false);
+});
+
+test("only attributes, the scripts of filters and the settings of LFS are protected", async () => {
+  const rejected = ["d/.gitattributes", ".GitAttributes", ".lfsconfig", ".LFSconfig", "tools/clean.sh", "tidy", "hook.js", "smudge.js"];
+  const accepted = ["a.gitattributes", ".gitattributes.old", "d/.lfsconfig", "lean.sh", "tools", "git-lfs"];
+  for (const path of [...rejected, ...accepted])
+    expect(await isRejected(OWN + LFS, path, "* filter=own"), path).toBe(rejected.includes(path));
+  expect([await isRejected(OWN, ".lfsconfig", "* filter=own"), await isRejected(LFS, ".lfsconfig", null, "old")]).toEqual([false, false]);
+  expect([await isRejected(LFS, ".lfsconfig", "new"), await isRejected(OWN, "tidy", null, "old")]).toEqual([true, true]);
+});
+
+test("a filter is known by any of its three commands", async () => {
+  const settings = "'filter.a.b.clean=one' 'filter.c.smudge=two' 'filter.d.process=three' 'filter.e.required=true'";
+  const filters = await filtersOf(Git.outside(await temporaryFolder(), { GIT_CONFIG_PARAMETERS: settings }));
+  expect([...filters].map(([name, commands]) => `${name} ${commands.trim()}`)).toEqual(["a.b one", "c two", "d three"]);
+});
+
+test("a git that cannot merge is reported, and not taken for a conflict", async () => {
+  const merge = (exitCode: number, line: string, output = "") =>
+    mergeTree({ run: async () => ({ exitCode, lines: ["hint: first", line], output: Buffer.from(output) }) } as never, "a", "b");
+  for (const line of ["usage: git merge-tree", "fatal: unknown rev --write-tree"])
+    await expect(merge(128, line)).rejects.toThrow("git 2.38");
+  await expect(merge(1, "fatal: no commit")).rejects.toThrow("no commit");
+  await expect(merge(128, "fatal: no space", "tree\0")).rejects.toThrow("no space");
+});

@@ -1,0 +1,30 @@
+import { expect, test } from "vitest";
+import type { DiscardReceipt, FileDiff } from "../../../generated/gateway/types.ts";
+import { createRepository } from "../../test/fixtures/git-repository.ts";
+import { sh, startReview } from "../deliveries/testing/test-review.ts";
+
+test("a discard and its undo keep later edits, and destroy nothing that no checkpoint has", async () => {
+  const folder = await createRepository();
+  await sh(folder, "seq 30 > a; echo key > secret; git add .; git commit -qm Base");
+  const { session, call, changes, work } = await startReview(folder);
+  await work("sed -i -e s/^2$/two/ -e s/^29$/last/ a; git rm -q --cached secret; git add a; echo secret > .gitignore; echo new > secret");
+  const { from, to } = await changes("scope=uncommitted");
+  const [hunk] = (await call<FileDiff>("GET", `/changes/diff?from=${from}&to=${to}&path=a`)).hunks.map(({ lines: _, ...range }) => range);
+  const discard = (fields: object) => call<DiscardReceipt>("POST", "/discards", { from, to, ...fields });
+  expect(await discard({ path: "secret" })).toMatchObject({ code: "INVALID_STATE" });
+  await work("touch .git/index.lock");
+  expect(await discard({ path: "a", hunk })).toMatchObject({ detail: expect.stringContaining("delete .git/index.lock") });
+  await work("rm .git/index.lock; sed -i s/^15$/later/ a");
+  const { discardId } = await discard({ path: "a", hunk });
+  expect(await work("grep '[a-z]' a; cat secret; git show :a | grep '[a-z]'")).toBe("later\nlast\nnew\nlast");
+  await work("sed -i s/^2$/mine/ a");
+  const undo = (body: object) => call("POST", `/discards/${discardId}/undo`, body);
+  expect(await undo({})).toMatchObject({ code: "CONFLICT", details: [{ path: "/body/overwrite" }] });
+  expect(await undo({ overwrite: true })).toEqual({ discardId });
+  expect(await work("grep '[a-z]' a")).toBe("two\nlater\nlast");
+  const untracked = (await changes("scope=uncommitted")).to;
+  await work("rm .gitignore; git add secret");
+  await discard({ from: untracked, to: (await changes("scope=uncommitted")).to, path: ".gitignore" });
+  expect(await work("git status -s .gitignore")).toBe("?? .gitignore");
+  expect(await call("GET", "/folder")).toEqual({ path: await sh(session.workspace, "pwd -P") });
+});

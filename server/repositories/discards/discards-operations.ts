@@ -1,0 +1,222 @@
+import { isUtf8 } from "node:buffer";
+import { randomUUID } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
+import type * as rest from "../../../generated/gateway/operations.ts";
+import type { ChangesDiscarded, HunkRange, NewDiscard } from "../../../generated/gateway/types.ts";
+import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
+import { expectCloned, noRepository, reportingGitErrors } from "../../sessions/changes/diffs.ts";
+import { diffPaths, fileDiff } from "../../sessions/changes/file-diff.ts";
+import { treesOf } from "../../sessions/changes/store-queries.ts";
+import { changedPaths, SUBMODULE, type TreeChange, type TreeFile } from "../../sessions/changes/tree-diff.ts";
+import { type Checkpoint, EMPTY_TREE } from "../../sessions/git/checkpoint.ts";
+import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
+import type { Git } from "../../sessions/git/git.ts";
+import { fields } from "../../sessions/git/work-tree.ts";
+import { eventsOfDiscard } from "../../sessions/history/discards.ts";
+import { upToDateQuery } from "../../sessions/history/history.ts";
+import type { SessionCall } from "../../sessions/session-call.ts";
+import type { SessionGit } from "../../sessions/session-git.ts";
+import { isRegular } from "../deliveries/folder-files.ts";
+import { revertHunk } from "./revert-hunk.ts";
+import { storeContent, WorkspaceEdit } from "./workspace-edit.ts";
+
+/** A request, and the state of its workspace. */
+interface Situation {
+  readonly call: SessionCall;
+  readonly store: CheckpointStore;
+  readonly present: Checkpoint;
+}
+
+type Discarded = Pick<ChangesDiscarded, "path" | "oldPath" | "hunk">;
+
+/**
+ * REST operations of `/api/v1/sessions/{sessionId}/discards`. A discard applies a reviewed difference backwards, between two checkpoints.
+ * Undoing it applies the difference of those backwards.
+ */
+export class DiscardsOperations implements rest.SessionDiscardsOperations<SessionCall> {
+  readonly #storage: Storage;
+  readonly #git: Pick<SessionGit, "checkpoints" | "sandboxes">;
+  readonly #queue = new SerialQueue();
+
+  constructor(storage: Storage, git: Pick<SessionGit, "checkpoints" | "sandboxes">) {
+    this.#storage = storage;
+    this.#git = git;
+  }
+
+  async create({ body }: rest.SessionDiscardsCreateInput, call: SessionCall) {
+    const { hunk, ignoreWhitespace } = body;
+    if (ignoreWhitespace && hunk === undefined) throw invalidField("/ignoreWhitespace", "is only allowed with a hunk");
+    const { path, oldPath = path } = diffPaths(body);
+    return this.#betweenTurns(call, async (situation) => {
+      const changes = await reversedChanges(situation.store.git, { ...body, path, oldPath });
+      const discarded = hunk === undefined ? { path, ...(oldPath !== path && { oldPath }) } : { path, hunk: rangeOf(hunk) };
+      const after = await this.#apply(situation, changes, null);
+      if (after === null || after.tree === situation.present.tree) {
+        throw conflict("/to", "must have the present content of the file", "The file has changed since. Review it again.");
+      }
+      return this.#record(situation, discarded, after);
+    });
+  }
+
+  async undo({ discardId, body: { overwrite } }: rest.SessionDiscardsUndoInput, call: SessionCall) {
+    const { session, membership } = call;
+    return this.#betweenTurns(call, async (situation) => {
+      const { store, present } = situation;
+      await session.log.whenPersisted();
+      const [event, restored] = await eventsOfDiscard(await upToDateQuery(this.#storage, session.record.id), discardId);
+      if (restored !== undefined) return discardId;
+      const [before, after] =
+        event?.type === "changes.discarded" ? await Promise.all([store.read(event.before), store.read(event.after)]) : [];
+      if (event?.type !== "changes.discarded" || !before || !after) throw new GatewayError("NOT_FOUND", "The session has no such discard.");
+      const { path, oldPath } = event;
+      const between = async (from: string, to: string) =>
+        (await changedPaths(store.git, from, to)).filter((change) => change.path === path || change.path === oldPath);
+      const [changes, staged] = await Promise.all([between(after.tree, before.tree), between(after.index, before.index)]);
+      if ((await this.#apply(situation, changes, staged)) === null) {
+        const cleared = overwrite ? await this.#apply(situation, await between(present.tree, after.tree), null) : null;
+        if (cleared !== null) this.#record(situation, { path, ...(oldPath !== undefined && { oldPath }) }, cleared);
+        if (cleared === null || (await this.#apply({ ...situation, present: cleared }, changes, staged)) === null) {
+          throw conflict("/overwrite", "must be true to discard the later edits", "Later edits of the file are in the way.");
+        }
+      }
+      session.append([{ type: "changes.restored", discardId, path, userId: membership.userId }]);
+      return discardId;
+    });
+  }
+
+  /** Runs the requests of a session one at a time, each after a checkpoint. @param change returns the ID of the discard */
+  async #betweenTurns(call: SessionCall, change: (situation: Situation) => Promise<string>) {
+    const { session, membership } = call;
+    const answer = { status: 200 as const, body: { discardId: "" } };
+    const run = async () => {
+      expectCloned(session);
+      const present = await this.#checkpoint(call);
+      if (present.conflicts !== undefined) throw new GatewayError("INVALID_STATE", "The repository has conflicts. Resolve them first.");
+      const store = await this.#git.checkpoints.storeOf(membership.tenantId, session.record);
+      answer.body.discardId = await change({ call, store, present });
+      session.log.keepAnswerToChange(call.keptAnswer(answer));
+    };
+    await session.scope.admit(call);
+    await this.#queue.run(session.record.id, () => session.betweenTurns(false, () => reportingGitErrors(run)));
+    await session.log.whenPersisted();
+    return answer;
+  }
+
+  /**
+   * Applies changes to the working files, and keeps what else has changed in them.
+   *
+   * @param ofIndex the changes of the index that an undo repeats; null for a discard
+   * @returns the checkpoint afterwards; null if nothing was written because of a conflict
+   */
+  async #apply({ call, store, present }: Situation, changes: readonly TreeChange[], ofIndex: readonly TreeChange[] | null) {
+    const { session, membership } = call;
+    const { git } = store;
+    const isWritten = await this.#git.sandboxes.reuse(membership.tenantId, session.record, async (place) => {
+      const edit = await WorkspaceEdit.open(place, git);
+      const files: TreeChange[] = [];
+      for (const change of changes) {
+        const before = await fileIn(git, present.tree, change);
+        if ([before, change.before, change.after].some((file) => file?.mode === SUBMODULE)) {
+          throw new GatewayError("INVALID_STATE", "The gateway does not change submodules. Use git, or ask the agent.");
+        }
+        const after = await mergedFile(edit, before, change);
+        if (after === undefined) return false;
+        if (!isDeepStrictEqual(before, after)) files.push({ ...change, before, after });
+      }
+      if (files.length === 0) return true;
+      if (ofIndex === null) await edit.expectUnfiltered(files, session.record.inPlaceFolder !== null);
+      await edit.write(files, await (ofIndex === null ? stagedAmong(edit, git, present, files) : unchangedIn(git, present.index, ofIndex)));
+      return true;
+    });
+    if (!isWritten) return null;
+    await session.workspace.filesPlaced("");
+    return this.#checkpoint(call);
+  }
+
+  #record({ call, present }: Situation, discarded: Discarded, after: Checkpoint): string {
+    const discardId = randomUUID();
+    const { userId } = call.membership;
+    call.session.append([{ type: "changes.discarded", discardId, ...discarded, before: present.id, after: after.id, userId }]);
+    return discardId;
+  }
+
+  async #checkpoint({ membership, session }: SessionCall): Promise<Checkpoint> {
+    const checkpoint = await this.#git.checkpoints.take(membership.tenantId, session);
+    if (checkpoint === null) throw noRepository();
+    return checkpoint;
+  }
+}
+
+/** Returns the changes that lead from the reviewed files to those without the discarded part. */
+async function reversedChanges(git: Git, request: NewDiscard & { oldPath: string }): Promise<TreeChange[]> {
+  const { path, oldPath, hunk, ignoreWhitespace = false } = request;
+  const [from, to] = await treesOf(git, request);
+  const all = await changedPaths(git, to, from);
+  const [newer, older] = [path, oldPath].map((wanted) => all.find((change) => change.path === wanted));
+  if (!newer || !older) throw new GatewayError("FILE_NOT_FOUND", "No file with this path differs between the two trees.");
+  const whole = [...new Set([newer, older])];
+  if (hunk === undefined) return whole;
+  const [earlier, reviewed] = [older.after, newer.before];
+  const { hunks } = await fileDiff(git, earlier, reviewed, ignoreWhitespace);
+  const found = hunks.find((one) => isDeepStrictEqual(rangeOf(one), rangeOf(hunk)));
+  if (found === undefined) throw invalidField("/hunk", "must be a hunk of the file's difference");
+  if (!isRegular(earlier) || !isRegular(reviewed)) return whole;
+  const read = ({ id }: TreeFile) => git.bytes(["cat-file", "blob", id]);
+  const id = await storeContent(git, revertHunk(await read(earlier), await read(reviewed), found));
+  return [{ ...newer, after: { mode: reviewed.mode, id } }];
+}
+
+/** Returns a file after a change that may have begun from another version of it; undefined if they conflict. */
+async function mergedFile(edit: WorkspaceEdit, present: TreeFile | null, { before, after }: TreeChange) {
+  if (isDeepStrictEqual(present, before) || isDeepStrictEqual(present, after)) return after;
+  if (!isRegular(present) || !isRegular(before) || !isRegular(after)) return undefined;
+  const id = before.id === after.id ? present.id : await edit.merge(present, before, after);
+  return id === null ? undefined : { mode: present.mode === before.mode ? after.mode : present.mode, id };
+}
+
+/** Returns the changes of the index that remove what is staged of a discarded change, so that `git commit` does not bring it back. */
+async function stagedAmong(
+  edit: WorkspaceEdit,
+  git: Git,
+  { index, head }: Checkpoint,
+  files: readonly TreeChange[],
+): Promise<TreeChange[]> {
+  const staged: TreeChange[] = [];
+  for (const file of files) {
+    const { before, after } = file;
+    const [inIndex, inHead] = await Promise.all([fileIn(git, index, file), fileIn(git, head ?? EMPTY_TREE, file)]);
+    if (inIndex === null) {
+      // A file that is deleted may have an entry without content. Checkpoints lack an ignored file unless it has an entry.
+      if (after === null || (before === null && (inHead !== null || (await edit.isIgnored(file))))) staged.push(file);
+    } else if (before !== null && !isDeepStrictEqual(inIndex, inHead)) {
+      staged.push({ ...file, after: (await mergedFile(edit, inIndex, file)) ?? after });
+    }
+  }
+  return staged;
+}
+
+/** Returns the changes whose file in a tree is still the one that they begin from. */
+async function unchangedIn(git: Git, tree: string, changes: readonly TreeChange[]): Promise<TreeChange[]> {
+  const files = await Promise.all(changes.map((change) => fileIn(git, tree, change)));
+  return changes.filter(({ before }, index) => isDeepStrictEqual(before, files[index]));
+}
+
+/** Returns null if a tree has no file at a path. */
+async function fileIn(git: Git, tree: string, { path, bytes }: TreeChange): Promise<TreeFile | null> {
+  // An argument has to be UTF-8.
+  const listed = await git.bytes(["--literal-pathspecs", "ls-tree", "-r", "-z", tree, ...(isUtf8(bytes) ? ["--", path] : [])]);
+  const name = bytes.toString("latin1");
+  const entry = fields(listed).find((one) => one.slice(one.indexOf("\t") + 1) === name);
+  const [mode, , id] = entry?.split(/[ \t]/) ?? [];
+  return mode === undefined || id === undefined ? null : { mode, id };
+}
+
+function rangeOf({ oldStart, oldLines, newStart, newLines }: HunkRange): HunkRange {
+  return { oldStart, oldLines, newStart, newLines };
+}
+
+function conflict(path: string, message: string, summary: string): GatewayError {
+  return new GatewayError("CONFLICT", summary, { details: [{ path, message }] });
+}

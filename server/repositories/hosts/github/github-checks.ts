@@ -1,0 +1,194 @@
+import type { PullRequestCheck, SessionPullRequest } from "../../../../generated/gateway/types.ts";
+import { orElse } from "../../failures.ts";
+import { type CheckResult, type HostedCheck, type HostedChecks, MAX_PAGES, toCheck } from "../code-host.ts";
+import { downloadEnd } from "../job-log.ts";
+import { isSatisfied } from "../merge-blockers.ts";
+import { type AskGithub, GithubRejection, type RepositoryPath } from "./github-client.ts";
+import { allPages } from "./github-pages.ts";
+
+/** By the conclusion of a run or the state of a commit status. All others count as failures. */
+const RESULTS: Readonly<Record<string, CheckResult>> = {
+  success: "passed",
+  pending: "pending",
+  neutral: "skipped",
+  skipped: "skipped",
+  cancelled: "cancelled",
+  stale: "cancelled",
+};
+/** Events whose runs GitHub neither shows in a pull request nor counts for its rules. */
+const UNRELATED_EVENTS: readonly string[] = [
+  "workflow_dispatch",
+  "repository_dispatch",
+  "workflow_run",
+  "schedule",
+  "issues",
+  "issue_comment",
+  "pull_request_review_comment",
+  "create",
+];
+const OTHER_APPS = "GitHub reports a check that has not passed. The token cannot read the checks of other apps than Actions.";
+
+/** The common fields of check runs, workflow runs and jobs. */
+interface Run {
+  readonly id: number | bigint;
+  readonly name?: string | null;
+  readonly status: string | null;
+  readonly conclusion: string | null;
+  readonly html_url: string | null;
+}
+
+interface WorkflowRun extends Run {
+  readonly workflow_id: number;
+  readonly event: string;
+  readonly check_suite_id?: Run["id"];
+  /** Start of its latest attempt. */
+  readonly run_started_at?: string;
+}
+
+/** Check runs, workflow runs and commit statuses at GitHub. Its methods are those of a `CodeHost`. */
+export class GithubChecks {
+  readonly #ask: AskGithub;
+  readonly #repository: RepositoryPath;
+  readonly #networks: readonly string[];
+
+  /** @param networks private networks in which logs may be */
+  constructor(ask: AskGithub, repository: RepositoryPath, networks: readonly string[]) {
+    this.#ask = ask;
+    this.#repository = repository;
+    this.#networks = networks;
+  }
+
+  async list({ number, commit }: Pick<SessionPullRequest, "number" | "commit">): Promise<HostedChecks> {
+    // Each list needs its own permission. A fine-grained token cannot have the one for check runs.
+    const [suites, runs, statuses] = await Promise.all([
+      this.#checkRuns(commit).catch(nullIfNotPermitted),
+      // A server can have Actions turned off.
+      this.#workflowRuns(commit).catch(orElse([], "NOT_FOUND")).catch(nullIfNotPermitted),
+      this.#statuses(commit).catch(nullIfNotPermitted),
+    ]);
+    const related = (runs ?? []).filter(({ event }) => !UNRELATED_EVENTS.includes(event));
+    const ofWorkflows = newestRuns(related).map(async (run) =>
+      checksOfRun(run, suites === null ? await this.#jobs(run) : (suites.get(run.check_suite_id) ?? [])),
+    );
+    const others = [...(suites ?? [])].flatMap(([id, checks]) => (runs?.some((run) => run.check_suite_id === id) ? [] : checks));
+    const checks = [...(await Promise.all(ofWorkflows)).flat(), ...others, ...(statuses ?? [])];
+    const missing = [...(suites === null && runs === null ? ["Actions"] : []), ...(statuses === null ? ["Commit statuses"] : [])];
+    if (missing.length > 0)
+      return { checks, problem: `The token cannot read all checks. Give it read access to ${missing.join(" and ")}.` };
+    const hasHiddenCheck = suites === null && checks.every(isSatisfied) && (await this.#isUnstable(number, commit));
+    return { checks, ...(hasHiddenCheck && { problem: OTHER_APPS }) };
+  }
+
+  async rerun(key: string): Promise<void> {
+    const [scope, id] = key.split(" ");
+    const run = { ...this.#repository, run_id: Number(id) };
+    await this.#ask((octokit) =>
+      scope === "all"
+        ? octokit.request("POST /repos/{owner}/{repo}/actions/runs/{run_id}/rerun", run)
+        : octokit.request("POST /repos/{owner}/{repo}/actions/runs/{run_id}/rerun-failed-jobs", run),
+    );
+  }
+
+  /** Returns the check runs by the ID of their suite. Each workflow run has its own suite. */
+  async #checkRuns(ref: string): Promise<Map<Run["id"] | undefined, HostedCheck[]>> {
+    const runs = await allPages(MAX_PAGES, async (paging) => {
+      const query = { ...this.#repository, ref, ...paging };
+      return (await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/commits/{ref}/check-runs", query))).check_runs;
+    });
+    const toHostedCheck = ({ app, output, ...run }: (typeof runs)[number]): HostedCheck => ({
+      ...checkOf(run),
+      description: [output.title, output.summary, output.text].filter(Boolean).join("\n"),
+      ...(app?.slug === "github-actions" && { readLog: () => this.#log(run) }),
+      ...(output.annotations_count > 0 && { readAnnotations: () => this.#annotations(run) }),
+    });
+    const suites = Map.groupBy(runs, (run) => run.check_suite?.id);
+    return new Map([...suites].map(([id, ofSuite]) => [id, ofSuite.map(toHostedCheck)]));
+  }
+
+  #workflowRuns(commit: string): Promise<WorkflowRun[]> {
+    return allPages(MAX_PAGES, async (paging) => {
+      const query = { ...this.#repository, head_sha: commit, ...paging };
+      return (await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/actions/runs", query))).workflow_runs;
+    });
+  }
+
+  #jobs({ id }: Run): Promise<HostedCheck[]> {
+    return allPages(MAX_PAGES, async (paging) => {
+      const query = { ...this.#repository, run_id: Number(id), ...paging };
+      const { jobs } = await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/actions/runs/{run_id}/jobs", query));
+      return jobs.map((job) => ({ ...checkOf(job), readLog: () => this.#log(job) }));
+    });
+  }
+
+  #statuses(ref: string): Promise<HostedCheck[]> {
+    return allPages(MAX_PAGES, async (paging) => {
+      const query = { ...this.#repository, ref, ...paging };
+      const { statuses } = await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/commits/{ref}/status", query));
+      return statuses.map(({ context, state, target_url: url, description }) => ({
+        ...toCheck(context, RESULTS[state] ?? "failed", url),
+        description,
+      }));
+    });
+  }
+
+  /** Whether GitHub allows the merge of a commit although a check has not passed. */
+  async #isUnstable(number: number, commit: string): Promise<boolean> {
+    const path = { ...this.#repository, pull_number: number };
+    const pull = await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/pulls/{pull_number}", path));
+    return pull.head.sha === commit && pull.mergeable_state === "unstable";
+  }
+
+  /** Reads the annotations of a check run. Warnings are left out if there are failures. */
+  async #annotations({ id }: Run): Promise<string[]> {
+    const query = { ...this.#repository, check_run_id: Number(id), per_page: 100 };
+    const all = await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/check-runs/{check_run_id}/annotations", query));
+    const failures = all.filter(({ annotation_level: level }) => level === "failure");
+    return (failures.length > 0 ? failures : all).map(({ path, start_line: line, title, message }) =>
+      // Actions uses this path for messages that are about no file.
+      [path !== ".github" && `${path}:${line}`, title, message].filter(Boolean).join(": ").replace(/\s+/g, " "),
+    );
+  }
+
+  /** Reads the log of a job of Actions, whose ID is that of its check run. GitHub redirects to a signed URL. */
+  async #log({ id }: Run): Promise<string | null> {
+    const job = { ...this.#repository, job_id: Number(id) };
+    const { headers, data } = await this.#ask(async (octokit) => ({
+      data: await octokit.request("GET /repos/{owner}/{repo}/actions/jobs/{job_id}/logs", job),
+    }));
+    // The client has followed a redirect within the server.
+    if (headers.location === undefined) return typeof data === "string" ? data : null;
+    const response = await downloadEnd(this.#networks, headers.location).catch(() => null);
+    return response?.ok ? response.text() : null;
+  }
+}
+
+/** Returns null if the token lacks a permission. Throws other rejections, such as for single sign-on, whose reason the user needs. */
+function nullIfNotPermitted(error: unknown): null {
+  if (error instanceof GithubRejection && !/not accessible by/i.test(error.reason)) throw error;
+  return orElse(null, "INTEGRATION_REFUSED")(error);
+}
+
+/** Returns the newest run of each workflow for each kind of event. GitHub's lists keep the superseded ones. */
+function newestRuns(runs: readonly WorkflowRun[]): WorkflowRun[] {
+  const sorted = runs.toSorted((a, b) => (a.run_started_at ?? "").localeCompare(b.run_started_at ?? "") || Number(a.id) - Number(b.id));
+  return [...new Map(sorted.map((run) => [`${run.workflow_id} ${run.event}`, run])).values()];
+}
+
+/** Returns the jobs of a run, and the run itself if it waits or has ended without a job that shows this. */
+function checksOfRun(run: WorkflowRun, jobs: readonly HostedCheck[]): HostedCheck[] {
+  // With this conclusion, a maintainer has yet to approve the run.
+  const own = checkOf(run.conclusion === "action_required" ? { ...run, status: "waiting" } : run);
+  // A job that exceeds its time limit is cancelled, which can fail the run.
+  const explainsRun = ({ state, cancelled }: HostedCheck) =>
+    state === own.state || state === "pending" || (cancelled && own.state === "failed");
+  const isShown = isSatisfied(own) || (own.cancelled ? jobs.length > 0 : jobs.some(explainsRun));
+  const description = own.state === "failed" ? "The workflow has failed outside of its jobs. Its file may be invalid." : undefined;
+  const checks = isShown ? jobs : [...jobs, { ...own, description }];
+  const canRerun = own.state !== "pending" && run.conclusion !== "startup_failure";
+  const rerunKey = `${isShown ? "failed" : "all"} ${run.id}`;
+  return checks.map((check) => (canRerun && (check.state === "failed" || check.cancelled) ? { ...check, rerunKey } : check));
+}
+
+function checkOf({ name, status, conclusion, html_url: url }: Run): PullRequestCheck {
+  return toCheck(name || "Workflow", status === "completed" ? (RESULTS[conclusion ?? ""] ?? "failed") : "pending", url);
+}

@@ -1,0 +1,84 @@
+import { readFile, writeFile } from "node:fs/promises";
+import { createServer } from "node:http";
+import { join } from "node:path";
+import { expect, test, vi } from "vitest";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { stub } from "../../../core/request/testing/access-checks.ts";
+import { listening } from "../../../test/fixtures/company-network.ts";
+import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import { sh } from "../../deliveries/testing/test-review.ts";
+import { gitForServers, mirrorGitWithLogins } from "../../folders/folder-servers.ts";
+import { MockHost } from "../testing/mock-hosts.ts";
+import { CodeHosts } from "./code-hosts.ts";
+import { offeringAccounts, withAccount } from "./gh-accounts.ts";
+
+const ADDRESS = "https://git.example/acme/shop";
+const GH = `case "$2 $6" in
+  "token ") echo of-home;;
+  "token work") echo of-work;;
+  "status ") printf '  %s to git.example account %s (keyring)\\n  - Active account: %s\\n' \\
+    "Logged in" home true "Logged in" work false "Failed to log in" old false >&2; exit 1;;
+  *) exit 1;;
+esac`;
+
+/** Returns a folder with an agreement, whose user has these programs and a credential helper. */
+async function folderWith({ gh = "exit 1", glab = "exit 1" }, address = ADDRESS) {
+  const location = await temporaryFolder();
+  await sh(location, `git init -q --template=; git remote add origin ${address}`);
+  for (const [name, script] of Object.entries({ gh, glab })) {
+    await writeFile(join(location, name), `#!/bin/sh\ncd ${location}\n${script}`, { mode: 0o755 });
+  }
+  await writeFile(join(location, "settings"), '[credential]\nhelper = "!echo username=ada; echo password=of-git #"');
+  vi.stubEnv("PATH", `${location}:${process.env["PATH"]}`);
+  vi.stubEnv("GIT_CONFIG_GLOBAL", join(location, "settings"));
+  return { location, ownLogin: { remote: address, location: address } };
+}
+
+test("the other valid accounts of gh are offered and can be chosen, but only with an agreement", async () => {
+  const folder = await folderWith({ gh: GH });
+  const offers = async (fields: object) =>
+    (await offeringAccounts(new GatewayError("INTEGRATION_REFUSED", "No."), { ...folder, ...fields })).data.details;
+  expect(await offers({})).toEqual([{ path: "/ownLoginAccount", message: "may be work" }]);
+  expect(await offers({ ownLogin: await withAccount(folder, "work") })).toMatchObject([{ message: "may be home" }]);
+  expect(await offers({ ownLogin: null })).toBeUndefined();
+  await expect(withAccount(folder, "other")).rejects.toThrow("gh has no account other");
+  await expect(withAccount({ ...folder, ownLogin: null }, "work")).rejects.toMatchObject({ code: "INVALID_MESSAGE" });
+});
+
+test.each([true, false])("git uses the chosen account only at its host, until the remote changes; trusted: %s", async (isTrusted) => {
+  const agreed = { ...(await folderWith({ gh: GH })), isTrusted };
+  const chosen = { ...agreed, ownLogin: await withAccount(agreed, "work") };
+  const loginOf = async (git: ReturnType<typeof gitForServers>, url = ADDRESS) =>
+    (await git).text(["credential", "fill"], { input: `url=${url}\n\n` });
+  expect(await loginOf(gitForServers(agreed))).toContain("of-git");
+  expect(await loginOf(gitForServers(chosen))).toContain("of-work");
+  expect(await loginOf(mirrorGitWithLogins(chosen, join(chosen.location, ".git")))).toContain("of-work");
+  expect(await loginOf(gitForServers(chosen), "https://other.example/acme/shop")).toContain("of-git");
+  await sh(chosen.location, `git remote set-url origin ${ADDRESS}-2`);
+  expect(await loginOf(gitForServers(chosen))).toContain("of-git");
+});
+
+test("a denial has the host's link, and no other login replaces the chosen account", async () => {
+  const link = `https://git.example/orgs/acme/sso?authorization_request=${"A5PN".repeat(40)}`;
+  const tokens = new Set<string | undefined>();
+  const server = createServer(({ headers }, response) => {
+    tokens.add(headers.authorization?.split(" ")[1]);
+    response.writeHead(403, { "content-type": "application/json", "x-github-sso": `required; url=${link}` }).end('{"message":"SAML"}');
+  });
+  const address = `http://127.0.0.1:${await listening(server)}/acme/shop`;
+  const folder = await folderWith({ gh: GH }, address);
+  const chosen = { ...folder, ownLogin: await withAccount(folder, "work") };
+  await expect(new CodeHosts(stub({})).ofOwnLogin("acme", chosen, address, address)).rejects.toThrow(`${link} `);
+  expect([...tokens]).toEqual(["of-work"]);
+});
+
+test.each([true, false])("glab refreshes an expired login once; with success: %s", async (succeeds) => {
+  const host = await MockHost.start();
+  const address = host.location.replace(/\.git$/, "");
+  const glab = `if test "$1" = auth; then echo ${succeeds ? host.token : "invalid"} >> renewed; else cat renewed || echo expired; fi`;
+  const folder = await folderWith({ glab }, address);
+  const opening = new CodeHosts(stub({})).ofOwnLogin("acme", folder, address, address);
+  if (succeeds) expect(await (await opening).openFor("fix")).toEqual([]);
+  else await expect(opening).rejects.toThrow(/repository\. GitLab reports: .*glab auth login/);
+  expect(await readFile(join(folder.location, "renewed"), "utf8")).toMatch(/^.+\n$/);
+});

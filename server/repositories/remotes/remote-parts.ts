@@ -1,0 +1,59 @@
+import type { ModuleContext } from "../../core/modules/module.ts";
+import { restrictedRequest } from "../../core/security/restricted-fetch.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
+import type { Integrations } from "../../features/integrations/integrations-module.ts";
+import type { SessionParts } from "../../sessions/session-parts.ts";
+import { FolderAccess } from "../folders/folder-access.ts";
+import { BranchNames } from "./branch-names.ts";
+import { GitAccess, type GitAccessOptions } from "./git-access.ts";
+import { MirrorRemoval } from "./mirror-removal.ts";
+import { Mirrors } from "./mirrors.ts";
+import { GitProxy } from "./proxy/git-proxy.ts";
+import { Remotes, type RemotesOptions } from "./remotes.ts";
+import { RepositoryStore } from "./repository-store.ts";
+import { SessionBranches } from "./session-branches.ts";
+import { FailedPushes, recordPush } from "./session-pushes.ts";
+
+/** Creates the services that find, reach and mirror remotes. */
+export function createRemoteParts(
+  { storage, gateways, config, logger, now }: ModuleContext,
+  { directory, git }: SessionParts,
+  { github }: Integrations,
+  credentials: RemotesOptions["credentials"],
+  pushes: Pick<GitAccessOptions, "push" | "onPush" | "onMoved">,
+) {
+  const { layout } = storage;
+  const { devMode, repositoryRoots, dataDir } = config;
+  const store = new RepositoryStore(storage);
+  const folders = new FolderAccess({ devMode, repositoryRoots, dataFolders: [dataDir, layout.files], isCluster: gateways.isCluster });
+  const remotes = new Remotes({ layout, store, folders, github, credentials, devMode });
+  const branches = new SessionBranches(
+    layout,
+    (remote, refs): Promise<void> => mirrors.fetch(remote, refs),
+    // Also within a turn: without the list, the next worker could not push to the branch again.
+    (sessionId) => storage.files.sessions.storeOrWarn(sessionId),
+  );
+  const gitAccess: GitAccess = new GitAccess({
+    proxy: new GitProxy(layout.gitProxy, config.ownerOnly),
+    open: restrictedRequest(config.integrationNetworks),
+    remotes,
+    branches,
+    refsAt: (place) => gitAccess.refsAt(place),
+    failures: new FailedPushes(layout, async (...session) => (await directory.find(...session)).state.active?.turn.turnId),
+    refresh: (remote) => mirrors.refresh(remote),
+    fetch: (remote, refs) => mirrors.fetch(remote, refs),
+    ...pushes,
+    owns: (tenantId, sessionId) => !gateways.isCluster || directory.loaded(tenantId, sessionId) !== undefined,
+    async onPush(tenantId, sessionId, updates) {
+      await pushes.onPush(tenantId, sessionId, updates);
+      await storage.transact({ kind: "registry", tenantId }, recordPush(sessionId, updates, now()));
+    },
+  });
+  const files = storage.files.mirrors;
+  const queue = layout.hasFileCopies ? new SerialQueue() : gateways.queue("mirrors");
+  const mirrors = new Mirrors({ gitAccess, files, queue, logger });
+  const names = new BranchNames({ storage, git, remotes, gitAccess, branches, logger });
+  git.checkpoints.onTaken((tenantId, session) => names.followInBackground(tenantId, session));
+  const removal = new MirrorRemoval({ storage, gateways, store, queue, logger });
+  return { store, folders, remotes, branches, names, gitAccess, mirrors, removal };
+}

@@ -1,0 +1,152 @@
+import type { Module, ModuleContext } from "../core/modules/module.ts";
+import type { Credentials } from "../features/credentials/credentials.ts";
+import type { Integrations } from "../features/integrations/integrations-module.ts";
+import type { People } from "../identity/people/people-module.ts";
+import { SideQuestions } from "../sessions/api/background/side-questions.ts";
+import { createChanges } from "../sessions/changes/create-changes.ts";
+import type { Diffs } from "../sessions/changes/diffs.ts";
+import type { SessionParts } from "../sessions/session-parts.ts";
+import type { SessionRepositories } from "../sessions/session-repositories.ts";
+import { BranchOperations } from "./branch/branch-operations.ts";
+import { createClones } from "./clones/create-clones.ts";
+import type { WorkspaceFiller } from "./clones/workspace-filler.ts";
+import { baseRemotes } from "./deliveries/base-remotes.ts";
+import { CommitsOperations } from "./deliveries/commits-operations.ts";
+import { GitConventions } from "./deliveries/git-conventions.ts";
+import { DiscardsOperations } from "./discards/discards-operations.ts";
+import { type DraftHooks, DraftsOperations } from "./drafts/drafts-operations.ts";
+import type { FolderAccess } from "./folders/folder-access.ts";
+import { FoldersOperations } from "./folders/folders-operations.ts";
+import { HostGrantStore } from "./network-grants/host-grant-store.ts";
+import { HostGrantsOperations, SessionHostGrantsOperations } from "./network-grants/host-grants-operations.ts";
+import { deleteRulesOf, PermissionRules } from "./permission-rules/permission-rules.ts";
+import { PreparedClones, provisionalBranch } from "./prepared-clones.ts";
+import { CheckoutsOperations } from "./pull-requests/checkouts-operations.ts";
+import { DeliveryWaysOperations } from "./pull-requests/delivery-ways.ts";
+import { FeedbackReader } from "./pull-requests/feedback/feedback-reader.ts";
+import { CodeHosts } from "./pull-requests/host-access/code-hosts.ts";
+import { searchJob, type WatchOptions, watchJob } from "./pull-requests/pull-request-watch.ts";
+import { PullRequests } from "./pull-requests/pull-requests.ts";
+import { PullRequestsOperations } from "./pull-requests/pull-requests-operations.ts";
+import { unpushedCommits } from "./pull-requests/push/folder-push.ts";
+import { Pusher } from "./pull-requests/push/pusher.ts";
+import { type UnattendedProposals, unattendedProposals } from "./pull-requests/unattended-proposals.ts";
+import { Registration, type RepositoryRegistry } from "./registration.ts";
+import type { GitAccessOptions } from "./remotes/git-access.ts";
+import { BRANCHES } from "./remotes/proxy/ref-updates.ts";
+import type { Searched } from "./remotes/pull-request-search.ts";
+import { createRemoteParts } from "./remotes/remote-parts.ts";
+import { RepositoriesOperations } from "./repositories-operations.ts";
+import { SetupOperations } from "./setup/setup-operations.ts";
+import { RepositoryTrust } from "./trust/repository-trust.ts";
+
+interface Needs {
+  readonly parts: SessionParts;
+  readonly people: People;
+  readonly integrations: Integrations;
+  readonly credentials: { readonly store: Credentials };
+  readonly hooks: DraftHooks;
+}
+
+/** Serves the repositories of tenants, the clones of sessions, and the way back of their work. */
+export function repositoriesModule(context: ModuleContext, needs: Needs) {
+  const { parts, integrations } = needs;
+  const { directory, owners, git, launchSettings } = parts;
+  const { storage, config } = context;
+  const { devMode, integrationNetworks: networks } = config;
+  const [{ github }, credentials] = [integrations, needs.credentials.store];
+  const pushes: Pick<GitAccessOptions, "push" | "onPush" | "onMoved"> = {
+    push: async (request) => pullRequests.pushForProgram(await directory.find(request.remote.tenantId, request.sessionId), request),
+    async onPush(tenantId, sessionId, updates) {
+      const session = await directory.find(tenantId, sessionId);
+      for (const { ref } of updates) await pullRequests.stopAutoMerge(tenantId, session, ref.slice(BRANCHES.length));
+    },
+    onMoved: async (tenantId, sessionId, move) => pullRequests.followPush(tenantId, await directory.find(tenantId, sessionId), move),
+  };
+  const remoteParts = createRemoteParts(context, parts, integrations, credentials, pushes);
+  const { store, folders, remotes, names, gitAccess, mirrors, removal } = remoteParts;
+  const basics = { ...context, ...parts, ...git, ...remoteParts, layout: storage.layout, devMode, github, credentials };
+  const changes = createChanges(context, git, baseRemotes(remotes, mirrors, devMode ? unpushedCommits : null));
+  const conventions = new GitConventions(basics);
+  const registration = new Registration(folders, networks);
+  const hostGrants = new HostGrantStore(context);
+  const hosts = new CodeHosts({ ...basics, networks });
+  const trust = new RepositoryTrust(basics);
+  const services = { ...basics, trust, diffs: changes.diffs, conventions, registration, hostGrants, hosts };
+  const commits = new CommitsOperations(context, parts, remotes, conventions, names);
+  const questions = new SideQuestions({ ...context, ...parts });
+  const permissionRules = new PermissionRules(context);
+
+  const pullRequests = new PullRequests({ ...services, pusher: new Pusher(services), reader: new FeedbackReader(git.checkpoints) });
+  const watching: WatchOptions = {
+    ...basics,
+    read: (...args) => pullRequests.read(...args),
+    isFound: async (...args) => (await pullRequests.find(...args)) !== null,
+    refresh: owners.define<Searched, unknown>("session.pull_request", (session, { tenantId, branch }) =>
+      pullRequests.refresh(tenantId, session, branch),
+    ),
+  };
+
+  directory.keepWhile((sessionId) => pullRequests.isBusy(sessionId));
+
+  const clones = createClones(context, parts, { ...remoteParts, github, pullRequests, trust });
+  launchSettings.add(conventions.provide);
+  launchSettings.add(provisionalBranch);
+
+  return {
+    folders,
+    permissionRules,
+    repositories: clones.service,
+    preparedClones: new PreparedClones({ ...basics, clones: clones.service, queue: clones.queue }),
+    filler: clones.filler,
+    registry: { store, registration },
+    diffs: changes.diffs,
+    pullRequests,
+    proposals: unattendedProposals({ ...services, commits, pullRequests, members: needs.people.members }),
+    operations: {
+      repositories: new RepositoriesOperations(services),
+      repositorySetups: new SetupOperations(services),
+      folders: new FoldersOperations(folders),
+      permissionRules,
+      hostGrants: new HostGrantsOperations(services),
+      sessionHostGrants: new SessionHostGrantsOperations(services),
+      sessionChanges: changes.operations,
+      sessionCommits: commits,
+      sessionDiscards: new DiscardsOperations(storage, git),
+      sessionDrafts: new DraftsOperations({ ...services, questions, hooks: needs.hooks }),
+      sessionBranch: new BranchOperations(services),
+      sessionBranchNames: names,
+      sessionPullRequests: new PullRequestsOperations(pullRequests, storage),
+      checkouts: new CheckoutsOperations(pullRequests, storage),
+      sessionDeliveryWays: new DeliveryWaysOperations(services),
+    },
+    jobs: [watchJob(watching), searchJob(watching)],
+    auditNames: [{ prefix: "repositories/", table: "repositories", id: "id", name: "name" }],
+    onMemberRemoval: async (_tenantId, userId) => [deleteRulesOf(userId)],
+    sweep: (tenantIds) => removal.sweepStore(tenantIds),
+    sweepFolder: (tenantIds) => removal.sweepFolder(tenantIds),
+    start: () => hostGrants.setBound(config.sandbox.grantableHosts ?? []),
+    async stop() {
+      questions.stop();
+      await clones.stop();
+      await gitAccess.close();
+      await Promise.all([changes.stop(), mirrors.close()]);
+    },
+    tenantsToStart: clones.tenantsToStart,
+    startTenant: clones.startTenant,
+    async closeTenant(tenantId) {
+      await clones.closeTenant(tenantId);
+      await mirrors.stop((remote) => remote.tenantId === tenantId);
+    },
+  } satisfies Module & {
+    folders: FolderAccess;
+    permissionRules: PermissionRules;
+    filler: WorkspaceFiller;
+    registry: RepositoryRegistry;
+    repositories: SessionRepositories;
+    preparedClones: PreparedClones;
+    diffs: Diffs;
+    pullRequests: PullRequests;
+    proposals: UnattendedProposals;
+  };
+}

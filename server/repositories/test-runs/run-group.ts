@@ -1,0 +1,188 @@
+import { mkdir } from "node:fs/promises";
+import { basename, resolve } from "node:path";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
+import { removeSessionFiles } from "../../core/storage/data-folder/remove-tree.ts";
+import { nullIfAbsent } from "../../core/util/files.ts";
+import { parsedJson } from "../../core/util/json.ts";
+import { isRecord } from "../../core/util/objects.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
+import { holdScratchFolders, scratchFolders, scratchSessionId } from "../../sessions/agent/scratch-sessions.ts";
+import { copyStore } from "../../sessions/api/forking/forked-repository.ts";
+import { resolveRevisions } from "../../sessions/changes/store-queries.ts";
+import type { Checkpoint } from "../../sessions/git/checkpoint.ts";
+import { CheckpointStore, ONLY_CHECKPOINTS } from "../../sessions/git/checkpoint-store.ts";
+import { GitError } from "../../sessions/git/git.ts";
+import { existingMirror, sessionBase } from "../../sessions/git/session-base.ts";
+import { SetupOutput } from "../setup/setup-output.ts";
+import { readTexts } from "./checkpoint-diff.ts";
+import { combine } from "./combine.ts";
+import { type RunServices, RunWorkspace } from "./run-workspace.ts";
+import { singleFileCommand } from "./single-file.ts";
+import type { StoredCheckpoint, TestRunRequest, TestRunResult } from "./test-run.ts";
+
+/** Maximum number of set-ups that wait for further runs. */
+const MAX_IDLE = 3;
+const DEFAULT_TIME_LIMIT_MS = 600_000;
+/** Exit codes by which a shell reports that it cannot run or find a program. */
+const NOT_STARTED = [126, 127];
+
+/** The runs of one comparison or review on this gateway. They share a store for their combined checkpoints, and their set-ups. */
+export class RunGroup {
+  readonly #services: RunServices;
+  readonly #name: string;
+  readonly #queue = new SerialQueue();
+  readonly #checkpoints = new Map<string, Checkpoint>();
+  /** The least recently used one comes first. */
+  readonly #idle = new Set<RunWorkspace>();
+  readonly #stopHolding: () => void;
+  #store: CheckpointStore | undefined;
+
+  /** @param name no other open group has it, on any gateway */
+  constructor(services: RunServices, name: string) {
+    this.#services = services;
+    this.#name = name;
+    this.#stopHolding = holdScratchFolders(services.layout, name);
+  }
+
+  /** @throws GitError, GatewayError, AgentError */
+  async run(request: TestRunRequest, isIsolated: boolean): Promise<TestRunResult> {
+    const { signal } = request;
+    const { store, checkpoint, storeCommits, notes } = await this.#queue.run("store", () => this.#combine(request));
+    const alone = await commandForAdded(store, checkpoint, request);
+    const command = alone ?? request.command;
+    const reused = await this.#takeIdle(checkpoint, request);
+    // Without a sandbox, a set-up can replace what an earlier one has installed outside of its workspace.
+    await this.#trim(isIsolated ? MAX_IDLE : 0);
+    const workspace = reused?.workspace ?? new RunWorkspace(this.#services, scratchSessionId(this.#name), request, store, checkpoint);
+    let isKept = false;
+    try {
+      const limited = AbortSignal.any([signal, AbortSignal.timeout(LIMITS.cloneTimeout)]);
+      if (reused === null) await storeCommits();
+      await (reused === null ? workspace.checkOut(limited) : workspace.reset(checkpoint, reused.changes, limited));
+      const result = (reused === null ? await setUp(workspace, request) : null) ?? (await runTests(workspace, { ...request, command }));
+      isKept = workspace.isReusable && !signal.aborted;
+      const message = [result.message ?? [], notes, workspace.notes].flat().join(" ");
+      return { ...result, ...(alone !== null && { isAlone: true }), ...(message !== "" && { message }) };
+    } finally {
+      if (isKept) this.#idle.add(workspace);
+      else await workspace.remove();
+    }
+  }
+
+  /** Removes all folders. Call it when no run is active. */
+  async close(): Promise<void> {
+    this.#stopHolding();
+    await this.#trim(0);
+    await this.#removeFolders();
+  }
+
+  async #combine(request: TestRunRequest) {
+    request.signal.throwIfAborted();
+    this.#store ??= await this.#openStore(request);
+    const store = this.#store;
+    return {
+      store,
+      ...(await combine(
+        store,
+        await this.#fetch(request.tenantId, store, request.code),
+        await this.#fetch(request.tenantId, store, request.tests),
+        request,
+      )),
+    };
+  }
+
+  async #openStore({ tenantId, session }: TestRunRequest): Promise<CheckpointStore> {
+    const { layout, files } = this.#services;
+    const base = sessionBase(layout, tenantId, session);
+    if (base !== null) await files.mirrors.restore(tenantId, basename(base.mirror));
+    // A killed process may have left some.
+    await this.#removeFolders();
+    const id = scratchSessionId(this.#name);
+    await mkdir(layout.session(id), { recursive: true });
+    return CheckpointStore.open(layout.checkpoints(id), await existingMirror(layout, tenantId, session));
+  }
+
+  async #fetch(tenantId: string, store: CheckpointStore, { sessionId, checkpoint: id, tree }: StoredCheckpoint): Promise<Checkpoint> {
+    if (tree !== undefined) return { ...(await this.#fetch(tenantId, store, { sessionId, checkpoint: id })), tree, skipped: [] };
+    const known = this.#checkpoints.get(id);
+    if (known !== undefined) return known;
+    const copy = async (layout: Layout) => {
+      const source = await CheckpointStore.open(resolve(layout.checkpoints(sessionId)), null).catch(nullIfAbsent);
+      const checkpoint = await source?.read(id);
+      if (!source || !checkpoint) throw new GitError("The files of one of the compared sessions are no longer stored.");
+      await copyStore(source, store, []);
+      this.#checkpoints.set(id, checkpoint);
+      return checkpoint;
+    };
+    return this.#services.files.sessions.read(tenantId, sessionId, copy, ONLY_CHECKPOINTS);
+  }
+
+  async #takeIdle(checkpoint: Checkpoint, request: TestRunRequest) {
+    for (const workspace of [...this.#idle].reverse()) {
+      const changes = await workspace.changesFor(checkpoint, request);
+      if (changes !== null && this.#idle.delete(workspace)) return { workspace, changes };
+    }
+    return null;
+  }
+
+  async #trim(size: number): Promise<void> {
+    for (const workspace of this.#idle) if (this.#idle.size > size && this.#idle.delete(workspace)) await workspace.remove();
+  }
+
+  async #removeFolders(): Promise<void> {
+    const { layout, logger } = this.#services;
+    try {
+      for (const folder of await scratchFolders(layout, this.#name)) await removeSessionFiles(layout, basename(folder));
+    } catch (error) {
+      logger.warn({ error }, "removing the folder of a test run failed");
+    }
+  }
+}
+
+/** Returns the command that runs only the added file; null if the whole command has to run. */
+async function commandForAdded({ git }: CheckpointStore, { tree }: Checkpoint, request: TestRunRequest): Promise<string | null> {
+  const { command, added, prefersAlone } = request;
+  if (added === undefined || !prefersAlone) return null;
+  const [id] = /npm|yarn/.test(command) ? await resolveRevisions(git, [`${tree}:package.json`]) : [];
+  const manifest = id && parsedJson((await readTexts(git, new Set([id]))).get(id) ?? "");
+  return singleFileCommand(command, added, isRecord(manifest) && isRecord(manifest["scripts"]) ? manifest["scripts"] : {});
+}
+
+/** Returns the result of the run if the set-up fails, else null. */
+async function setUp(workspace: RunWorkspace, { setupCommand: command, signal }: TestRunRequest): Promise<TestRunResult | null> {
+  if (!command) return workspace.save(null, () => false, signal).then(() => null);
+  const output = new SetupOutput();
+  const { exitCode, message } = await workspace.setUp({ name: "set-up", command, timeLimitMs: LIMITS.setupTimeout, output, signal });
+  if (exitCode === 0) return null;
+  return {
+    status: "error",
+    message: message ?? `The set-up command failed with exit code ${exitCode}.`,
+    ...(await outputFields(workspace, output)),
+  };
+}
+
+async function runTests(workspace: RunWorkspace, { command, timeLimitMs, signal }: TestRunRequest): Promise<TestRunResult> {
+  signal.throwIfAborted();
+  const [output, startedAt] = [new SetupOutput(), performance.now()];
+  const { exitCode, isLate, ...explained } = await workspace.run({
+    name: "test",
+    command,
+    timeLimitMs: timeLimitMs ?? DEFAULT_TIME_LIMIT_MS,
+    output,
+    signal,
+  });
+  const ran = { ...explained, durationMs: Math.round(performance.now() - startedAt), ...(await outputFields(workspace, output)) };
+  if (exitCode === null) return { ...ran, status: isLate ? "timed_out" : "error" };
+  if (!NOT_STARTED.includes(exitCode)) return { ...ran, exitCode, status: exitCode === 0 ? "passed" : "failed" };
+  return {
+    ...ran,
+    exitCode,
+    status: "error",
+    message: "A program of the test command is missing or cannot run. A set-up command can install it.",
+  };
+}
+
+async function outputFields(workspace: RunWorkspace, output: SetupOutput): Promise<Pick<TestRunResult, "output" | "outputTruncated">> {
+  return { output: await workspace.withRelativePaths(output.take(true).join("")), ...(output.isTruncated && { outputTruncated: true }) };
+}

@@ -1,0 +1,84 @@
+/* Narrows the test command of a repository to one file. Pure. */
+import { dirname, normalize } from "node:path/posix";
+import { shellWord } from "../../../packages/text-files/shell-words.ts";
+import type { TestFile } from "./test-run.ts";
+
+interface Runner {
+  /** Matches a command up to the runner's arguments. */
+  readonly call: RegExp;
+  readonly files: RegExp;
+  /** Returns the arguments that select a file. */
+  readonly select: (test: TestFile) => string[];
+}
+
+const RUNNERS: readonly Runner[] = [
+  {
+    call: /^(?:\S+ )*?(?:\S*\/)?(?:(?:node|tsx) (?:\S+ )*?--test|vitest(?: run)?|jest(?:\.js)?|mocha)(?= |$)/,
+    files: /\.[cm]?[jt]sx?$/,
+    select: ({ path }) => [`./${path}`],
+  },
+  { call: /^(?:\S+ )*?(?:\S*\/)?pytest(?= |$)/, files: /\.py$/, select: ({ path }) => [`./${path}`] },
+  { call: /^.* -m unittest discover(?: .*)?$/, files: /\.py$/, select: ({ path }) => ["-p", path.slice(path.lastIndexOf("/") + 1)] },
+  { call: /^.* -m unittest(?= |$)/, files: /^\w.*\.py$/, select: ({ path }) => [path] },
+  {
+    call: /^(?:\S+ )*?go test(?= |$)/,
+    files: /_test\.go$/,
+    select: ({ path, source }) => {
+      const names = source.match(/(?<=^func )(?:Test|Example|Fuzz)[^\s(]*/gm) ?? [];
+      return ["-v", "-count=1", "-run", `^(${names.join("|")})$`, `./${dirname(path)}`];
+    },
+  },
+  {
+    call: /^(?:\S+ )*?cargo test(?= |$)/,
+    files: /(?:^|\/)tests\/\w[\w-]*\.rs$/,
+    select: ({ path }) => ["--test", path.slice(path.lastIndexOf("/") + 1, -".rs".length)],
+  },
+];
+const MAX_COMMAND_LENGTH = 1000;
+/** Shell syntax other than words and `&&`, and commands after which paths or arguments have another meaning. */
+const COMPLEX = /[;|<>`()\\\n#]|(?<!&)&(?!&)|\b(?:cd|pushd) | -- /;
+const WORD = /(?:[^\s"']|"[^"]*"|'[^']*')+/g;
+const SCRIPT_CALL = /^(npm|pnpm|yarn)(?: run| -s| --silent)* ([\w:-]+)(?: -s| --silent)?$/;
+/** Options that take no further word. The word after any other option may be its value. */
+const SWITCH = /=|^-[qvxs]+$|^--?(?:race|short|cover|coverage|recursive|exit|run|runInBand|ci|verbose)$/;
+
+/** Returns a command that runs only one test file; null if the runner is unknown. @param scripts of `package.json` */
+export function singleFileCommand(command: string, test: TestFile, scripts: Readonly<Record<string, unknown>>): string | null {
+  if (command.length > MAX_COMMAND_LENGTH || COMPLEX.test(command)) return null;
+  const steps = command.split("&&").map((step) => step.trim());
+  const narrowed = steps.map((step) => narrowedScript(step, test, scripts) ?? narrowedRunner(step, test));
+  if (narrowed.filter(Boolean).length !== 1) return null;
+  // Earlier steps may build what the test needs.
+  const index = narrowed.findIndex(Boolean);
+  return [...steps.slice(0, index), narrowed[index]].join(" && ");
+}
+
+function narrowedScript(step: string, test: TestFile, scripts: Readonly<Record<string, unknown>>): string | null {
+  const [, manager, name = ""] = SCRIPT_CALL.exec(step) ?? [];
+  const script = scripts[name];
+  if (manager === undefined || typeof script !== "string") return null;
+  const narrowed = singleFileCommand(script, test, {});
+  if (narrowed === null) return null;
+  if (narrowed.startsWith(`${script} `)) return `${step}${manager === "npm" ? " --" : ""}${narrowed.slice(script.length)}`;
+  const before = `pre${name}` in scripts ? `${manager} run pre${name} && ` : "";
+  return `${before}export PATH="$PWD/node_modules/.bin:$PATH" && ${narrowed}`;
+}
+
+function narrowedRunner(step: string, test: TestFile): string | null {
+  const runner = RUNNERS.find(({ call, files }) => files.test(test.path) && call.test(step));
+  const call = runner?.call.exec(step)?.[0];
+  if (runner === undefined || call === undefined || /["']/.test(call.replace(WORD, ""))) return null;
+  const words = step.slice(call.length).match(WORD) ?? [];
+  const kept = words.filter((word, index) => {
+    const previous = words[index - 1] ?? "";
+    const mayBeValue = previous.startsWith("-") && !SWITCH.test(previous) && word !== "./...";
+    return word.startsWith("-") || mayBeValue || !selectsTests(word, test.path);
+  });
+  return [call, ...kept, ...runner.select(test).map(shellWord)].join(" ");
+}
+
+/** Whether an argument is a pattern, or a folder of a file. Another one may name a file that prepares all tests. */
+function selectsTests(word: string, path: string): boolean {
+  const folder = normalize(`${word.replace(/["']/g, "")}/`);
+  return /\*|\.\.\./.test(word) || folder === "./" || path.startsWith(folder);
+}
