@@ -66,6 +66,7 @@ export const SERVER: Layers = [
   ],
   [{ name: "sessions", holds: "sessions, their turns and their log" }],
   [{ name: "identity", holds: "accounts, tokens, members and roles", layers: IDENTITY }],
+  [{ name: "repositories", holds: "work on repositories, from the clone to the merge" }],
   [{ name: "features", holds: "one folder for each feature" }],
   [{ name: "transports", holds: "REST, WebSocket, Socket.IO and ACP", layers: TRANSPORTS }],
   [{ name: "cluster", holds: "several gateways on PostgreSQL" }],

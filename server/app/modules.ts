@@ -37,6 +37,7 @@ import { comparisonsModule } from "../repositories/comparisons/comparisons-modul
 import type { DraftHooks } from "../repositories/drafts/drafts-operations.ts";
 import { repositoriesModule } from "../repositories/repositories-module.ts";
 import { reviewsModule } from "../repositories/reviews/reviews-module.ts";
+import { testRunsModule } from "../repositories/test-runs/test-runs-module.ts";
 import { EditorProjects } from "../sessions/editor-projects.ts";
 import { leaversModule } from "../sessions/leavers-module.ts";
 import { previewsModule } from "../sessions/previews/previews-module.ts";
@@ -146,9 +147,10 @@ export async function createModules(core: Core, port: number, connections: () =>
   });
   const audit = auditModule(contextOf("audit"), { sessions, settings });
   const notifications = notificationsModule(contextOf("notifications"), { sessions, people, settings });
-  const comparisons = comparisonsModule(contextOf("comparisons"), { sessions, files, people, settings, repositories });
+  const testRuns = testRunsModule(contextOf("test-runs"), { sessions, repositories });
+  const comparisons = comparisonsModule(contextOf("comparisons"), { sessions, files, people, settings, repositories, testRuns });
   const turnCalls = turnCallsModule(contextOf("turnCalls"), { sessions, people });
-  const reviews = reviewsModule(contextOf("reviews"), { sessions, people, repositories, comparisons, turnCalls });
+  const reviews = reviewsModule(contextOf("reviews"), { sessions, people, repositories, testRuns, turnCalls });
   const automations = automationsModule(contextOf("automations"), { sessions, people, settings, repositories, reviews });
   const rooms = roomsModule(contextOf("rooms"), {
     sessions,
@@ -182,6 +184,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     automations,
     previews,
     agUi: agUiModule(contextOf("agUi"), { sessions }),
+    testRuns,
     comparisons,
     githubResults: githubResultsModule(contextOf("githubResults"), { people, integrations, automations, repositories }),
     leavers: leaversModule(contextOf("leavers"), { parts }),

@@ -1,6 +1,4 @@
 import type { Module, ModuleContext } from "../core/modules/module.ts";
-import type { Credentials } from "../features/credentials/credentials.ts";
-import type { Integrations } from "../features/integrations/integrations-module.ts";
 import type { People } from "../identity/people/people-module.ts";
 import { SideQuestions } from "../sessions/api/background/side-questions.ts";
 import { createChanges } from "../sessions/changes/create-changes.ts";
@@ -17,6 +15,7 @@ import { DiscardsOperations } from "./discards/discards-operations.ts";
 import { type DraftHooks, DraftsOperations } from "./drafts/drafts-operations.ts";
 import type { FolderAccess } from "./folders/folder-access.ts";
 import { FoldersOperations } from "./folders/folders-operations.ts";
+import type { GithubIntegration } from "./hosts/github/github-integration.ts";
 import { HostGrantStore } from "./network-grants/host-grant-store.ts";
 import { HostGrantsOperations, SessionHostGrantsOperations } from "./network-grants/host-grants-operations.ts";
 import { deleteRulesOf, PermissionRules } from "./permission-rules/permission-rules.ts";
@@ -36,6 +35,7 @@ import type { GitAccessOptions } from "./remotes/git-access.ts";
 import { BRANCHES } from "./remotes/proxy/ref-updates.ts";
 import type { Searched } from "./remotes/pull-request-search.ts";
 import { createRemoteParts } from "./remotes/remote-parts.ts";
+import type { Credentials } from "./remotes/remotes.ts";
 import { RepositoriesOperations } from "./repositories-operations.ts";
 import { SetupOperations } from "./setup/setup-operations.ts";
 import { RepositoryTrust } from "./trust/repository-trust.ts";
@@ -43,7 +43,7 @@ import { RepositoryTrust } from "./trust/repository-trust.ts";
 interface Needs {
   readonly parts: SessionParts;
   readonly people: People;
-  readonly integrations: Integrations;
+  readonly integrations: { readonly github: GithubIntegration };
   readonly credentials: { readonly store: Credentials };
   readonly hooks: DraftHooks;
 }
@@ -63,7 +63,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     },
     onMoved: async (tenantId, sessionId, move) => pullRequests.followPush(tenantId, await directory.find(tenantId, sessionId), move),
   };
-  const remoteParts = createRemoteParts(context, parts, integrations, credentials, pushes);
+  const remoteParts = createRemoteParts(context, parts, github, credentials, pushes);
   const { store, folders, remotes, names, gitAccess, mirrors, removal } = remoteParts;
   const basics = { ...context, ...parts, ...git, ...remoteParts, layout: storage.layout, devMode, github, credentials };
   const changes = createChanges(context, git, baseRemotes(remotes, mirrors, devMode ? unpushedCommits : null));

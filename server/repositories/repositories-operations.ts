@@ -15,7 +15,6 @@ import { checkFields } from "../core/request/known-fields.ts";
 import { listed, pageByKey, pageNewestFirst } from "../core/request/paging.ts";
 import { checkPreconditions, created, found, rejectFixedFields, retryOnConflict, versioned } from "../core/request/resource.ts";
 import { isoTime } from "../core/util/text.ts";
-import type { Credentials } from "../features/credentials/credentials.ts";
 import { PathSearch } from "../files/workspace/path-search.ts";
 import { reportingGitErrors } from "../sessions/changes/diffs.ts";
 import { MAX_NAMED_PATHS } from "../sessions/changes/store-queries.ts";
@@ -35,7 +34,7 @@ import type { MirrorStatus, Mirrors } from "./remotes/mirrors.ts";
 import { WAIT_MS } from "./remotes/mirrors.ts";
 import type { Remote } from "./remotes/remote.ts";
 import { committedPaths, workingPaths } from "./remotes/remote-paths.ts";
-import type { Remotes } from "./remotes/remotes.ts";
+import type { Credentials, Remotes } from "./remotes/remotes.ts";
 import { type RepositoryFields, type RepositoryStore, withReview, withVersions } from "./remotes/repository-store.ts";
 
 export interface RepositoriesOptions extends Pick<ModuleContext, "now"> {
@@ -45,7 +44,7 @@ export interface RepositoriesOptions extends Pick<ModuleContext, "now"> {
   readonly mirrors: Mirrors;
   readonly removal: Pick<MirrorRemoval, "removeUnused">;
   readonly hostGrants: Pick<HostGrantStore, "deleteOfRepository">;
-  readonly credentials: Pick<Credentials, "find">;
+  readonly credentials: Credentials;
   readonly catalogues: Catalogues;
   readonly outdateAgents: OutdateAgents;
   readonly devMode: boolean;

@@ -39,3 +39,12 @@ export function omitUndefined<T extends object>(properties: T): { [Key in keyof 
   const defined = Object.entries(properties).filter(([, value]) => value !== undefined);
   return Object.fromEntries(defined) as { [Key in keyof T]?: Exclude<T[Key], undefined> };
 }
+
+/** Returns the value at a path such as `branches.0.name`, as JSON unless it is a string. Empty if the data itself has none. */
+export function textAt(data: unknown, path: string): string {
+  const value = path.split(".").reduce<unknown>((outer, name) => {
+    return typeof outer === "object" && outer !== null && Object.hasOwn(outer, name) ? (outer as Fields)[name] : undefined;
+  }, data);
+  if (typeof value === "string") return value;
+  return value === undefined || value === null ? "" : JSON.stringify(value);
+}

@@ -1,6 +1,7 @@
 import type { EncryptedColumn, Module, ModuleContext } from "../../core/modules/module.ts";
 import type { People } from "../../identity/people/people-module.ts";
 import type { RepositoryRegistry } from "../../repositories/registration.ts";
+import type { reviewsModule } from "../../repositories/reviews/reviews-module.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
 import type { Settings } from "../settings/settings-module.ts";
 import { AutomationRunsOperations } from "./automation-runs-operations.ts";
@@ -18,7 +19,8 @@ import { stopJob, withStops } from "./stop-job.ts";
 import { entryReader } from "./triggers/entry-reader.ts";
 import { fireJob } from "./triggers/fire-job.ts";
 import { SealedWebhooks } from "./triggers/webhook-secrets.ts";
-import { AgentTurns, type ReviewRun } from "./turns/agent-turns.ts";
+import { AgentTurns } from "./turns/agent-turns.ts";
+import { reviewRuns } from "./turns/review-run.ts";
 
 export const AUTOMATION_SECRETS: EncryptedColumn = { table: "automations", column: "secrets", path: "automations", names: "id" };
 
@@ -27,7 +29,7 @@ interface Needs {
   readonly people: People;
   readonly settings: Settings;
   readonly repositories: { readonly registry: RepositoryRegistry };
-  readonly reviews: { readonly reviewRun: ReviewRun };
+  readonly reviews: ReturnType<typeof reviewsModule>;
 }
 
 export function automationsModule(context: ModuleContext, needs: Needs) {
@@ -70,7 +72,7 @@ export function automationsModule(context: ModuleContext, needs: Needs) {
     // A single gateway needs `stopJob` too, as its data may come from a cluster.
     jobs: [
       fireJob(stores.automations, now),
-      runJob({ ...stores, agents, reviewRun: needs.reviews.reviewRun, background, members, logger }),
+      runJob({ ...stores, agents, reviewRun: reviewRuns(needs.reviews.parts, needs.reviews.service), background, members, logger }),
       stopJob(storage, background),
     ],
     readers: [gateways.isCluster ? withStops(reader) : reader],

@@ -5,8 +5,8 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Member } from "../../core/request/membership.ts";
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
+import { textAt } from "../../core/util/objects.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
-import { bodyField } from "../../repositories/hosts/github/webhook-body.ts";
 import { EMPTY_PROMPT, reportedPrompt } from "./answer.ts";
 import type { StoredAutomation, StoredRun } from "./automation.ts";
 import { pauseAutomation, setOwnSession } from "./automation-store.ts";
@@ -22,7 +22,8 @@ import { giveUpRun, reportRun } from "./run-notices.ts";
 import { assignRunTurn, endRun, RUN_JOB, type RunEnd, type RunInput, setRunSession } from "./run-store.ts";
 import { templateData } from "./steps/stored-step.ts";
 import { type WorkflowOptions, WorkflowRun } from "./steps/workflow-run.ts";
-import type { AgentTurn, ReviewRun } from "./turns/agent-turns.ts";
+import type { AgentTurn } from "./turns/agent-turns.ts";
+import type { ReviewRun } from "./turns/review-run.ts";
 
 export type RunJobOptions = WorkflowOptions &
   AdmissionOptions &
@@ -132,7 +133,7 @@ async function reviewPullRequest(
   { repositoryId }: AutomationReview,
   turn: AgentTurn,
 ): ReturnType<ReviewRun> {
-  const pullRequest = bodyField(run.input["body"], "pull_request.html_url") || bodyField(run.input["body"], "object_attributes.url");
+  const pullRequest = textAt(run.input["body"], "pull_request.html_url") || textAt(run.input["body"], "object_attributes.url");
   if (pullRequest === "") throw new GatewayError("INVALID_MESSAGE", "No webhook about a pull request has started the run.");
   const sessionId = await agents.open({ ...turn, newSession: { ...turn.newSession, source: { repositoryId, pullRequest } } });
   return reviewRun(sessionId, turn, run.definition.report);

@@ -1,4 +1,5 @@
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
+import { textAt } from "../../core/util/objects.ts";
 import { codePointCount, excerpt } from "../../core/util/text.ts";
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
 
@@ -28,7 +29,7 @@ export async function renderTemplate(template: string, data: TemplateData, max: 
     if (!Object.hasOwn(data, field.replace(/\..*/, ""))) continue;
     // Each level of nested data can have a placeholder, which serializes nearly all of it.
     await yieldIfBusy();
-    const insertion = insertions.get(field) ?? insertionOf(textOfField(field, data));
+    const insertion = insertions.get(field) ?? insertionOf(textAt(data, field));
     insertions.set(field, { ...insertion, count: insertion.count + 1 });
   }
   const instructions = template.replace(PLACEHOLDER, (placeholder, field: string) => (insertions.has(field) ? "" : placeholder));
@@ -51,23 +52,4 @@ function shareOf(insertions: readonly Insertion[], room: number): number {
     places -= count;
   }
   return Number.POSITIVE_INFINITY;
-}
-
-/** Returns the data that a placeholder with this name would insert; empty if there is none. */
-export function textOfField(field: string, data: TemplateData): string {
-  const [first = "", ...path] = field.split(".");
-  return Object.hasOwn(data, first) ? valueText(valueAt(data[first], path)) : "";
-}
-
-/** Returns the value at a path. Reads only what the data itself contains. */
-function valueAt(value: unknown, path: readonly string[]): unknown {
-  return path.reduce<unknown>((inner, name) => {
-    if (typeof inner !== "object" || inner === null || !Object.hasOwn(inner, name)) return undefined;
-    return (inner as Readonly<Record<string, unknown>>)[name];
-  }, value);
-}
-
-function valueText(value: unknown): string {
-  if (typeof value === "string") return value;
-  return value === undefined || value === null ? "" : JSON.stringify(value);
 }

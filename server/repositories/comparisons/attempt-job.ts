@@ -13,8 +13,9 @@ import { returnGitError } from "../../sessions/git/git.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { lastingFailure } from "../jobs/job-failure.ts";
+import { TURN_JOB } from "../jobs/job-kinds.ts";
 import type { ComparisonParts } from "./comparison-parts.ts";
-import { ATTEMPT_JOB, type AttemptInput, TURN_JOB } from "./job-types.ts";
+import { ATTEMPT_JOB, type AttemptInput } from "./job-types.ts";
 import { attemptAt, updateAttempt } from "./progress.ts";
 import type { AttemptStep, ComparisonKey, StoredAttempt, StoredComparison } from "./stored-comparison.ts";
 

@@ -4,7 +4,8 @@ import { AgentCatalogue } from "../../agents/catalogue.ts";
 import { testCatalogues } from "../../agents/testing/test-catalogues.ts";
 import { memberWithout, outcomeOf, pass, stub } from "../../core/request/testing/access-checks.ts";
 import { openTestSessions } from "../../sessions/testing/test-sessions.ts";
-import { ComparisonTerms } from "./comparison-terms.ts";
+import { checkCredits } from "../jobs/turn-credits.ts";
+import { ComparisonEstimator } from "./comparison-estimate.ts";
 import { ComparisonsOperations } from "./comparisons-operations.ts";
 
 const ADA = { tenantId: "acme", userId: "ada" };
@@ -17,24 +18,25 @@ function prepared() {
   catalogue.add({ uncovered: { runtime: "acp", command: "unused" } });
   const checked: unknown[][] = [];
   const check = async (...terms: unknown[]) => checked.push(terms);
-  const terms = new ComparisonTerms(
+  const sessions = {
+    catalogues: testCatalogues(catalogue),
+    credits: { checkCover: check, checkUncovered: check },
+    records: { findFor: async (_: unknown, id: string) => ({ record: id === "s" ? { source: { repositoryId: "of-session" } } : {} }) },
+  };
+  const estimator = new ComparisonEstimator(
     stub({
-      sessions: {
-        catalogues: testCatalogues(catalogue),
-        credits: { checkCover: check, checkUncovered: check },
-        records: { findFor: async (_: unknown, id: string) => ({ record: id === "s" ? { source: { repositoryId: "of-session" } } : {} }) },
-      },
+      sessions,
       repositories: { read: async (_: string, id: string) => (id === "missing" ? null : { id, testCommand: `test ${id}` }) },
       settings: { defaultsOf: async () => ({ source: { repositoryId: "of-project" } }) },
     }),
   );
-  return { terms, checked };
+  return { estimator, sessions, checked };
 }
 
 test("an estimate has the credits of all attempts and of each, and a test run for each pair of sides", async () => {
-  const { terms } = prepared();
+  const { estimator } = prepared();
   expect(
-    await terms.estimate(ADA, { repositoryId: "r", attempts: [{ agentType: "dear", name: "A" }, ...attemptsOf("cheap", "free")] }),
+    await estimator.estimate(ADA, { repositoryId: "r", attempts: [{ agentType: "dear", name: "A" }, ...attemptsOf("cheap", "free")] }),
   ).toEqual({
     reservedCredits: "5.000001",
     attempts: [
@@ -46,7 +48,7 @@ test("an estimate has the credits of all attempts and of each, and a test run fo
     testCommand: "test r",
   });
   const attempts = attemptsOf("free", "free");
-  expect(await terms.estimate(ADA, { attempts })).toEqual({
+  expect(await estimator.estimate(ADA, { attempts })).toEqual({
     attempts,
     testRuns: 0,
     hint: expect.stringContaining("registered repository"),
@@ -60,7 +62,7 @@ test.each<[Omit<ComparisonEstimateRequest, "attempts">, string | undefined]>([
   [{ repositoryId: "r", projectId: "p" }, "test r"],
   [{ projectId: "p" }, "test of-project"],
 ])("an estimate for %j counts on the command %s", async (origin, command) => {
-  expect((await prepared().terms.estimate(ADA, { ...origin, attempts: attemptsOf("free") })).testCommand).toBe(command);
+  expect((await prepared().estimator.estimate(ADA, { ...origin, attempts: attemptsOf("free") })).testCommand).toBe(command);
 });
 
 test.each<[object, string]>([
@@ -70,12 +72,13 @@ test.each<[object, string]>([
   [{ attempts: attemptsOf("free", "unknown") }, "AGENT_NOT_FOUND"],
   [{ attempts: [{ agentType: "free", settings: { mode: "plan" } }] }, "INVALID_MESSAGE"],
 ])("an estimate for %j is rejected", async (request, error) => {
-  expect(await outcomeOf(() => prepared().terms.estimate(ADA, { attempts: attemptsOf("free"), ...request }))).toContain(error);
+  expect(await outcomeOf(() => prepared().estimator.estimate(ADA, { attempts: attemptsOf("free"), ...request }))).toContain(error);
 });
 
 test("credits have to cover what the attempts reserve, and free attempts need none", async () => {
-  const { terms, checked } = prepared();
-  for (const agents of [["free", "free"], ["cheap"], ["dear", "free", "dear"]]) await terms.checkCredits(ADA, "s", attemptsOf(...agents));
+  const { sessions, checked } = prepared();
+  for (const agents of [["free", "free"], ["cheap"], ["dear", "free", "dear"]])
+    await checkCredits(stub(sessions), ADA, "s", attemptsOf(...agents));
   expect(checked).toEqual([
     [{ ...ADA, sessionId: "s" }, 1, "the turn"],
     [{ ...ADA, sessionId: "s" }, 10_000_000, "the 10 credits that 3 attempts reserve"],
@@ -83,14 +86,14 @@ test("credits have to cover what the attempts reserve, and free attempts need no
 });
 
 test("the budget is asked about an attempt whose agent it does not cover", async () => {
-  const { terms, checked } = prepared();
-  await terms.checkCredits(ADA, "s", attemptsOf("free", "uncovered"));
+  const { sessions, checked } = prepared();
+  await checkCredits(stub(sessions), ADA, "s", attemptsOf("free", "uncovered"));
   expect(checked).toEqual([[{ ...ADA, sessionId: "s" }, "uncovered"]]);
 });
 
 test("feedback needs the credits for one turn of its attempt", async () => {
   const { session, storage } = await openTestSessions();
-  const { terms, checked } = prepared();
+  const { sessions, checked } = prepared();
   const sessionId = session.record.id;
   const attempts = [
     { sessionId: "other", agentType: "cheap" },
@@ -100,9 +103,8 @@ test("feedback needs the credits for one turn of its attempt", async () => {
   const operations = new ComparisonsOperations(
     stub({
       storage,
-      terms,
       store: { read: async () => comparison, change: pass },
-      sessions: { records: { find: async () => session } },
+      sessions: { ...sessions, records: { find: async () => session } },
       files: async () => ({ feedback: async () => "A test fails." }),
     }),
   );

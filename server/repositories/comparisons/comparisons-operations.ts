@@ -14,13 +14,16 @@ import { reportingGitErrors } from "../../sessions/changes/diffs.ts";
 import { CredentialScopeGuard } from "../../sessions/credential-scope.ts";
 import { sessionArchived } from "../../sessions/errors.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
+import { checkCredits } from "../jobs/turn-credits.ts";
+import type { RepositoryStore } from "../remotes/repository-store.ts";
 import type { CheckpointDiff } from "../test-runs/checkpoint-diff.ts";
+import { readTestSettings } from "../test-runs/test-settings.ts";
 import type { ForkAttempt } from "./attempt-job.ts";
+import type { ComparisonEstimator } from "./comparison-estimate.ts";
 import type { ComparisonParts } from "./comparison-parts.ts";
 import type { OutdatedHint } from "./comparison-reader.ts";
 import { ComparisonReader, type VisibleComparison } from "./comparison-reader.ts";
 import { aboutComparison } from "./comparison-store.ts";
-import type { ComparisonTerms } from "./comparison-terms.ts";
 import { attemptOf, endedAttempt, keep, retest, sendFeedback, stop } from "./decisions.ts";
 import { END_JOB } from "./job-types.ts";
 import { cellId, presentComparison, presentRun } from "./present-comparison.ts";
@@ -30,7 +33,8 @@ import { checkNewComparison, newComparison } from "./start-comparison.ts";
 import type { Progress, StoredComparison } from "./stored-comparison.ts";
 
 export interface ComparisonsOptions extends ComparisonParts {
-  readonly terms: ComparisonTerms;
+  readonly estimator: ComparisonEstimator;
+  readonly repositories: Pick<RepositoryStore, "read">;
   readonly forkAttempt: ForkAttempt;
   readonly endAttempts: EndAttempts;
   readonly outdatedHint: OutdatedHint;
@@ -51,11 +55,16 @@ export class ComparisonsOperations implements rest.ComparisonsOperations<Session
   }
 
   async create({ sessionId, body }: rest.ComparisonsCreateInput, call: SessionCall) {
-    const { store, sessions, terms, forkAttempt, now } = this.#options;
+    const { store, sessions, repositories, forkAttempt, now } = this.#options;
     const { tenantId } = call.membership;
     await checkNewComparison(this.#options, call, body);
-    await terms.checkCredits(call.membership, sessionId, body.attempts);
-    const comparison = newComparison(call, body, await terms.testSettings(tenantId, call.session.record.source?.repositoryId), now());
+    await checkCredits(sessions, call.membership, sessionId, body.attempts);
+    const comparison = newComparison(
+      call,
+      body,
+      await readTestSettings(repositories, tenantId, call.session.record.source?.repositoryId),
+      now(),
+    );
     const view = presentComparison(comparison);
     const answer = created(`comparisons/${view.id}`, etagVersion(comparison, view), view);
     const entry = journalEntry(call.actor, {
@@ -71,7 +80,7 @@ export class ComparisonsOperations implements rest.ComparisonsOperations<Session
   }
 
   async estimate({ body }: rest.ComparisonsEstimateInput, call: SessionCall) {
-    return ok(await this.#options.terms.estimate(call.membership, body));
+    return ok(await this.#options.estimator.estimate(call.membership, body));
   }
 
   async list({ sessionId, state, ...request }: rest.ComparisonsListInput, { membership }: SessionCall) {
@@ -108,7 +117,7 @@ export class ComparisonsOperations implements rest.ComparisonsOperations<Session
   }
 
   async feedback({ comparisonId, body: { sessionId } }: rest.ComparisonsFeedbackInput, call: SessionCall) {
-    const { sessions, terms, files } = this.#options;
+    const { sessions, files } = this.#options;
     const { membership } = call;
     const { tenantId, userId } = membership;
     const comparison = await this.#findSettled(comparisonId, call);
@@ -121,14 +130,14 @@ export class ComparisonsOperations implements rest.ComparisonsOperations<Session
     if (comparison.task.permissions === "allow") {
       await sessions.approvers.admit({ tenantId, userId, creator: record.createdBy, starter: userId, action: "approve requests" });
     }
-    await terms.checkCredits(membership, sessionId, [attempt]);
+    await checkCredits(sessions, membership, sessionId, [attempt]);
     const entry = { type: "comparison.feedback_sent", ...aboutAttempt(comparison, sessionId) } as const;
     return this.#change(call, comparison, entry, (progress) => sendFeedback(progress, sessionId, text, requesterOf(membership)));
   }
 
   async retest({ comparisonId }: rest.ComparisonsRetestInput, call: SessionCall) {
     const comparison = await this.#findSettled(comparisonId, call);
-    const settings = await this.#options.terms.testSettings(call.membership.tenantId, comparison.task.repositoryId);
+    const settings = await readTestSettings(this.#options.repositories, call.membership.tenantId, comparison.task.repositoryId);
     const entry = { type: "comparison.retested", ...aboutComparison(comparison) } as const;
     return this.#change(call, comparison, entry, (progress) => retest(progress, settings, requesterOf(call.membership)));
   }

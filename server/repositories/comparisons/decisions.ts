@@ -1,8 +1,9 @@
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { found } from "../../core/request/resource.ts";
 import type { Requester } from "../../sessions/api/background/member-call.ts";
+import type { TestSettings } from "../test-runs/test-settings.ts";
 import { comparisonState } from "./progress.ts";
-import type { Progress, StoredAttempt, TestSettings } from "./stored-comparison.ts";
+import type { Progress, StoredAttempt } from "./stored-comparison.ts";
 
 /* The changes that people make to a comparison. Each edits its first argument, or throws INVALID_STATE or NOT_FOUND. */
 

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { AgentCatalogue } from "../../agents/catalogue.ts";
 import type { Member } from "../../core/request/membership.ts";
 import { memberWithout, outcomeOf, pass, stub } from "../../core/request/testing/access-checks.ts";
 import { Approvers } from "../../sessions/approvers.ts";
@@ -15,9 +16,13 @@ async function prepared(permissions: "ask" | "allow", role = "member") {
     stub({
       storage,
       store: { read: async () => ({ id: "comparison", sessionId, task: { permissions }, progress }), change: pass },
-      sessions: { approvers, records: { find: async () => session }, forker: { check: async () => undefined } },
+      sessions: {
+        catalogues: { of: async () => new AgentCatalogue({}) },
+        approvers,
+        records: { find: async () => session },
+        forker: { check: async () => undefined },
+      },
       files: async () => ({ feedback: async () => "A test fails." }),
-      terms: { checkCredits: pass },
     }),
   );
   const [input, body] = [stub({ comparisonId: "comparison", body: { sessionId } }), { permissions, attempts: [{ agentType: "echo" }] }];

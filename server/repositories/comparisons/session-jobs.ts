@@ -5,8 +5,9 @@ import { finishAll, SerialQueue } from "../../core/util/queues.ts";
 import { nullIfDeleted } from "../../sessions/api/background/background-sessions.ts";
 import { memberCall } from "../../sessions/api/background/member-call.ts";
 import { stopTurns } from "../../sessions/runtime/stop-turns.ts";
+import { SHORT_JOB } from "../jobs/job-kinds.ts";
 import type { ComparisonParts } from "./comparison-parts.ts";
-import { ANNOUNCE_JOB, type ComparisonInput, END_JOB, type EndInput, SHORT_JOB } from "./job-types.ts";
+import { ANNOUNCE_JOB, type ComparisonInput, END_JOB, type EndInput } from "./job-types.ts";
 import type { ComparisonKey } from "./stored-comparison.ts";
 
 /** Applies a stop or a choice to the sessions of the attempts. */

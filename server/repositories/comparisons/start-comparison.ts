@@ -4,8 +4,9 @@ import { GatewayError, invalidField } from "../../core/request/gateway-error.ts"
 import { requesterOf } from "../../sessions/api/background/member-call.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { promptTitle } from "../../sessions/session-naming.ts";
+import type { TestSettings } from "../test-runs/test-settings.ts";
 import type { ComparisonParts } from "./comparison-parts.ts";
-import type { StoredAttempt, StoredComparison, TestSettings } from "./stored-comparison.ts";
+import type { StoredAttempt, StoredComparison } from "./stored-comparison.ts";
 
 /** Rejects a request for which a fork or its turn would be rejected, before anything is created. @throws GatewayError */
 export async function checkNewComparison(

@@ -1,5 +1,6 @@
 import type { Attempt, Comparison, NewComparison, TestRun } from "../../../generated/gateway/types.ts";
 import type { Requester } from "../../sessions/api/background/member-call.ts";
+import type { TestSettings } from "../test-runs/test-settings.ts";
 
 /** Name of the code and the tests from which the attempts begin. Those of an attempt are named by its session ID. */
 export const BASE = "base";
@@ -7,14 +8,6 @@ export const BASE = "base";
 export interface ComparisonKey {
   readonly tenantId: string;
   readonly comparisonId: string;
-}
-
-/** The test settings of the repository at the start of a round. */
-export interface TestSettings {
-  readonly command: string | null;
-  readonly paths: readonly string[] | null;
-  readonly timeLimitMs: number | null;
-  readonly setupCommand: string | null;
 }
 
 /** Files in the checkpoint store of a session. */

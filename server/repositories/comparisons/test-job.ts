@@ -1,11 +1,13 @@
 import type { JobDefinition } from "../../core/jobs/job.ts";
 import type { SessionKey } from "../../sessions/directory/owner-calls.ts";
 import { lastingFailure } from "../jobs/job-failure.ts";
+import { COMMAND_JOB } from "../jobs/job-kinds.ts";
+import { abortUnless } from "../jobs/job-parts.ts";
 import { onTestWorker } from "../test-runs/test-worker.ts";
 import type { RunResult } from "./comparison-files.ts";
-import { abortUnless, type ComparisonParts } from "./comparison-parts.ts";
+import type { ComparisonParts } from "./comparison-parts.ts";
 import { storeOutput } from "./comparison-store.ts";
-import { COMMAND_JOB, type RunInput, TEST_JOB } from "./job-types.ts";
+import { type RunInput, TEST_JOB } from "./job-types.ts";
 import type { Cell } from "./progress.ts";
 import { isOpen, resultsOf } from "./progress.ts";
 import type { Progress, StoredComparison, StoredRun } from "./stored-comparison.ts";

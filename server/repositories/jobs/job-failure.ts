@@ -4,7 +4,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { lacksFiles } from "../../sessions/errors.ts";
 import { GitError } from "../../sessions/git/git.ts";
-import type { JobParts } from "../comparisons/comparison-parts.ts";
+import type { JobParts } from "./job-parts.ts";
 
 /** Fewer than other jobs get, because a person waits for the result. */
 const MAX_JOB_ATTEMPTS = 3;

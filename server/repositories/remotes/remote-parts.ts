@@ -1,9 +1,9 @@
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { restrictedRequest } from "../../core/security/restricted-fetch.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
-import type { Integrations } from "../../features/integrations/integrations-module.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import { FolderAccess } from "../folders/folder-access.ts";
+import type { GithubIntegration } from "../hosts/github/github-integration.ts";
 import { BranchNames } from "./branch-names.ts";
 import { GitAccess, type GitAccessOptions } from "./git-access.ts";
 import { MirrorRemoval } from "./mirror-removal.ts";
@@ -18,7 +18,7 @@ import { FailedPushes, recordPush } from "./session-pushes.ts";
 export function createRemoteParts(
   { storage, gateways, config, logger, now }: ModuleContext,
   { directory, git }: SessionParts,
-  { github }: Integrations,
+  github: GithubIntegration,
   credentials: RemotesOptions["credentials"],
   pushes: Pick<GitAccessOptions, "push" | "onPush" | "onMoved">,
 ) {

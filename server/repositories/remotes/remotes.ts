@@ -2,7 +2,6 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { found } from "../../core/request/resource.ts";
 import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
-import type { Credentials } from "../../features/credentials/credentials.ts";
 import { sessionBase } from "../../sessions/git/session-base.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import type { FolderAccess } from "../folders/folder-access.ts";
@@ -15,12 +14,18 @@ import { urlsOf } from "./mirror-git.ts";
 import type { Remote } from "./remote.ts";
 import type { RepositoryFields, RepositoryStore } from "./repository-store.ts";
 
+/** The credentials that a tenant has stored. */
+export interface Credentials {
+  /** Returns the value of a credential; null if the tenant has none with this name. */
+  find(tenantId: string, name: string): Promise<string | null>;
+}
+
 export interface RemotesOptions {
   readonly layout: Layout;
   readonly store: Pick<RepositoryStore, "read" | "all">;
   readonly folders: Pick<FolderAccess, "check">;
   readonly github: Pick<GithubIntegration, "apiUrl" | "gitToken" | "nextGitToken">;
-  readonly credentials: Pick<Credentials, "find">;
+  readonly credentials: Credentials;
   /** Whether the gateway's user is the one who creates sessions. */
   readonly devMode: boolean;
 }

@@ -17,8 +17,8 @@ async function prepared(role = "member") {
   const parts = {
     store: { hasRunning: async () => false, read: async () => review, change: pass },
     checkpoints: { outdated: async () => new Set() },
-    terms: { checkCredits: async () => undefined },
     sessions: {
+      catalogues: { of: async () => new AgentCatalogue({}) },
       approvers: new Approvers({ approversOf: async () => ["role:owner"], roleOf: async () => role }),
       forker: { check: async () => undefined, whenCloned: pass },
       history: { rewound: async () => [] },

@@ -1,10 +1,11 @@
 import { expect, test } from "vitest";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { outcomeOf, pass, stub } from "../../core/request/testing/access-checks.ts";
+import { reviewRuns } from "../../features/automations/turns/review-run.ts";
 import { expectRechecksAccess, type JobStubs, REQUESTER } from "../../sessions/testing/job-access.ts";
 import { askJob, fixJob } from "./review-jobs.ts";
 import { askReviewer, forkReviewer } from "./reviewer.ts";
-import { automaticJob, reviewRuns } from "./unattended.ts";
+import { automaticJob } from "./unattended.ts";
 
 const STEP = { tenantId: "acme", reviewId: "review", sessionId: "session", step: 1 };
 const REVIEW = {

@@ -6,8 +6,8 @@ import { withoutFileMentions } from "../../agents/runtime/file-mentions.ts";
 import { withoutMentions } from "../../core/markdown/without-mentions.ts";
 import { fenced } from "../../core/util/escaping.ts";
 import { excerpt, inOneLine } from "../../core/util/text.ts";
-import type { TestSettings } from "../comparisons/stored-comparison.ts";
 import { fileLines } from "../drafts/draft-texts.ts";
+import type { TestSettings } from "../test-runs/test-settings.ts";
 
 export interface ReviewMaterial {
   /** The prompts of the work, oldest first. */

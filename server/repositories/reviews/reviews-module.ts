@@ -1,25 +1,25 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
-import type { ReviewRun } from "../../features/automations/turns/agent-turns.ts";
 import type { People } from "../../identity/people/people-module.ts";
 import { CheckpointHistory } from "../../sessions/changes/checkpoint-history.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
 import type { repositoriesModule } from "../repositories-module.ts";
+import type { TestRuns } from "../test-runs/test-runs-module.ts";
 import { announceJob, askJob, fixJob, reviewerArchiver, testJob } from "./review-jobs.ts";
 import { ReviewStore } from "./review-store.ts";
 import { type ReviewParts, Reviews } from "./reviews.ts";
 import { ReviewsOperations } from "./reviews-operations.ts";
-import { automaticJob, completedTurns, reviewRuns } from "./unattended.ts";
+import { automaticJob, completedTurns } from "./unattended.ts";
 
 interface Needs {
   readonly sessions: Sessions & { readonly operations: Pick<ReviewParts, "agents"> };
   readonly people: People;
   readonly repositories: ReturnType<typeof repositoriesModule>;
-  readonly comparisons: Pick<ReviewParts, "terms" | "runner">;
+  readonly testRuns: TestRuns;
   readonly turnCalls: Pick<ReviewParts, "checker">;
 }
 
 /** Serves reviews: a second agent makes claims about the work of a session, and the gateway tests them. */
-export function reviewsModule(context: ModuleContext, { sessions, people, repositories, comparisons, turnCalls }: Needs) {
+export function reviewsModule(context: ModuleContext, { sessions, people, repositories, testRuns, turnCalls }: Needs) {
   const parts: ReviewParts = {
     ...context,
     sessions,
@@ -30,17 +30,16 @@ export function reviewsModule(context: ModuleContext, { sessions, people, reposi
     diffs: repositories.diffs,
     repositories: repositories.registry.store,
     agents: sessions.operations.agents,
-    terms: comparisons.terms,
-    runner: comparisons.runner,
+    runner: testRuns.runner,
     checker: turnCalls.checker,
   };
   const service = new Reviews(parts);
   const archive = reviewerArchiver(parts);
   return {
     service,
-    reviewRun: reviewRuns(parts, service),
+    parts,
     operations: { reviews: new ReviewsOperations(parts, service) },
     jobs: [askJob(parts, archive), testJob(parts, archive), fixJob(parts), announceJob(parts), automaticJob(parts, service)],
     readers: [completedTurns(parts)],
-  } satisfies Module & { service: Reviews; reviewRun: ReviewRun };
+  } satisfies Module & { service: Reviews; parts: ReviewParts };
 }

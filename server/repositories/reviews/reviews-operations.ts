@@ -8,6 +8,7 @@ import { omitUndefined } from "../../core/util/objects.ts";
 import { requesterOf } from "../../sessions/api/background/member-call.ts";
 import { noRepository, reportingGitErrors } from "../../sessions/changes/diffs.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
+import { checkCredits } from "../jobs/turn-credits.ts";
 import { aboutReview } from "./review-store.ts";
 import { fixPrompt } from "./review-texts.ts";
 import type { ReviewParts, Reviews } from "./reviews.ts";
@@ -70,7 +71,7 @@ export class ReviewsOperations implements rest.ReviewsOperations<SessionCall> {
       forgetRewound(before, await this.#parts.sessions.history.rewound(session));
       const due = numbersOf(numbers === undefined ? unfixed(before) : named(before, numbers));
       if (due.length === 0) throw new GatewayError("INVALID_STATE", "No reproduced finding is open. Name the findings to send.");
-      await this.#parts.terms.checkCredits(membership, sessionId, [session.record]);
+      await checkCredits(this.#parts.sessions, membership, sessionId, [session.record]);
       await session.scope.admit(call);
       const prompt = fixPrompt(
         presentReview(before, false).findings.filter(({ number }) => due.includes(number)),

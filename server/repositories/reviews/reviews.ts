@@ -19,11 +19,12 @@ import type { SessionCall } from "../../sessions/session-call.ts";
 import { isUnattended } from "../../sessions/session-kinds.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import type { OutputChecker } from "../../sessions/structured-output/output-checker.ts";
-import type { JobParts } from "../comparisons/comparison-parts.ts";
-import type { ComparisonTerms } from "../comparisons/comparison-terms.ts";
 import { diffExcerpt } from "../drafts/diff-excerpt.ts";
+import type { JobParts } from "../jobs/job-parts.ts";
+import { checkCredits } from "../jobs/turn-credits.ts";
 import type { RepositoryStore } from "../remotes/repository-store.ts";
 import type { TestRunner } from "../test-runs/test-runner.ts";
+import { readTestSettings } from "../test-runs/test-settings.ts";
 import { type AlsoStore, aboutReview, type ReviewStore } from "./review-store.ts";
 import { descriptionSection, FIX_INTRODUCTION, reviewPrompt } from "./review-texts.ts";
 import { type Allowance, forgetRewound, interrupt, isRewound, presentReview, type StoredReview } from "./stored-review.ts";
@@ -35,7 +36,6 @@ export interface ReviewParts extends JobParts {
   readonly diffs: Pick<Diffs, "ofBranch" | "personalFiles">;
   readonly repositories: Pick<RepositoryStore, "read" | "all">;
   readonly agents: Pick<AgentsOperations, "problem">;
-  readonly terms: Pick<ComparisonTerms, "testSettings" | "checkCredits">;
   readonly checker: Pick<OutputChecker, "check">;
   /** Loads the code that runs tests. */
   readonly runner: () => Promise<TestRunner>;
@@ -157,14 +157,14 @@ export class Reviews {
 
   /** Rejects a review whose fork or turn would be rejected. */
   async #check(call: SessionCall, review: Pick<StoredReview, "agentType" | "settings" | "permissions" | "allowance">): Promise<undefined> {
-    const { sessions, terms } = this.#parts;
+    const { sessions } = this.#parts;
     const { membership, session } = call;
     requirePermission(membership, "session:create");
     await sessions.forker.check(call, review);
     this.#checkSandbox(session.record, review.agentType);
     if (review.permissions === "allow") await this.#admitApprover(call);
     if (review.allowance.cost !== undefined) (await sessions.catalogues.of(membership.tenantId)).checkPrice(review.agentType, "/maxCost");
-    await terms.checkCredits(membership, session.record.id, [review]);
+    await checkCredits(sessions, membership, session.record.id, [review]);
   }
 
   /** Returns whether the reviewer has a sandbox. @throws GatewayError INVALID_STATE if it needs one */
@@ -203,7 +203,7 @@ export class Reviews {
 
   /** @param mayFetch whether the base is fetched first */
   async #readWork(call: SessionCall, request: ReviewRequest, mayFetch: boolean, isTaken = true) {
-    const { diffs, terms, store, storage, sessions } = this.#parts;
+    const { diffs, repositories, store, storage, sessions } = this.#parts;
     const { session } = call;
     const { tenantId, userId } = call.membership;
     const { id, source } = session.record;
@@ -212,7 +212,7 @@ export class Reviews {
     const [changed, personal, tests, earlier, prompts] = await Promise.all([
       changedFiles(diff.store.git, diff.from, diff.checkpoint.tree),
       diffs.personalFiles(session, diff),
-      terms.testSettings(tenantId, source?.repositoryId),
+      readTestSettings(repositories, tenantId, source?.repositoryId),
       store.list(tenantId, id),
       request.task === undefined ? upToDateQuery(storage, id).then(readPrompts) : [request.task],
     ]);

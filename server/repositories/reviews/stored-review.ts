@@ -12,8 +12,8 @@ import { omitUndefined } from "../../core/util/objects.ts";
 import { isoTime } from "../../core/util/text.ts";
 import type { Requester } from "../../sessions/api/background/member-call.ts";
 import type { LogRange } from "../../sessions/history/history.ts";
-import type { TestSettings } from "../comparisons/stored-comparison.ts";
 import type { TestFile } from "../test-runs/test-run.ts";
+import type { TestSettings } from "../test-runs/test-settings.ts";
 
 export interface ReviewKey {
   readonly tenantId: string;

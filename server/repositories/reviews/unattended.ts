@@ -1,34 +1,26 @@
-import { memberCall } from "../../sessions/api/background/member-call.ts";
-import { lacksFiles } from "../../sessions/errors.ts";
-/* Reviews that a repository or an automation starts. */
-
 import { v5 as uuidv5 } from "uuid";
 import { ERROR_CODES } from "../../../generated/gateway/error-codes.ts";
-import type { NewReview } from "../../../generated/gateway/types.ts";
-import { fromMicros, toMicros } from "../../billing/credits.ts";
+import { toMicros } from "../../billing/credits.ts";
 import { addJob } from "../../core/jobs/add-job.ts";
 import { type JobDefinition, LaterError } from "../../core/jobs/job.ts";
 import type { ReaderDefinition } from "../../core/jobs/journal-readers.ts";
 import { subscriberLookup } from "../../core/jobs/routine-entries.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { BY_GATEWAY, eventEntry } from "../../core/storage/journal-entry.ts";
-import { omitUndefined } from "../../core/util/objects.ts";
-import { NOTHING } from "../../features/automations/answer.ts";
-import type { ReviewRun } from "../../features/automations/turns/agent-turns.ts";
 import { isJobTurn } from "../../sessions/api/background/job-turn.ts";
-import { costOf } from "../../sessions/api/background/turn-outcome.ts";
-import { sessionMadePrivate, sessionNotFound } from "../../sessions/errors.ts";
+import { memberCall } from "../../sessions/api/background/member-call.ts";
+import { lacksFiles } from "../../sessions/errors.ts";
 import { upToDateQuery } from "../../sessions/history/history.ts";
 import { readTurnOrigin } from "../../sessions/history/prompts.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import { isReviewer, isUnattended } from "../../sessions/session-kinds.ts";
 import { readSessions } from "../../sessions/session-store.ts";
 import { isWorking } from "../../sessions/state/session-state.ts";
-import { SHORT_JOB } from "../comparisons/job-types.ts";
-import { AUTOMATIC_JOB, type AutomaticInput, aboutReview } from "./review-store.ts";
-import { reviewReport } from "./review-texts.ts";
+import { SHORT_JOB } from "../jobs/job-kinds.ts";
+import { AUTOMATIC_JOB, type AutomaticInput } from "./review-store.ts";
 import type { ReviewParts, Reviews } from "./reviews.ts";
-import { ENDED_STATES, interrupt, presentReview, type ReviewKey, type StoredReview } from "./stored-review.ts";
+import type { ReviewKey } from "./stored-review.ts";
+
+/* Reviews that start by themselves after a turn, in a repository with `autoReview`. */
 
 /** Delay before a busy session is looked at again, in ms. */
 const RETRY_MS = 3000;
@@ -112,48 +104,4 @@ async function startAutomatically(
   const requester = { userId: origin.userId ?? record.createdBy, isAutomatic: record.authorship === "others" };
   await reviews.start(await memberCall(parts, session, requester, input.reviewId), { id: reviewId, agentType, allowance });
   return "done";
-}
-
-/** Returns the function that does the work of an automation's run. The review has the ID of the run, so a repeated call waits for it. */
-export function reviewRuns(parts: ReviewParts, reviews: Reviews): ReviewRun {
-  const { store, sessions } = parts;
-  const start = sessions.owners.define<ReviewKey & { userId: string; request: NewReview & { task: string } }, boolean>(
-    "review.run",
-    async (session, { userId, request, ...key }) => {
-      const call = await memberCall(parts, session, { userId, isAutomatic: true }, key.reviewId);
-      await sessions.forker.whenCloned(call);
-      const { source, agentType } = session.record;
-      if (source?.state === "failed") throw new GatewayError("INVALID_STATE", source.message ?? "Cloning the repository has failed.");
-      return ((await store.read(key)) ?? (await reviews.start(call, { ...request, id: key.reviewId, agentType }))) !== null;
-    },
-  );
-  const ended = async (key: ReviewKey & { sessionId: string }, signal: AbortSignal): Promise<StoredReview | null> => {
-    for (let afterSeq = 0; !signal.aborted; ) {
-      const review = await store.read(key);
-      if (review === null || ENDED_STATES.includes(review.state)) return review;
-      afterSeq = await sessions.background
-        .awaitEvents({ ...key, afterSeq }, signal)
-        .catch((error: unknown) => (signal.aborted ? 0 : Promise.reject(error)));
-    }
-    if (signal.reason instanceof LaterError) throw signal.reason;
-    return store.change(key, interrupt, (stopped) => [eventEntry(BY_GATEWAY, { type: "review.stopped", ...aboutReview(stopped) })]);
-  };
-  return async (sessionId, { owner: { tenantId, userId }, correlationId: reviewId, prompt, terms, maxCost, signal }, report) => {
-    const key = { tenantId, sessionId, reviewId };
-    const request = {
-      task: prompt,
-      ...omitUndefined({ settings: terms?.settings, permissions: terms?.requests.permissions, maxCost: maxCost ?? undefined }),
-    };
-    const completed = { outcome: "completed", text: report === "findings" ? NOTHING : reviewReport([]), cost: null, error: null } as const;
-    if (!(await start({ ...key, userId, request }, signal))) return completed;
-    const review = await ended(key, signal);
-    if (review === null) throw sessionNotFound(sessionId);
-    if ((await sessions.background.summary(key)).readers != null) throw sessionMadePrivate();
-    const { state, message = "", usage, findings } = presentReview(review, false);
-    const cost = costOf(usage) > 0 ? fromMicros(costOf(usage)) : null;
-    if (state === "ready") return { ...completed, cost, ...(findings.length > 0 && { text: reviewReport(findings) }) };
-    return state === "stopped"
-      ? { outcome: state, text: "", cost, error: null }
-      : { outcome: "failed", text: "", cost, error: { code: "AGENT_FAILED", message } };
-  };
 }

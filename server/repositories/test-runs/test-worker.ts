@@ -2,7 +2,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { onWorker } from "../../core/request/on-worker.ts";
 import { reportingGitErrors } from "../../sessions/changes/diffs.ts";
 import type { SessionKey } from "../../sessions/directory/owner-calls.ts";
-import type { JobParts } from "../comparisons/comparison-parts.ts";
+import type { JobParts } from "../jobs/job-parts.ts";
 
 /**
  * Defines a task that tests the code of a session, on a worker with its labels. Otherwise like `onWorker`.

@@ -1,5 +1,6 @@
 import type { Storage } from "../../../core/storage/storage.ts";
-import { bodyField, reportedPush, webhookSubject } from "../../../repositories/hosts/github/webhook-body.ts";
+import { textAt } from "../../../core/util/objects.ts";
+import { reportedPush, webhookSubject } from "../../../repositories/hosts/github/webhook-body.ts";
 import type { StoredPost } from "./stored-post.ts";
 import { parseMarker } from "./stored-post.ts";
 
@@ -45,12 +46,12 @@ export async function findPostingRun(
 ): Promise<Posted | null> {
   const registry = { kind: "registry", tenantId } as const;
   const find = (runs: readonly Posted[], isOwn: PostTest) => runs.find(({ github }) => isOwn(JSON.parse(github) as StoredPost)) ?? null;
-  const action = bodyField(body, "action");
-  const item = NEW_TEXT.includes(action) ? ["comment", "review", "pull_request"].find((name) => bodyField(body, name) !== "") : undefined;
-  const poster = item === undefined ? null : parseMarker(bodyField(body, `${item}.body`));
+  const action = textAt(body, "action");
+  const item = NEW_TEXT.includes(action) ? ["comment", "review", "pull_request"].find((name) => textAt(body, name) !== "") : undefined;
+  const poster = item === undefined ? null : parseMarker(textAt(body, `${item}.body`));
   if (poster !== null) {
     // Anybody can copy a marker. But the webhook may be faster than the response with the URL.
-    const page = bodyField(body, `${item}.html_url`);
+    const page = textAt(body, `${item}.html_url`);
     return find(await storage.query<Posted>(registry, POST_OF_RUN, [poster.runId]), ({ url = page }) => url === page);
   }
   const isOwn = echoTest(body, action, ({ sentAt = 0 }) => now - sentAt < POST_ECHO_MS);
@@ -63,7 +64,7 @@ function echoTest(body: unknown, action: string, isRecent: PostTest): PostTest |
   if (push !== null) return (post) => post.commit === push.commit && (push.isCheck || isRecent(post));
   if (action !== "labeled") return null;
   const subject = webhookSubject(body);
-  const name = bodyField(body, "label.name").toLowerCase();
+  const name = textAt(body, "label.name").toLowerCase();
   return (post) =>
     isRecent(post) &&
     post.repository?.toLowerCase() === subject.repository?.toLowerCase() &&

@@ -9,18 +9,14 @@ import { omitUndefined } from "../../../core/util/objects.ts";
 import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
 import { orElse } from "../../../repositories/failures.ts";
 import { findRepository } from "../../../repositories/hosts/github/find-repository.ts";
-import { type AskGithub, unconfirmed } from "../../../repositories/hosts/github/github-client.ts";
 import type { GithubIntegration } from "../../../repositories/hosts/github/github-integration.ts";
-import { PER_PAGE } from "../../../repositories/hosts/github/github-pages.ts";
+import { GithubIssue } from "../../../repositories/hosts/github/github-issue.ts";
 import type { UnattendedProposals } from "../../../repositories/pull-requests/unattended-proposals.ts";
 import type { StoredAutomation, StoredRun } from "../automation.ts";
 import { WITHOUT_OWNER } from "../run-job.ts";
 import type { StepStore } from "../steps/step-store.ts";
 import type { PostInput } from "./post-result.ts";
 import { parseMarker, type StoredPost, setPost } from "./stored-post.ts";
-
-/** GitHub accepts 2500 comments on an issue. */
-const MAX_PAGES = 30;
 
 export interface PostAttemptOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly steps: Pick<StepStore, "list">;
@@ -91,11 +87,11 @@ export class PostAttempt {
       await this.store({ repository: await this.#currentName() });
     }
     const { repository = "", number = 0, labels = [] } = this.#post;
-    const thread = new GithubThread(this.#options.github, tenantId, repository, number, signal);
-    const url = this.#post.url ?? (kind === undefined ? await thread.url() : await this.#writeOnce(thread, kind));
+    const issue = new GithubIssue(this.#options.github, tenantId, repository, number, signal);
+    const url = this.#post.url ?? (kind === undefined ? await issue.url() : await this.#writeOnce(issue, kind));
     if (labels.length > 0) {
       await this.store({ sentAt: this.#options.now(), ...(kind !== undefined && { url }) });
-      await thread.label(labels);
+      await issue.label(labels);
     }
     return { status: "posted", url };
   }
@@ -109,20 +105,20 @@ export class PostAttempt {
   }
 
   /** Returns the URL of the comment or review. */
-  async #writeOnce(thread: GithubThread, kind: "comment" | "review"): Promise<string> {
+  async #writeOnce(issue: GithubIssue, kind: "comment" | "review"): Promise<string> {
     const { now } = this.#options;
     const { run, input } = this.#posting;
     const { sentAt } = this.#post;
     if (sentAt !== undefined) {
       const isSettled = now() >= sentAt + SETTLE_MS;
-      const found = await thread.find(kind, run.id);
+      const found = await issue.find(kind, (text) => parseMarker(text)?.runId === run.id);
       if (found !== null) return found;
       if (!isSettled) throw new LaterError(sentAt + SETTLE_MS, "GitHub may still be working on the last request.");
     }
     const body = await this.#body(input.text);
     await this.store({ sentAt: now() });
     try {
-      return await (kind === "comment" ? thread.comment(body) : thread.review(body, input.reviewed));
+      return await (kind === "comment" ? issue.comment(body) : issue.review(body, input.reviewed));
     } catch (error) {
       if (isRefusal(error)) await this.store({ sentAt: undefined });
       throw error;
@@ -157,66 +153,4 @@ export class PostAttempt {
 function isRefusal(error: unknown): boolean {
   if (!(error instanceof GatewayError)) return false;
   return error.code === "INTEGRATION_UNAVAILABLE" ? error.data.retryAfterMs !== undefined : REFUSALS.includes(error.code);
-}
-
-/** An issue or pull request at GitHub. Its methods throw like `GithubIntegration.ask`. */
-class GithubThread {
-  readonly #ask: AskGithub;
-  readonly #place: { readonly owner: string; readonly repo: string; readonly request: { readonly signal: AbortSignal } };
-  readonly #number: number;
-
-  /** @param repository `OWNER/NAME` */
-  constructor(github: Pick<GithubIntegration, "ask">, tenantId: string, repository: string, number: number, signal: AbortSignal) {
-    const [owner = "", name = ""] = repository.split("/");
-    this.#ask = (request) => github.ask(tenantId, { owner, name }, request);
-    this.#place = { owner, repo: name, request: { signal } };
-    this.#number = number;
-  }
-
-  /** Returns the URL of the comment or review that a run has posted; null if there is none. */
-  async find(kind: "comment" | "review", runId: string): Promise<string | null> {
-    for (let page = 1; page <= MAX_PAGES; page++) {
-      const query = { ...this.#place, page, per_page: PER_PAGE };
-      const posts = await this.#ask<readonly { body?: string | null; html_url: string }[]>((octokit) =>
-        kind === "comment"
-          ? octokit.request("GET /repos/{owner}/{repo}/issues/{issue_number}/comments", { ...query, issue_number: this.#number })
-          : octokit.request("GET /repos/{owner}/{repo}/pulls/{pull_number}/reviews", { ...query, pull_number: this.#number }),
-      );
-      const found = posts.find(({ body }) => parseMarker(body ?? "")?.runId === runId);
-      if (found !== undefined) return found.html_url;
-      if (posts.length < PER_PAGE) return null;
-    }
-    throw new GatewayError("NOT_FOUND", "There are too many comments to check whether GitHub has the result.");
-  }
-
-  /** Returns the URL of the new comment. */
-  async comment(body: string): Promise<string> {
-    const comment = { ...this.#place, issue_number: this.#number, body };
-    return (await this.#ask((octokit) => octokit.request("POST /repos/{owner}/{repo}/issues/{issue_number}/comments", comment))).html_url;
-  }
-
-  /** Returns the URL of the new review. @param commit the one that was reviewed; by default the latest */
-  async review(body: string, commit?: string): Promise<string> {
-    const review = { ...this.#place, pull_number: this.#number, body, event: "COMMENT", ...(commit && { commit_id: commit }) } as const;
-    try {
-      return (await this.#ask((octokit) => octokit.request("POST /repos/{owner}/{repo}/pulls/{pull_number}/reviews", review))).html_url;
-    } catch (error) {
-      // A forced push has removed the commit from the pull request.
-      const isGone = error instanceof GatewayError && error.code === "INVALID_MESSAGE" && /commit/i.test(error.message);
-      if (commit === undefined || !isGone) throw error;
-      return this.review(body);
-    }
-  }
-
-  /** Adds labels, and keeps those that it has. */
-  async label(labels: readonly string[]): Promise<void> {
-    const added = { ...this.#place, issue_number: this.#number, labels: [...labels] };
-    const all = await this.#ask((octokit) => octokit.request("POST /repos/{owner}/{repo}/issues/{issue_number}/labels", added));
-    if (!labels.every((label) => all.some(({ name }) => name.toLowerCase() === label.toLowerCase()))) throw unconfirmed(200);
-  }
-
-  async url(): Promise<string> {
-    const issue = { ...this.#place, issue_number: this.#number };
-    return (await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/issues/{issue_number}", issue))).html_url;
-  }
 }

@@ -8,6 +8,7 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { checkSignature, type SignatureScheme, type SignedRequest } from "../../../core/security/signature-schemes.ts";
 import { isSameSecret } from "../../../core/security/tokens.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
+import { textAt } from "../../../core/util/objects.ts";
 import { parseInSlices, SMALL_JSON } from "../../../core/util/sliced-json.ts";
 import { pause } from "../../../core/util/time-slice.ts";
 import type { SessionDirectory } from "../../../sessions/directory/session-directory.ts";
@@ -16,7 +17,6 @@ import type { AutomationStore } from "../automation-store.ts";
 import { causeOfRequest, chainAfter } from "../limits/causing-run.ts";
 import { queueIsFull, repeatRun, repetitionOf } from "../repeat-run.ts";
 import { addRun, expectRuns, type RunStore } from "../run-store.ts";
-import { textOfField } from "../template.ts";
 import type { SealedWebhooks, WebhookSecrets } from "./webhook-secrets.ts";
 
 export interface WebhookReceiverOptions extends Pick<ModuleContext, "storage" | "now"> {
@@ -63,7 +63,7 @@ export class WebhookReceiver {
     const input = await promptInput(request);
     if (request.body.length > SMALL_JSON) await pause();
     const conditions = (trigger?.type === "webhook" ? trigger.conditions : undefined) ?? [];
-    const unmet = conditions.find(({ field, values }) => !values.includes(textOfField(field, input)));
+    const unmet = conditions.find(({ field, values }) => !values.includes(textAt(input, field)));
     if (unmet !== undefined) return { status: 200, body: `No run was started: ${unmet.field} does not meet the condition.` };
     const earlier = delivery === null ? null : await runs.ofDelivery(tenantId, automation.id, delivery);
     // Also during a pause: a service that missed the first answer would report an error for a request that was accepted.

@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import type { AutomationReport, SourceReference } from "../../../../generated/gateway/types.ts";
+import type { SourceReference } from "../../../../generated/gateway/types.ts";
 import { LaterError } from "../../../core/jobs/job.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { requirePermission } from "../../../core/request/authorize.ts";
@@ -41,13 +41,6 @@ export interface AgentTurn extends LocalTurn {
   /** Returns the statements that store the ID of a new session. They are committed together with it, so that a repeated call can continue it. */
   readonly onCreated: (session: SessionRecord) => Statement[];
 }
-
-/** Has the changes of a session reviewed, with the prompt of a turn as their task. Returns the findings as text. Throws like `AgentTurns.run`. */
-export type ReviewRun = (
-  sessionId: string,
-  turn: LocalTurn,
-  report: AutomationReport,
-) => Promise<Omit<AgentTurnResult, "sessionId" | "turnId">>;
 
 /** Runs turns for members who are not connected, and waits for their end, on whichever gateway their sessions are. */
 export class AgentTurns {

@@ -1,6 +1,5 @@
 import type { Connection, Integration } from "../../../core/modules/integration.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
-import type { IntegrationsService } from "../../../features/integrations/integrations-service.ts";
 import { AppLogin } from "./app/app-login.ts";
 import { readPrivateKey } from "./app/private-key.ts";
 import { GITHUB_API, type GithubRequest } from "./github-client.ts";
@@ -8,7 +7,12 @@ import type { GithubLogin, ReadPage, RejectedGitRequest, Repository } from "./gi
 import { TokenLogin } from "./github-login.ts";
 import type { FoundRepository } from "./github-views.ts";
 
-type Integrations = Pick<IntegrationsService, "connection" | "failed" | "worked">;
+/** The stored connections of tenants, with the result of their last use. */
+interface Integrations {
+  connection(tenantId: string, name: string): Promise<Connection | null>;
+  failed(tenantId: string, name: string, message: string): Promise<void>;
+  worked(tenantId: string, name: string): Promise<void>;
+}
 
 /**
  * Connects tenants to GitHub, by a personal access token or as a GitHub App. Methods for a tenant throw like `GithubClient.ask`, and

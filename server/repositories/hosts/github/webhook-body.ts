@@ -1,5 +1,5 @@
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
-import { textOfField } from "../../../features/automations/template.ts";
+import { textAt } from "../../../core/util/objects.ts";
 
 /** Fields with the commit of a check, each with the field of its branch. */
 const CHECK_FIELDS = [
@@ -27,23 +27,18 @@ const OWNER_PATTERN = new RegExp(SCALARS.RepositoryOwner.pattern);
 const NAME_PATTERN = new RegExp(SCALARS.RepositoryName.pattern);
 const COMMIT_PATTERN = new RegExp(SCALARS.GitObjectId.pattern);
 
-/** Returns a field of the body of a webhook as text; empty if it has none. Pure. */
-export function bodyField(body: unknown, path: string): string {
-  return textOfField(`body.${path}`, { body });
-}
-
 /** Reads the body of a webhook. Pure. */
 export function webhookSubject(body: unknown): WebhookSubject {
-  const repository = bodyField(body, "repository.full_name");
+  const repository = textAt(body, "repository.full_name");
   const [owner = "", name = "", ...more] = repository.split("/");
   // Checks and workflows list the pull requests of their commit.
   const paths = ["pull_request", "check_run.pull_requests.0", "check_suite.pull_requests.0", "workflow_run.pull_requests.0", "issue"];
-  const path = paths.find((each) => /^[1-9]\d{0,14}$/.test(bodyField(body, `${each}.number`)));
-  const commit = bodyField(body, `${path}.head.sha`);
+  const path = paths.find((each) => /^[1-9]\d{0,14}$/.test(textAt(body, `${each}.number`)));
+  const commit = textAt(body, `${path}.head.sha`);
   return {
     repository: OWNER_PATTERN.test(owner) && NAME_PATTERN.test(name) && more.length === 0 ? repository : undefined,
-    number: path === undefined ? undefined : Number(bodyField(body, `${path}.number`)),
-    isPullRequest: path !== undefined && (path !== "issue" || bodyField(body, "issue.pull_request") !== ""),
+    number: path === undefined ? undefined : Number(textAt(body, `${path}.number`)),
+    isPullRequest: path !== undefined && (path !== "issue" || textAt(body, "issue.pull_request") !== ""),
     commit: COMMIT_PATTERN.test(commit) ? commit : undefined,
   };
 }
@@ -59,13 +54,13 @@ interface ReportedPush {
 
 /** Reads the body of a webhook; null if it is not about a push. Pure. */
 export function reportedPush(body: unknown): ReportedPush | null {
-  const field = (path: string) => bodyField(body, path) || null;
+  const field = (path: string) => textAt(body, path) || null;
   const refIn = (folder: string, path: string) => field(path) && `refs/${folder}/${field(path)}`;
   const commit = field("after");
   if (commit !== null) return { ref: field("ref") ?? refIn("heads", "pull_request.head.ref"), commit, isCheck: false };
   // The events `create` and `delete`.
   const kind = field("ref_type");
   if (kind !== null) return { ref: refIn(kind === "tag" ? "tags" : "heads", "ref"), commit: null, isCheck: false };
-  const check = CHECK_REQUESTS.includes(bodyField(body, "action")) ? undefined : CHECK_FIELDS.find(([path]) => field(path) !== null);
+  const check = CHECK_REQUESTS.includes(textAt(body, "action")) ? undefined : CHECK_FIELDS.find(([path]) => field(path) !== null);
   return check === undefined ? null : { ref: refIn("heads", check[1]), commit: field(check[0]), isCheck: true };
 }

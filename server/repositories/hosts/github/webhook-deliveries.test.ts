@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { missedDeliveries } from "./missed-deliveries.ts";
+import { missedDeliveries } from "./webhook-deliveries.ts";
 
 test("only deliveries on which the gateway has never decided are repeated, the oldest first and ten times at most", () => {
   const history = { down: [0], full: [502, 429], repeated: [502, 202], paused: [502, 409], forged: [401], hopeless: Array(10).fill(500) };
