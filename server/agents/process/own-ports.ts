@@ -16,6 +16,14 @@ export interface PortSource {
 
 export type SessionPorts = Pick<OwnPorts, "list" | "connect">;
 
+let parsed: { readonly table: SocketTable; readonly listeners: readonly TcpSocket[] } | undefined;
+
+/** Parses a table once for all sessions that share a network. They ask at the same moment, and no output passes meanwhile. */
+function listenersIn(table: SocketTable): readonly TcpSocket[] {
+  if (parsed?.table !== table) parsed = { table, listeners: localListeners(table) };
+  return parsed.listeners;
+}
+
 /** The ports on which the programs of a session listen. Other programs may share their network; those are never reached. */
 export class OwnPorts {
   readonly #source: PortSource;
@@ -48,7 +56,7 @@ export class OwnPorts {
   }
 
   async #search(): Promise<readonly TcpSocket[]> {
-    const listeners = localListeners(await this.#source.socketTable());
+    const listeners = listenersIn(await this.#source.socketTable());
     // Reading the descriptors of all processes is the expensive part.
     if (listeners.some(({ id }) => !this.#known.has(id))) this.#own = new Set(await this.#source.ownSockets(listeners));
     this.#known = new Set(listeners.map(({ id }) => id));
