@@ -73,10 +73,14 @@ test("every workspace that a page packs exists", () => {
   expect(new Set(packed.map(([, workspace]) => workspace))).toEqual(new Set(manifest.workspaces));
 });
 
-test("the architecture page lists every folder and feature of the gateway", async () => {
-  const entries = await Promise.all(["server", "server/features"].map((path) => readdir(join(ROOT, path), { withFileTypes: true })));
-  const folders = entries.flat().filter((entry) => entry.isDirectory());
-  for (const { name } of folders) expect(pages.get("docs/internals/architecture.md")).toContain(`\`${name}/\``);
+test.each([
+  ["architecture", "server"],
+  ["architecture", "server/features"],
+  ["repositories", "server/repositories"],
+])("the page on %s lists every folder of %s", async (page, path) => {
+  const entries = await readdir(join(ROOT, path), { withFileTypes: true });
+  const folders = entries.filter((entry) => entry.isDirectory() && entry.name !== "testing");
+  for (const { name } of folders) expect(pages.get(`docs/internals/${page}.md`)).toContain(`\`${name}/\``);
 });
 
 async function exists(path: string): Promise<boolean> {
