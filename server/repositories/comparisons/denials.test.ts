@@ -15,6 +15,7 @@ async function prepared(permissions: "ask" | "allow", role = "member") {
   const operations = new ComparisonsOperations(
     stub({
       storage,
+      now: pass,
       store: { read: async () => ({ id: "comparison", sessionId, task: { permissions }, progress }), change: pass },
       sessions: {
         catalogues: { of: async () => new AgentCatalogue({}) },
