@@ -15,6 +15,6 @@ await Promise.all([
   compile("conformance/tsconfig.build.json"),
   copyInto(DIST, "generated/protocol.json"),
   copyInto(DIST, "conformance/traces"),
-  copyInto(DIST, "spec/examples", (path) => !path.endsWith(".json") || path.endsWith("/valid-full.json")),
+  copyInto(DIST, "spec/examples"),
 ]);
 await nameCompiledFiles(DIST);

@@ -1,6 +1,9 @@
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { expect, test } from "vitest";
 import { testAll } from "../scripts/test/test-all.ts";
+import { exampleFolder } from "./example-loader.ts";
 import { derivedExamples, isTooLarge } from "./test/derived-examples.ts";
 import { type Example, parsed } from "./test/example-files.ts";
 import { modelValidator, officialValidator, type Validator } from "./test/reference-validators.ts";
@@ -12,8 +15,10 @@ const SENT = everywhere(({ sent }) => sent);
 const STANDALONE = everywhere(({ standalone }) => standalone.keys());
 const WITH_FIELDS = WIRE.filter(([, spec, type]) => spec.definition(type).properties !== undefined);
 const EXAMPLES = SPECS.flatMap(({ name: protocol, examples }) => examples.map((example) => ({ protocol, ...example })));
-/** A value whose limit is larger than an example may be; its limits are tested from code. */
-const LARGEST_EXAMPLE = 8192;
+const FOLDER = exampleFolder("gateway");
+const FILES = globSync("**/*.*", { cwd: FOLDER });
+/** Maximum characters of an example. Larger limits are tested from code. */
+const MAX_EXAMPLE_LENGTH = 8192;
 
 /** Each names a scope of configuration, and stands with that scope only. */
 const SCOPE_IDS = ["sessionId", "projectId", "deviceId"];
@@ -39,16 +44,16 @@ testAll("each type has a minimal and a full example", WIRE, ([, spec, type]) => 
   expect(names).toEqual(expect.arrayContaining(["valid-minimal", "valid-full"]));
 });
 
-test("the name of an example says what it is, and its file is small and formatted", () => {
-  // A key that occurs twice in `invalid.json` counts as a wrong format.
-  const formatted = new Set(EXAMPLES.flatMap(({ files }) => files));
-  for (const file of formatted) if (file !== `${JSON.stringify(JSON.parse(file), null, 2)}\n`) formatted.delete(file);
-  const isTidy = ({ name, valid, text, files }: Example) =>
-    (valid ? /^valid(-[a-z0-9]+)+$/ : /^invalid(-[a-z0-9]+)+$/).test(name) &&
-    files.every((file) => formatted.has(file)) &&
-    (valid ? files : [text]).every(({ length }) => length <= LARGEST_EXAMPLE);
-  const wrong = EXAMPLES.filter((example) => !isTidy(example));
-  expect(wrong.map(({ protocol, type, name }) => `${protocol} ${type}/${name}`)).toEqual([]);
+testAll("a file is formatted, and its examples are small and named valid or invalid", FILES, (path) => {
+  const text = readFileSync(join(FOLDER, path), "utf8");
+  const format = (value: unknown) => `${JSON.stringify(value, null, 2)}\n`;
+  expect(path).toMatch(/^(concordance\/|JournalData\/)?\w+\.json$/);
+  // This also finds a name that occurs twice, and a number that parsing would round.
+  expect(text).toBe(format(JSON.parse(text)));
+  for (const [name, value] of Object.entries(JSON.parse(text))) {
+    expect(name).toMatch(/^(in)?valid(-[a-z0-9]+)+$/);
+    expect(format(value).length, name).toBeLessThanOrEqual(MAX_EXAMPLE_LENGTH);
+  }
 });
 
 test("no two examples of a type are the same value under two names", () => {
@@ -70,11 +75,11 @@ testAll("a minimal example has the required fields only, a full one every field"
   const [, ...excluded] = not?.required ?? [];
   const others = "scope" in properties ? SCOPE_IDS.filter((name) => name !== `${String(full["scope"])}Id`) : [];
   const fields = Object.keys(properties).filter((name) => !excluded.includes(name) && !others.includes(name));
-  expect(Object.keys(spec.exampleObject(type, "valid-minimal")).sort(), `Edit ${type}/valid-minimal.json`).toEqual([...required].sort());
+  expect(Object.keys(spec.exampleObject(type, "valid-minimal")).sort(), `Edit valid-minimal in ${type}.json`).toEqual([...required].sort());
   const missing = fields.filter((name) => !(name in full));
   const shownElsewhere = missing.length === 0 || spec.sent.includes(type) ? [] : spreadFields(spec, type);
   const expected = fields.filter((name) => name in full || !shownElsewhere.includes(name));
-  expect(Object.keys(full).sort(), `Edit ${type}/valid-full.json`).toEqual(expected.sort());
+  expect(Object.keys(full).sort(), `Edit valid-full in ${type}.json`).toEqual(expected.sort());
 });
 
 /** The fields that a type has from smaller types, such as those of `Webhook` in `WebhookWithSecret`. */
@@ -105,7 +110,7 @@ function targetsIn(value: unknown): Record<string, unknown>[] {
   return [...own, ...Object.values(value).flatMap(targetsIn)];
 }
 
-test("the type of a valid message or event is that of its folder", () => {
+test("the type of a valid message or event is that of its file", () => {
   for (const { protocol, examples } of SPECS) {
     const literals = new Map([...protocol.messages, ...protocol.events].map(({ model, type }) => [model, type]));
     for (const example of examples.filter(({ type, valid }) => valid && literals.has(type))) {
@@ -139,7 +144,7 @@ testAll("the derived and the written examples of a type break every rule that a 
   const broken = new Set([...written, ...derivedExamples(spec, type).flatMap(({ rules }) => rules)]);
   const rules = rulesOf(spec, type).filter(({ keyword, limit }) => !isTooLarge(keyword, limit));
   const unbroken = rules.map(({ name }) => name).filter((name) => !broken.has(name));
-  expect(unbroken, `Add an example to ${type}/invalid.json for each of these rules`).toEqual([]);
+  expect(unbroken, `Add an invalid example to ${type}.json for each of these rules`).toEqual([]);
 });
 
 testAll("an invalid example breaks one field only", SENT, ([, spec, type]) => {

@@ -30,16 +30,25 @@ func TestExamplesOfTheSpecSurviveARoundTrip(t *testing.T) {
 	for found := range types {
 		byName[strings.ToLower(found.String())] = found
 	}
-	paths, _ := filepath.Glob("../../spec/examples/*/valid-*l.json")
+	paths, _ := filepath.Glob("../../spec/examples/*.json")
 	if len(paths) == 0 {
 		t.Skip("needs a checkout")
 	}
 	count := 0
 	for _, path := range paths {
-		if found := byName["diminuendo."+strings.ToLower(filepath.Base(filepath.Dir(path)))]; found != nil {
+		found := byName["diminuendo."+strings.ToLower(strings.TrimSuffix(filepath.Base(path), ".json"))]
+		if found == nil {
+			continue
+		}
+		file, _ := os.ReadFile(path)
+		var examples map[string]json.RawMessage
+		equal(t, json.Unmarshal(file, &examples), nil)
+		for name, example := range examples {
+			if !strings.HasPrefix(name, "valid-") {
+				continue
+			}
 			count++
-			t.Run(path, func(t *testing.T) {
-				example, _ := os.ReadFile(path)
+			t.Run(path+"/"+name, func(t *testing.T) {
 				value := reflect.New(found).Interface()
 				equal(t, Unmarshal(example, value), nil)
 				encoded, _ := encode(value)

@@ -1,12 +1,9 @@
-import { readFile } from "node:fs/promises";
-import { fileURLToPath } from "node:url";
 import type { JsonSchema, ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import { exampleFolder, readExampleFiles } from "../../spec/example-loader.ts";
 import { resolved, typeName } from "./schema.ts";
 
 /** Valid values by type, each with all optional fields. */
 export type Examples = ReadonlyMap<string, Record<string, unknown>>;
-
-const FOLDERS: Readonly<Record<string, string>> = { gateway: "", concordance: "concordance/" };
 
 /** Returns the names of the types that clients send. */
 export function sentTypes({ messages, methods, operations }: ProtocolModel): string[] {
@@ -15,12 +12,14 @@ export function sentTypes({ messages, methods, operations }: ProtocolModel): str
 }
 
 /** Reads the examples of the spec. @throws Error if one is missing */
-export async function readExamples(protocol: ProtocolModel): Promise<Examples> {
-  const read = async (type: string): Promise<[string, Record<string, unknown>]> => {
-    const path = new URL(`../../spec/examples/${FOLDERS[protocol.name] ?? ""}${type}/valid-full.json`, import.meta.url);
-    return [type, JSON.parse(await readFile(fileURLToPath(path), "utf8")) as Record<string, unknown>];
+export function readExamples(protocol: ProtocolModel): Examples {
+  const types = readExampleFiles(exampleFolder(protocol.name));
+  const entryOf = (type: string): [string, Record<string, unknown>] => {
+    const example = types.get(type)?.["valid-full"];
+    if (example === undefined) throw new Error(`There is no example valid-full in ${type}.json.`);
+    return [type, example as Record<string, unknown>];
   };
-  return new Map(await Promise.all(sentTypes(protocol).map(read)));
+  return new Map(sentTypes(protocol).map(entryOf));
 }
 
 /** Returns the required fields of the example of a body, or its first field if it requires none, so that a patch changes something. */

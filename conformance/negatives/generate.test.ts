@@ -6,8 +6,8 @@ import { fieldConstraints } from "./field-constraints.ts";
 import { concordanceCases, gatewayCases, sentFields } from "./generate.ts";
 
 const { gateway, concordance } = await readSpec();
-const GATEWAY = gatewayCases(gateway, await readExamples(gateway));
-const CONCORDANCE = concordanceCases(concordance, await readExamples(concordance));
+const GATEWAY = gatewayCases(gateway, readExamples(gateway));
+const CONCORDANCE = concordanceCases(concordance, readExamples(concordance));
 const PROTOCOLS = [
   ["gateway", gateway, GATEWAY],
   ["concordance", concordance, CONCORDANCE],
@@ -88,6 +88,6 @@ test("no two cases have the same id", () => {
   expect(new Set(ids).size).toBe(ids.length);
 });
 
-test("the same spec makes the same cases", async () => {
-  deepStrictEqual(gatewayCases(gateway, await readExamples(gateway)), GATEWAY);
+test("the same spec makes the same cases", () => {
+  deepStrictEqual(gatewayCases(gateway, readExamples(gateway)), GATEWAY);
 });

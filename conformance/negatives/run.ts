@@ -21,7 +21,7 @@ type Execute = (cases: readonly Case[]) => Promise<CaseResult[]>;
  * them, so use a disposable tenant.
  */
 export async function runGateway(protocol: ProtocolModel, server: Server, surfaces?: readonly Surface[]): Promise<SurfaceResults[]> {
-  const cases = gatewayCases(protocol, await readExamples(protocol), surfaces);
+  const cases = gatewayCases(protocol, readExamples(protocol), surfaces);
   const session = await newSession(server);
   const state = () => gatewayState(protocol, server, session);
   return await inTurn(
@@ -37,7 +37,7 @@ export async function runGateway(protocol: ProtocolModel, server: Server, surfac
 
 /** Runs all cases of a Concordance node, or of some of its surfaces. Leaves entries behind. */
 export async function runConcordance(protocol: ProtocolModel, server: Server, surfaces?: readonly Surface[]): Promise<SurfaceResults[]> {
-  const cases = concordanceCases(protocol, await readExamples(protocol));
+  const cases = concordanceCases(protocol, readExamples(protocol));
   return await inTurn(
     cases,
     () => concordanceState(server),

@@ -13,7 +13,7 @@ import { runRest, runStream, runWs } from "./send-cases.ts";
  */
 
 const { gateway, concordance } = await readSpec();
-const RENAMES = gatewayCases(gateway, await readExamples(gateway)).filter(({ target }) => target === "rename_session");
+const RENAMES = gatewayCases(gateway, readExamples(gateway)).filter(({ target }) => target === "rename_session");
 const REFUSED = RENAMES.filter(({ field, expected }) => field === "/name" && expected.verdict === "refused").slice(0, 3);
 const ACCEPTED = RENAMES.filter(({ field, expected }) => field === "/name" && expected.verdict === "accepted").slice(0, 3);
 
@@ -87,7 +87,7 @@ test("a gateway that has no room for anything has accepted nothing", async () =>
   expect(await verdictsOf(url, ACCEPTED)).toEqual(["failed"]);
 });
 
-const CALLS = concordanceCases(concordance, await readExamples(concordance)).filter(({ expected }) => expected.verdict === "refused");
+const CALLS = concordanceCases(concordance, readExamples(concordance)).filter(({ expected }) => expected.verdict === "refused");
 const DETAILS = [{ path: "/namespace", message: "is wrong" }];
 
 test.each<[string, Frame, CaseResult["verdict"]]>([

@@ -23,7 +23,7 @@ await Promise.all([
   copyInto(DIST, "concordance", (path) => !path.startsWith("concordance/simulation") && path !== "concordance/dist"),
   copyInto(DIST, "packages/bundle"),
   copyInto(DIST, "conformance/traces"),
-  copyInto(DIST, "spec/examples", (path) => !path.endsWith(".json") || path.endsWith("/valid-full.json")),
+  copyInto(DIST, "spec/examples"),
 ]);
 // The gateway serves these as Markdown, too.
 for (const path of ["docs", "generated/reference", ...Object.values(PACKAGE_PAGES)]) {

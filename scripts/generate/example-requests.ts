@@ -1,8 +1,7 @@
-import { join } from "node:path";
 import type { OperationModel, ParameterModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import { exampleFolder, examplesNamed, readExampleFiles } from "../../spec/example-loader.ts";
 import values from "../../spec/rest/example-values.json" with { type: "json" };
-import { type Examples, readExamples, sampleParameter, typeName } from "./examples.ts";
-import { ROOT } from "./files.ts";
+import { type Examples, sampleParameter, typeName } from "./examples.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -23,20 +22,20 @@ const DEFAULT_FILE = { name: "notes.txt", content: "Hello" };
 
 /**
  * Reads the examples that documents show. Servers reject most requests that have every field, so in `full` a request is its
- * `valid-request.json`. Without one, a method has its minimal parameters, and a body its required fields, or else its first.
- *
- * @param folder of the protocol, below `spec/examples`
+ * `valid-request`. Without one, a method has its minimal parameters, and a body its required fields, or else its first.
  */
-export function publishedExamples({ operations, methods, $defs }: ProtocolModel, folder: string): { full: Examples; minimal: Examples } {
-  const read = (name: string) => readExamples(join(ROOT, "spec/examples", folder), `valid-${name}`);
-  const [full, minimal] = [new Map(read("full")), read("minimal")];
+export function publishedExamples(protocol: ProtocolModel): { full: Examples; minimal: Examples } {
+  const { operations, methods, $defs } = protocol;
+  const types = readExampleFiles(exampleFolder(protocol.name));
+  const full = examplesNamed(types, "valid-full");
+  const minimal = examplesNamed(types, "valid-minimal");
   for (const type of operations.map(({ body }) => typeName(body)).filter((name) => full.has(name))) {
     const fields = Object.entries(full.get(type) as Fields);
     const required = fields.filter(([name]) => $defs[type]?.required?.includes(name));
     full.set(type, Object.fromEntries(required.length > 0 ? required : fields.slice(0, 1)));
   }
   for (const { params } of methods) full.set(params, minimal.get(params));
-  return { full: new Map([...full, ...read("request")]), minimal };
+  return { full: new Map([...full, ...examplesNamed(types, "valid-request")]), minimal };
 }
 
 /** Returns the example request of an endpoint. @param full from `publishedExamples` */

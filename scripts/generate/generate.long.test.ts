@@ -56,8 +56,8 @@ test("a spec that is ahead of its generated files is reported, and so are the ex
   for (const path of documents) expect(await readFile(copy.path(path), "utf8")).not.toContain(phrase);
   const restore = [
     await change("spec/gateway/session.tsp", (text) => text.replace(phrase, "A talk with one agent")),
-    await change("spec/examples/concordance/Entry/valid-full.json", (text) => text.replace("midnight", "dawn")),
-    await change("spec/examples/ConfigSetParams/valid-minimal.json", (text) => text.replace("dark", "dawn")),
+    await change("spec/examples/concordance/Entry.json", (text) => text.replaceAll("midnight", "dawn")),
+    await change("spec/examples/ConfigSetParams.json", (text) => text.replaceAll("dark", "dawn")),
   ];
   const changed = ["generated/protocol.json", "generated/gateway/types.ts", "generated/manifest.json", ...documents];
   expect(await reportedDifferences()).toEqual(expect.arrayContaining(changed.map((path) => `differs: ${path}`)));

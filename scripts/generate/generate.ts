@@ -36,7 +36,7 @@ const SHARED_WITH_ROOMS = [
 ];
 
 /**
- * Programs of the spec, with the folders for their schemas and examples. They are separate because both use some of the same type
+ * Programs of the spec, with the folders for their schemas. They are separate because both use some of the same type
  * names.
  */
 const PROGRAMS = [
@@ -64,7 +64,7 @@ export async function generate(runStep: StepRunner): Promise<Map<string, string>
     document.protocols.push(...spec.document.protocols);
     for (const protocol of spec.document.protocols) {
       const { name, $defs } = protocol;
-      const { full, minimal } = publishedExamples(protocol, folder);
+      const { full, minimal } = publishedExamples(protocol);
       const described = documented(protocol);
       const detailed = withDetails(withErrorResponses(withTaskOrder(spec.openapi), described), described, { full, minimal });
       const openapi = withSharedErrors(withDiscriminators(detailed, protocol));

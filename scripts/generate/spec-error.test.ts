@@ -3,9 +3,9 @@ import { join } from "node:path";
 import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
+import { readExampleFiles } from "../../spec/example-loader.ts";
 import { schemasOf } from "../../spec/protocol/src/emit/validators.ts";
 import { uncached } from "./cache.ts";
-import { readExamples } from "./examples.ts";
 import { describeFailure, operationError, SpecError } from "./spec-error.ts";
 import { validatorCode } from "./validators.ts";
 
@@ -49,7 +49,6 @@ test("a schema that Ajv rejects is reported at the type that has it, not at thos
 
 test("an example that is not JSON is reported with its file and line", async () => {
   const folder = await temporaryFolder();
-  mkdirSync(join(folder, "Pet"));
-  writeFileSync(join(folder, "Pet/valid-full.json"), '{\n  "name": "Rex",\n}\n');
-  expect(() => readExamples(folder, "valid-full")).toThrow(/Pet\/valid-full\.json:3:1 - error: /);
+  writeFileSync(join(folder, "Pet.json"), '{\n  "valid-full": {},\n}\n');
+  expect(() => readExampleFiles(folder)).toThrow(/Pet\.json:3:1 - error: /);
 });

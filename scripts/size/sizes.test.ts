@@ -7,7 +7,7 @@ test("only hand-written code counts", () => {
     "clients/python/src/_generated/types.py",
     "clients/go/types_generated.go",
     "docs/README.md",
-    "spec/examples/Ping/invalid.json",
+    "spec/examples/Ping.json",
   ];
   expect(["server/app.ts", "spec/main.tsp", ...others].filter(isCounted)).toEqual(["server/app.ts", "spec/main.tsp"]);
 });

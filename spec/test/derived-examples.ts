@@ -28,7 +28,7 @@ interface DerivedExample extends Variant {
 
 const cache = new Map<string, DerivedExample[]>();
 
-/** Derives invalid examples from the schema and `valid-full.json` of a type, with the values of the conformance suite. */
+/** Derives invalid examples from the schema and the full example of a type, with the values of the conformance suite. */
 export function derivedExamples(spec: Spec, type: string): DerivedExample[] {
   const key = `${spec.name} ${type}`;
   const examples = cache.get(key) ?? derive(spec, type);

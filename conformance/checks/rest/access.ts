@@ -161,7 +161,7 @@ async function callEndpoint(
   extraHeaders: Record<string, string> = {},
 ): Promise<HttpResponse> {
   const { gateway } = context.spec;
-  examples ??= await readExamples(gateway);
+  examples ??= readExamples(gateway);
   let { path } = operation;
   const query = new URLSearchParams();
   const headers = { ...extraHeaders };

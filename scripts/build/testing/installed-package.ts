@@ -11,7 +11,11 @@ import { expect } from "vitest";
 
 const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
 const run = promisify(execFile);
-const SOURCES = ["*.json", "{clients,concordance,conformance,generated,packages,scripts/build,server,spec/examples}/**/*.*"];
+const SOURCES = [
+  "*.json",
+  "spec/example-loader.ts",
+  "{clients,concordance,conformance,generated,packages,scripts/build,server,spec/examples}/**/*.*",
+];
 /** Folders that are not built. Tests write to some of them, which must not cause another build. */
 const NO_SOURCE = /(^|\/)(node_modules|dist|python|documents)$/;
 const LOCKS = join(ROOT, "node_modules/.cache");

@@ -8,11 +8,11 @@ import { withTaskOrder } from "../tasks.ts";
 import { operationHeading } from "./operation-pages.ts";
 import { tagPageName } from "./page-links.ts";
 
-const EXAMPLES = publishedExamples(GATEWAY, "").full;
+const EXAMPLES = publishedExamples(GATEWAY).full;
 const OPENAPI = JSON.parse(readFileSync(new URL("../../../generated/openapi/gateway.json", import.meta.url), "utf8")) as OpenApi;
 const PROTOCOLS = [
   { protocol: GATEWAY, examples: EXAMPLES },
-  { protocol: CONCORDANCE, examples: publishedExamples(CONCORDANCE, "concordance").full },
+  { protocol: CONCORDANCE, examples: publishedExamples(CONCORDANCE).full },
 ];
 
 /** A page of the reference. */

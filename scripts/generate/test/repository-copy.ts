@@ -4,7 +4,6 @@ import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { type Outcome, run } from "../../../spec/protocol/test/run.ts";
-import { SHOWN_EXAMPLES } from "../manifest.ts";
 import { GENERATED_FOLDERS } from "../output.ts";
 
 /** Folder of the repository. */
@@ -77,9 +76,5 @@ export async function generatedFiles(root: string): Promise<string[]> {
 
 function isNeeded(source: string): boolean {
   const path = relative(ROOT, source);
-  const isUnneededExample = /^spec\/examples\/.*\.json$/.test(path) && !SHOWN_EXAMPLES.test(path);
-  return (
-    !isUnneededExample &&
-    !/\.test\.ts$|(^|\/)(node_modules|\.venv|java\/target|(server|scripts|conformance)\/dist|compatibility\/released)$/.test(path)
-  );
+  return !/\.test\.ts$|(^|\/)(node_modules|\.venv|java\/target|(server|scripts|conformance)\/dist|compatibility\/released)$/.test(path);
 }

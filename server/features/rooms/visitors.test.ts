@@ -1,9 +1,9 @@
-import { readFileSync } from "node:fs";
 import { expect, test, vi } from "vitest";
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { ROUTES } from "../../../generated/gateway/routes.ts";
 import type { NewRoom, Permission } from "../../../generated/gateway/types.ts";
+import { exampleObject } from "../../../spec/test/example-files.ts";
 import { GATEWAY } from "../../../spec/test/gateway-model.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { SignedTokens } from "../../core/security/signed-tokens.ts";
@@ -46,8 +46,7 @@ test("every endpoint and message that the spec does not open to visitors rejects
   expect(await codeOf(gateway, token, "POST", "/acp", { jsonrpc: "2.0", id: 1, method: "initialize" })).toBe("FORBIDDEN");
   const client = await gateway.connect(token);
   for (const { type, model } of GATEWAY.messages.filter(({ forVisitors }) => !forVisitors)) {
-    const example = readFileSync(new URL(`../../../spec/examples/${model}/valid-minimal.json`, import.meta.url), "utf8");
-    expect(await client.refusal(JSON.parse(example)), type).toBe("FORBIDDEN");
+    expect(await client.refusal(exampleObject(model, "valid-minimal")), type).toBe("FORBIDDEN");
   }
   expect(await client.refusal({ type: "authenticate", token: "any" })).toBe("INVALID_STATE");
   const developer = await gateway.connect();

@@ -47,7 +47,7 @@ export const ENDPOINTS: readonly Endpoint[] = GATEWAY.operations.map((operation)
 });
 
 /** The examples with all fields of bodies and messages, by type. */
-export const FULL_EXAMPLES = await readExamples(GATEWAY);
+export const FULL_EXAMPLES = readExamples(GATEWAY);
 
 /** @throws Error if the spec has no such endpoint */
 export function endpointNamed(key: string): Endpoint {

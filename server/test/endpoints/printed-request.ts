@@ -6,7 +6,7 @@ import type { TestTenant } from "./test-tenant.ts";
 type Fields = Readonly<Record<string, unknown>>;
 
 /** The examples that the reference and the API documents show, by type. */
-export const PRINTED = publishedExamples(GATEWAY, "").full;
+export const PRINTED = publishedExamples(GATEWAY).full;
 
 /** Fields that name a resource or hold its secret, and that a reader therefore replaces. */
 const REFERENCE = /Id$|^(?:ids?|agentType|commit|tree|from|to|path|iteration|location|issuer|iss|code|state|token|clientSecret)$/;

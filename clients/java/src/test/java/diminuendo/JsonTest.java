@@ -10,6 +10,7 @@ import diminuendo.model.SessionPatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.Test;
 
 /** The generated types as JSON. */
@@ -25,11 +26,14 @@ public class JsonTest {
   @Test
   public void examplesOfTheSpecSurviveARoundTrip() throws IOException, ClassNotFoundException {
     int count = 0;
-    try (var paths = Files.walk(Path.of("../../spec/examples"), 2)) {
-      for (var path : paths.filter(file -> file.endsWith("valid-full.json") || file.endsWith("valid-minimal.json")).toList()) {
-        var name = path.getParent().getFileName();
-        if (getClass().getResource("model/" + name + ".class") != null) {
-          var example = Json.parse(Files.readString(path));
+    try (var paths = Files.newDirectoryStream(Path.of("../../spec/examples"), "*.json")) {
+      for (var path : paths) {
+        var name = path.getFileName().toString().replace(".json", "");
+        if (getClass().getResource("model/" + name + ".class") == null) {
+          continue;
+        }
+        var examples = Json.parse(Files.readString(path));
+        for (var example : List.of(examples.get("valid-full"), examples.get("valid-minimal"))) {
           var again = Json.tree(Json.convert(example, Class.forName("diminuendo.model." + name)));
           assertTrue(path + " became " + again, example.equals((one, other) -> meaning(one).equals(meaning(other)) ? 0 : 1, again));
           count++;
