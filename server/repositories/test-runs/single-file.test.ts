@@ -6,6 +6,9 @@ const SCRIPTS = { test: "tsc && vitest run", preunit: "tsc", unit: "mocha -r tes
 test.each([
   ["node --import tsx --test --test-concurrency=1 test/", "test/a.ts", "node --import tsx --test --test-concurrency=1 ./test/a.ts"],
   ["npx jest --rootDir .", "test/$(a) b.js", "npx jest --rootDir . './test/$(a) b.js'"],
+  ["mocha --reporter spec --check-leaks --bail test/", "test/a.js", "mocha --reporter spec --check-leaks --bail ./test/a.js"],
+  ["pytest --cov . --strict-markers tests", "tests/test_a.py", "pytest --cov . --strict-markers ./tests/test_a.py"],
+  ["go test -coverpkg ./... -failfast ./...", "a_test.go", "go test -coverpkg ./... -failfast -v -count=1 -run '^(TestA|TestB)$' ./."],
   ["npm test", "a.test.ts", "npm test -- ./a.test.ts"],
   [
     "pnpm run unit",

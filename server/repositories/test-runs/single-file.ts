@@ -39,8 +39,9 @@ const MAX_COMMAND_LENGTH = 1000;
 const COMPLEX = /[;|<>`()\\\n#]|(?<!&)&(?!&)|\b(?:cd|pushd) | -- /;
 const WORD = /(?:[^\s"']|"[^"]*"|'[^']*')+/g;
 const SCRIPT_CALL = /^(npm|pnpm|yarn)(?: run| -s| --silent)* ([\w:-]+)(?: -s| --silent)?$/;
-/** Options that take no further word. The word after any other option may be its value. */
-const SWITCH = /=|^-[qvxs]+$|^--?(?:race|short|cover|coverage|recursive|exit|run|runInBand|ci|verbose)$/;
+/** Options whose value can be a folder or a pattern. After any other option, such a word selects tests. */
+const TAKES_PATH =
+  /^-[^qvxsb-]$|^-(?:-cov|run|skip)$|dir|root|path|pattern|regex|grep|match|ignore|clude|select|files?$|spec$|project|from|pkg/i;
 
 /** Returns a command that runs only one test file; null if the runner is unknown. @param scripts of `package.json` */
 export function singleFileCommand(command: string, test: TestFile, scripts: Readonly<Record<string, unknown>>): string | null {
@@ -71,7 +72,7 @@ function narrowedRunner(step: string, test: TestFile): string | null {
   const words = step.slice(call.length).match(WORD) ?? [];
   const kept = words.filter((word, index) => {
     const previous = words[index - 1] ?? "";
-    const mayBeValue = previous.startsWith("-") && !SWITCH.test(previous) && word !== "./...";
+    const mayBeValue = previous.startsWith("-") && !previous.includes("=") && TAKES_PATH.test(previous);
     return word.startsWith("-") || mayBeValue || !selectsTests(word, test.path);
   });
   return [call, ...kept, ...runner.select(test).map(shellWord)].join(" ");
