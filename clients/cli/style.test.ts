@@ -38,7 +38,8 @@ test.each([
 
 test.each([
   ["a\nb\n", 2, ["a", "b"]],
-  ["a\nb\nc", 2, ["a", "b", "… 1 more lines"]],
+  ["a\nb\nc", 2, ["a", "b", "c"]],
+  ["a\nb\nc\nd", 2, ["a", "b", "… 2 more lines"]],
   ["", 2, [""]],
 ])("%j in %i lines is %j", (text, count, lines) => {
   expect(fewLines(text, count)).toEqual(lines);

@@ -29,7 +29,8 @@ export function oneLine(text: string, length: number): string {
 /** Returns the first lines of a text, with a note on how many are omitted. */
 export function fewLines(text: string, count: number): string[] {
   const lines = harmless(text).replace(/\n+$/, "").split("\n");
-  if (lines.length <= count) return lines;
+  // The note would take as much room as one more line.
+  if (lines.length <= count + 1) return lines;
   return [...lines.slice(0, count), `… ${lines.length - count} more lines`];
 }
 
