@@ -144,12 +144,13 @@ export class AcpRuntime implements AgentRuntime {
     } catch (error) {
       const { startMs = LIMITS.agentStartTimeout } = this.#entry;
       const failure = context.signal.aborted ? instance.unready(`the timeout of ${startMs / 1000} s has expired.`) : error;
-      await instance.kill();
       const { failureFile } = context.launchSettings;
-      if (failureFile !== undefined && !context.signal.aborted && !(error instanceof KeyError)) {
+      const isStopped = context.signal.aborted && context.signal.reason?.name !== "TimeoutError";
+      if (failureFile !== undefined && !isStopped && !(error instanceof KeyError)) {
         context.warn("starting the user's own program failed", { reason: (error as Error).message });
         await writeFile(failureFile, "").catch(() => undefined);
       }
+      await instance.kill();
       throw failure;
     } finally {
       context.signal.removeEventListener("abort", abandon);

@@ -10,12 +10,12 @@ import { stubClaude, stubNpm } from "./testing/stub-npm.ts";
 const CLAUDE = PROGRAMS.find(({ id }) => id === "claude-code") as Program;
 
 /** @param failsIf condition under which the adapter exits, in JavaScript */
-async function stage(failsIf: string, args: string[] = []) {
+async function stage(failsIf: string, args: string[] = [], fields: { startMs?: number } = {}) {
   const { bin, calls } = await stubNpm();
   await stubClaude(bin);
   await writeFile(join(bin, "agent.js"), `if (${failsIf}) process.exit(3); import(${JSON.stringify(testAgentEntry().args?.[0])});`);
   const gateway = await startTestGateway({
-    catalogue: new AgentCatalogue({ claude: { runtime: "acp", ...commandLineOf({ ...CLAUDE, args }, null) } }),
+    catalogue: new AgentCatalogue({ claude: { runtime: "acp", ...commandLineOf({ ...CLAUDE, args }, null), ...fields } }),
   });
   const client = await gateway.connect();
   const sessionId = await client.createSession("claude");
@@ -32,6 +32,14 @@ test.each([
   const { run, calls } = await stage(failsIf);
   expect(await run()).toMatchObject({ type });
   expect(await calls()).toHaveLength(installations);
+});
+
+test("after the user's claude has hung, the next turn installs the complete package", async () => {
+  const hangs = "process.env.CLAUDE_CODE_EXECUTABLE && Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 60_000)";
+  const { run, calls } = await stage(hangs, [], { startMs: 3000 });
+  expect(await run()).toMatchObject({ type: "turn_error" });
+  await run();
+  expect(await calls()).toHaveLength(2);
 });
 
 test("a missing sign-in does not install the complete package", async () => {

@@ -350,7 +350,7 @@ export class AgentDriver {
 
   async #start(starting: AbortController, isRetry = false): Promise<AgentInstance> {
     const startMs = this.#options.agent.startMs ?? LIMITS.agentStartTimeout;
-    const abort = () => starting.abort();
+    const abort = () => starting.abort(new DOMException("The agent did not start in time.", "TimeoutError"));
     // The time for a repository and its set-up does not count against the agent.
     let stopWaiting = startTimeout(LIMITS.cloneTimeout + LIMITS.setupTimeout + startMs, abort);
     const late = () => new AgentError({ code: "AGENT_UNAVAILABLE", message: "The agent did not start in time." });
