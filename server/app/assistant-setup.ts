@@ -28,7 +28,7 @@ export async function offerAssistant(core: Core, closing: AbortSignal): Promise<
     return record(earlier);
   }
   const { provider } = source;
-  if (source.ignoresBaseUrl) logger.warn({}, "OPENAI_BASE_URL is ignored without ASSISTANT_PROVIDER=openai");
+  if (source.ignoresBaseUrl) logger.warn({ variable: `${provider.toUpperCase()}_BASE_URL` }, "the agent assistant ignores a base URL");
   // The entries of a file come first in the choice of the default agent.
   const add = (model: AssistantModel): void => catalogue.add({ [ASSISTANT]: { ...assistant(model), default: config.agentsFile === null } });
   if ("model" in source) {
@@ -59,7 +59,7 @@ async function unrecordedProvider({ config, storage }: Core): Promise<string | n
     if (!(await hasUsed(tenantId).catch(() => false))) continue;
     const [first] = config.assistantSources;
     // With `OPENAI_BASE_URL`, the conversations may have been meant for another server than OpenAI's.
-    return first === undefined || first.ignoresBaseUrl ? "unknown" : first.provider;
+    return first === undefined || (first.provider === "openai" && first.ignoresBaseUrl) ? "unknown" : first.provider;
   }
   return null;
 }

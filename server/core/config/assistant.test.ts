@@ -20,6 +20,10 @@ function read(env: Parameters<typeof readAssistant>[0], offered: string | null =
 test("variables of other programs neither add an agent nor change its address", () => {
   expect(read(FOREIGN)).toEqual(read({}));
   expect(read({ ...FOREIGN, OPENAI_API_KEY: "o", AGENTS_FILE: "agents.json" })).toEqual(read({}));
+  expect(read({ ANTHROPIC_API_KEY: "a", ANTHROPIC_BASE_URL: URL_OF_PROXY })).toEqual({
+    ...read({ ANTHROPIC_API_KEY: "a" }),
+    ignoresBaseUrl: true,
+  });
   for (const OPENAI_BASE_URL of [URL_OF_PROXY, "not a URL"]) {
     expect(read({ OPENAI_API_KEY: "o", OPENAI_BASE_URL })).toEqual({ ...read({ OPENAI_API_KEY: "o" }), ignoresBaseUrl: true });
   }

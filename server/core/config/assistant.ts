@@ -9,7 +9,7 @@ export type AssistantModel = Pick<EnsembleAgent, "api" | "url" | "model" | "mode
 /** A provider whose variable is set: a model, or an Ollama server whose models the gateway offers. */
 export type AssistantSource = ({ model: AssistantModel } | { ollamaUrl: string }) & {
   provider: string;
-  /** Set if the assistant uses OpenAI's own address although `OPENAI_BASE_URL` is set. */
+  /** Set if the assistant uses the provider's own address although `ANTHROPIC_BASE_URL` or `OPENAI_BASE_URL` is set. */
   ignoresBaseUrl?: true;
 };
 
@@ -87,6 +87,7 @@ function readSource(source: Provider, env: Variables, problems: string[]): Assis
     return chosen ? { provider, model: { api: "ollama", url, model: chosen } } : { provider, ollamaUrl: url };
   }
   const model = { api: source.api, apiKey: source.variable, model: chosen || source.model };
+  if (provider === "anthropic" && env["ANTHROPIC_BASE_URL"]) return { provider, model, ignoresBaseUrl: true };
   if (!("urlVariable" in source)) return { provider, model };
   const url = env[source.urlVariable];
   if (!env["ASSISTANT_PROVIDER"]) return { provider, model, ...(url ? { ignoresBaseUrl: true } : {}) };

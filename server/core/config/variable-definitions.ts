@@ -159,6 +159,9 @@ const AGENTS = {
     about:
       "adds the agent [`assistant`](../guides/models.md#use-a-language-model) with a model of Anthropic; [beside `AGENTS_FILE`](../guides/models.md#the-assistant-beside-an-agents-file) only if it was offered before",
   },
+  ANTHROPIC_BASE_URL: {
+    about: "address for agent programs such as Claude Code. `assistant` does not use it, and is then never the default reviewer",
+  },
   OPENAI_API_KEY: { about: "the same with a model of OpenAI. Of these two keys and `OLLAMA_HOST`, the first in this table counts" },
   OPENAI_BASE_URL: {
     about: "with `ASSISTANT_PROVIDER=openai`: base URL of another server for `OPENAI_API_KEY`, with the Responses API or chat completions",

@@ -1,9 +1,9 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { Draft, HistoryMessage, Session } from "../../../generated/gateway/types.ts";
+import type { AcpAgent, Draft, HistoryMessage, Session } from "../../../generated/gateway/types.ts";
 import { check, slug } from "../comparisons/testing/test-comparisons.ts";
-import { FIX, FOUR_CLAIMS, labelsOf, reviewScript, startReviewing } from "./testing/test-reviews.ts";
+import { FIX, FOUR_CLAIMS, labelsOf, reviewScript, reviewTeam, startReviewing } from "./testing/test-reviews.ts";
 
 const COUNTING_COMMAND =
   'for file in tests/*.sh; do sh -exc ". ./slug.sh; . $file" && echo 1 passed || { echo 1 failed; status=1; }; done; exit $status';
@@ -78,4 +78,13 @@ test("broken tests go back to the reviewer once, and each file runs alone", asyn
   ]);
   expect(await api.events(ready.reviewerSessionId ?? "", "turn_started")).toHaveLength(2);
   await expect.poll(() => api.call("GET", `/sessions/${ready.reviewerSessionId}`)).toMatchObject({ archived: true });
+});
+
+test.each([
+  ["", "assistant"],
+  ["http://127.0.0.1:9", "author"],
+])("with the base URL %j, which the assistant ignores, the default reviewer is %s", async (ANTHROPIC_BASE_URL, agentType) => {
+  const author = reviewTeam({ outlivesGateway: false })["author"] as AcpAgent;
+  const api = await startReviewing({ author, assistant: author }, { ANTHROPIC_API_KEY: "made-up", ANTHROPIC_BASE_URL });
+  expect(await api.call("GET", `/sessions/${await api.open()}/review-estimate`)).toMatchObject({ agentType });
 });

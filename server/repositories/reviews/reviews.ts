@@ -2,7 +2,9 @@ import { randomUUID } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import type { NewReview, Review, ReviewEstimate, SessionRestrictions } from "../../../generated/gateway/types.ts";
 import type { AgentsOperations } from "../../agents/agents-operations.ts";
+import { ASSISTANT } from "../../agents/default-assistant.ts";
 import { toMicros } from "../../billing/credits.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { journalEntry } from "../../core/storage/journal-entry.ts";
@@ -30,7 +32,7 @@ import { descriptionSection, FIX_INTRODUCTION, reviewPrompt } from "./review-tex
 import { type Allowance, forgetRewound, interrupt, isRewound, presentReview, type StoredReview } from "./stored-review.ts";
 
 /** Services that the endpoints and jobs of reviews share. */
-export interface ReviewParts extends JobParts {
+export interface ReviewParts extends JobParts, Pick<ModuleContext, "config"> {
   readonly store: ReviewStore;
   readonly checkpoints: CheckpointHistory;
   readonly diffs: Pick<Diffs, "ofBranch" | "personalFiles">;
@@ -187,7 +189,7 @@ export class Reviews {
   }
 
   async #defaultReviewer(call: SessionCall): Promise<string> {
-    const { sessions, repositories, agents, storage } = this.#parts;
+    const { sessions, repositories, agents, storage, config } = this.#parts;
     const [{ tenantId }, { id, source, agentType: current }] = [call.membership, call.session.record];
     const author = (call.session.log.committedSeq > 0 && (await readFormerAuthor(await upToDateQuery(storage, id)))) || current;
     const catalogue = await sessions.catalogues.of(tenantId);
@@ -196,6 +198,8 @@ export class Reviews {
     const others = catalogue.list().filter(({ agentType }) => agentType !== author && catalogue.runsCommands(agentType));
     const isShared = !(await sessions.forker.isOwnWork(call));
     for (const { agentType } of others.sort((one, other) => Number(other.kind === "acp") - Number(one.kind === "acp"))) {
+      // The code must not bypass the server that the user has named for their agents.
+      if (agentType === ASSISTANT && config.assistantSources[0]?.ignoresBaseUrl) continue;
       if ((await agents.problem(agentType, call.membership, catalogue, isShared)) === null) return agentType;
     }
     return current;

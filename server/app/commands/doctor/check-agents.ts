@@ -83,8 +83,12 @@ function checkAssistant(source: AssistantSource | null, env: Env): Finding[] {
   if ("ollamaUrl" in source) return [{ check: "agents", status: "ok", message: `${ASSISTANT} uses the models of Ollama.` }];
   const findings = checkModel(ASSISTANT, assistant(source.model), env);
   if (!source.ignoresBaseUrl) return findings;
-  const message = `${ASSISTANT} sends its requests and OPENAI_API_KEY to OpenAI, although OPENAI_BASE_URL is set.`;
-  return [...findings, { check: "agents", status: "warning", message, remedy: "Set ASSISTANT_PROVIDER=openai to use that address." }];
+  const [name, remedy] =
+    source.provider === "openai"
+      ? ["OpenAI", "Set ASSISTANT_PROVIDER=openai to use that address."]
+      : ["Anthropic", "Add an agent with that url, and set ASSISTANT_PROVIDER=none."];
+  const message = `${ASSISTANT} sends its requests and ${source.model.apiKey} to ${name}, although ${name.toUpperCase()}_BASE_URL is set.`;
+  return [...findings, { check: "agents", status: "warning", message, remedy }];
 }
 
 function missingVariables({ passEnv = [] }: AcpAgent, env: Env): string[] {

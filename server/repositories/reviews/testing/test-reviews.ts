@@ -90,9 +90,9 @@ export function reviewClient(gateway: { readonly url: string }, token?: string) 
   };
 }
 
-/** Returns a client of a new gateway with `reviewTeam`. */
-export async function startReviewing() {
-  const catalogue = new AgentCatalogue(reviewTeam({ outlivesGateway: false }));
-  const gateway = await startTestGateway({ catalogue, config: { repositoryRoots: [{ tenantId: null, path: tmpdir() }] } });
+/** Returns a client of a new gateway with some agents and variables. */
+export async function startReviewing(agents = reviewTeam({ outlivesGateway: false }), env: Record<string, string> = {}) {
+  const catalogue = new AgentCatalogue(agents);
+  const gateway = await startTestGateway({ catalogue, env, config: { repositoryRoots: [{ tenantId: null, path: tmpdir() }] } });
   return { gateway, ...reviewClient(gateway) };
 }
