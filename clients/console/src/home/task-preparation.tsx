@@ -6,6 +6,7 @@ import { taskSettings } from "../composer/task-choices.ts";
 import { connectionOptions } from "../gateway/client.ts";
 import { chosenRepository } from "../gateway/repositories.ts";
 import { messageOf } from "../page/drafts.ts";
+import { recoveries } from "../page/reloading.ts";
 import { choice, offered } from "../repositories/source-choice.ts";
 
 interface TaskPreparationProps {
@@ -61,7 +62,8 @@ function inOrder(request: () => Promise<void>): void {
 }
 
 async function prepare(body: TaskOptions): Promise<void> {
-  const options = JSON.stringify(body);
+  // After a reconnection, the gateway may have restarted and lost the preparation.
+  const options = JSON.stringify([body, recoveries.value]);
   if (sent?.options === options && Date.now() - sent.time < RENEW_MS) return;
   sent = { options, time: Date.now() };
   await preparedSession.prepare({ body: { ...body, prepareSetup: true } });
