@@ -10,7 +10,7 @@ test("a workspace that was reduced in format 1 is restored", async () => {
   sh("mkdir src; echo a > src/a; echo b > src/b; git init -q; git add .; git write-tree; cp -r .git ../checkpoints; rm -r src");
   sh("echo mine > .env");
   cpSync(new URL("reduction-1", RELEASED), layout.session("a"), { recursive: true });
-  await new ReducedWorkspaces(layout).restore("acme", { id: "a", source: null, repository: null });
+  await new ReducedWorkspaces(layout).restore("acme", { id: "a", source: null });
   await new SetupFiles(layout, "a").during(
     async () => sh("echo example > .env"),
     () => true,

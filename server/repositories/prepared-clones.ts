@@ -5,6 +5,7 @@ import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
 import { namesIn } from "../core/util/files.ts";
 import type { LaunchSettingsSource } from "../sessions/agent/launch-settings.ts";
+import { isRegistered } from "../sessions/clone-source.ts";
 import { stampOf } from "../sessions/git/work-tree.ts";
 import { readSetup } from "../sessions/reduction/setup-record.ts";
 import type { SessionRuntime } from "../sessions/runtime/session-runtime.ts";
@@ -34,7 +35,7 @@ export interface PreparedClonesOptions extends Pick<ModuleContext, "storage" | "
 
 /** Informs an agent that starts before its task that the task may rename its branch. Claude Code keeps the name from its start. */
 export const provisionalBranch: LaunchSettingsSource = async ({ session: { source }, isPrepared }) => {
-  if (!isPrepared || source === null) return {};
+  if (!isPrepared || !isRegistered(source)) return {};
   const remedy = "Do not use that name unless `git branch --show-current` prints it.";
   return { instructions: `The git branch had the provisional name ${source.branch} when you started. ${remedy}` };
 };
@@ -47,13 +48,13 @@ export class PreparedClones implements PreparedRepositories {
     this.#options = options;
   }
 
-  async stateOf(tenantId: string, session: Pick<SessionRecord, "source" | "repository">): Promise<string | null> {
-    const { source, repository } = session;
+  async stateOf(tenantId: string, session: Pick<SessionRecord, "source">): Promise<string | null> {
+    const { source } = session;
     if ((source?.pullRequest ?? source?.remote) !== undefined) return null;
     const remote = await this.#options.remotes.ofSession(tenantId, session);
     if (remote === null) return "";
     // A ref that the server does not list, such as a detached `HEAD`, would seem never to change.
-    if (remote.kind !== "folder") return (await listRefs(this.#options, remote, fullNames((source ?? repository)?.ref ?? ""))) || null;
+    if (remote.kind !== "folder") return (await listRefs(this.#options, remote, fullNames(source?.ref ?? ""))) || null;
     return this.#stateOfFolder(remote, source?.includeUncommitted === true).catch(nullIfGitFails);
   }
 
@@ -69,9 +70,9 @@ export class PreparedClones implements PreparedRepositories {
     if (source?.includeUncommitted) await session.besideTurns(() => this.#options.clones.keepUncommitted(session.log.tenantId, id, source));
   }
 
-  async clone({ record: { id, source, repository }, log: { tenantId }, deletion }: SessionRuntime, runsSetup: boolean): Promise<boolean> {
+  async clone({ record: { id, source }, log: { tenantId }, deletion }: SessionRuntime, runsSetup: boolean): Promise<boolean> {
     const { storage, queue } = this.#options;
-    if ((source ?? repository) === null) return true;
+    if (source === null) return true;
     if (deletion !== null || (await queue.run(tenantId, id, true)) !== null) return false;
     return (runsSetup || (await readSetup(storage.layout, id)) === null) && !(await namesPrograms(storage.layout.workspace(id)));
   }

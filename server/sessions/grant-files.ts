@@ -1,17 +1,18 @@
 import type { GrantFiles, Isolation } from "../agents/process/isolation.ts";
 import type { Layout } from "../core/storage/data-folder/layout.ts";
+import { isRegistered, unregisteredKey } from "./clone-source.ts";
 import { isUntrusted } from "./session-kinds.ts";
 import type { SessionRecord } from "./session-record.ts";
 
-type GrantSession = Pick<SessionRecord, "id" | "source" | "repository" | "restrictions">;
+type GrantSession = Pick<SessionRecord, "id" | "source" | "restrictions">;
 
 /** Returns the places of a session's host grants. */
-export function grantFiles(layout: Layout, tenantId: string, { id, source, repository }: GrantSession): GrantFiles {
+export function grantFiles(layout: Layout, tenantId: string, { id, source }: GrantSession): GrantFiles {
   return {
     bound: layout.grantableHosts,
     session: layout.sessionHostGrants(id),
     tenant: layout.repositoryHostGrants(tenantId),
-    repository: source?.repositoryId ?? (repository && `${repository.owner}/${repository.name}`.toLowerCase()),
+    repository: isRegistered(source) ? source.repositoryId : source && unregisteredKey(source),
   };
 }
 

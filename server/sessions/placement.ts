@@ -16,7 +16,7 @@ export interface Demand {
 /** The properties of a session from which its demand follows. */
 export interface Placeable {
   readonly agentType: string;
-  readonly source?: { readonly repositoryId: string } | null | undefined;
+  readonly source?: { readonly repositoryId?: string } | null | undefined;
 }
 
 /** A `SessionRuntime`, as its own parts know it. */
@@ -63,7 +63,7 @@ export function demandReader(
 ): DemandReader {
   return async (tenantId, { agentType, source }) => {
     const entry = (await catalogues.of(tenantId, agentType)).entries.get(agentType);
-    const ofRepository = source ? await hooks.repositoryLabels(tenantId, source.repositoryId) : [];
+    const ofRepository = source?.repositoryId ? await hooks.repositoryLabels(tenantId, source.repositoryId) : [];
     return { labels: [...new Set([...(entry?.workerLabels ?? []), ...ofRepository])].sort(), needsSlot: needsSlot(entry) };
   };
 }

@@ -41,7 +41,9 @@ test("only the branch of another session is renamed", async () => {
   const own = "diminuendo/own-0123abcd";
   const isRenamed = async (current: string | null, source: object | null = { branch: own, ref: "main" }) => {
     const reuse = vi.fn(pass);
-    await outcomeOf(() => adoptSessionBranch(stub({ reuse }), "acme", stub({ source }), current));
+    await outcomeOf(() =>
+      adoptSessionBranch(stub({ reuse }), "acme", stub({ source: source && { repositoryId: "shop", ...source } }), current),
+    );
     return reuse.mock.calls.length > 0;
   };
   for (const name of [null, own, "main"]) expect(await isRenamed(name), String(name)).toBe(false);
@@ -51,7 +53,7 @@ test("only the branch of another session is renamed", async () => {
 
 test("each repository of a tenant has its own mirror, whatever the case of its name", () => {
   const at = (owner: string, name: string, tenantId = "acme") =>
-    sessionBase(new Layout("/data"), tenantId, stub({ source: null, repository: { owner, name, ref: "v1" } }));
+    sessionBase(new Layout("/data"), tenantId, stub({ source: { owner, name, ref: "v1" } }));
   expect(at("a", "b")).toEqual({ mirror: expect.stringMatching(/^\/data\/tenants\/acme\/mirrors\/github-[0-9a-f]{32}$/), ref: "v1" });
   expect(at("A", "B")).toEqual(at("a", "b"));
   expect(new Set([at("a", "b"), at("a", "c"), at("c", "b"), at("a", "b", "globex")].map((base) => base?.mirror)).size).toBe(4);
@@ -66,7 +68,7 @@ test("the progress of a clone is announced but not stored", async () => {
     { owner: "acme", name: "shop", ref: "main" },
   ];
   await setFields("acme", "id", stub({ source: { ...source, state: "cloning", progress: 0 } }));
-  await setFields("acme", "id", stub({ repository: { ...repository, state: "cloning", progress: 5 } }));
+  await setFields("acme", "id", stub({ source: { ...repository, state: "cloning", progress: 5 } }));
   expect([transact.mock.calls.length, announceEverywhere.mock.calls.length]).toEqual([0, 2]);
   await setFields("acme", "id", stub({ source: { ...source, state: "ready" } }));
   expect([transact.mock.calls.length, announceEverywhere.mock.calls.length, record.source?.state]).toEqual([1, 3, "ready"]);

@@ -37,7 +37,7 @@ export function gitFieldSetter(storage: Storage, directory: SessionDirectory, br
   return async (tenantId, sessionId, fields) => {
     const { record } = await directory.find(tenantId, sessionId);
     Object.assign(record, fields);
-    if ((fields.source ?? fields.repository)?.progress === undefined) {
+    if (fields.source?.progress === undefined) {
       await storage.transact({ kind: "registry", tenantId }, [setSessionFields(sessionId, fields)]);
     }
     await broadcaster.announceEverywhere(textFrame(serializeSessionUpdated({ session: toSession(record) })), audienceOf(tenantId, record));

@@ -7,15 +7,14 @@ import type {
   ReviewState,
   Session,
   SessionPullRequest,
-  SessionRepository,
   SessionRestrictions,
-  SessionSource,
   SessionStatus,
   SessionVisibility,
 } from "../../generated/gateway/types.ts";
 import type { Layout } from "../core/storage/data-folder/layout.ts";
 import { omitNull, omitUndefined } from "../core/util/objects.ts";
 import { projectFolder } from "../files/workspace/project-folder.ts";
+import { type CloneSource, toSourceFields } from "./clone-source.ts";
 
 /**
  * Owner of the keys and sign-ins that a session's agent uses. `shared`: the tenant and the operator. `personal`: its creator before them.
@@ -53,10 +52,8 @@ export interface SessionRecord {
   readonly isProjectDenied?: boolean;
   /** Whether the warning of `files_unstored` applies. Only the log stores it. */
   hasUnstoredFiles?: boolean;
-  /** The repository that the session has from the tenant's GitHub integration; null if it has none. */
-  repository: SessionRepository | null;
-  /** The registered repository that the session began with; null if there is none. */
-  source: SessionSource | null;
+  /** The repository that the session began with; null if there is none. */
+  source: CloneSource | null;
   changes: ChangeTotals | null;
   pullRequest: SessionPullRequest | null;
   /** State of the review that is running; null if none is. */
@@ -95,15 +92,10 @@ export type AccessState = Pick<SessionRecord, "visibility" | "members" | "attemp
 
 /** Properties given when a session is created. */
 export type NewSession = Pick<SessionRecord, "agentType" | "name" | "projectId" | "metadata" | "cwd" | "createdBy"> &
-  Partial<
-    Pick<
-      SessionRecord,
-      "id" | "repository" | "source" | "inPlaceFolder" | "instructions" | "restrictions" | keyof AccessState | keyof ScopeState
-    >
-  >;
+  Partial<Pick<SessionRecord, "id" | "source" | "inPlaceFolder" | "instructions" | "restrictions" | keyof AccessState | keyof ScopeState>>;
 
 /** Properties of a session that follow from the state of its repository. */
-export type GitFields = Partial<Pick<SessionRecord, "repository" | "source" | "changes" | "pullRequest" | "reviewState">>;
+export type GitFields = Partial<Pick<SessionRecord, "source" | "changes" | "pullRequest" | "reviewState">>;
 
 /** Creates the record of a new session. */
 export function newRecord(id: string, session: NewSession, now: number): SessionRecord {
@@ -112,7 +104,6 @@ export function newRecord(id: string, session: NewSession, now: number): Session
     instructions: null,
     restrictions: null,
     inPlaceFolder: null,
-    repository: null,
     source: null,
     changes: null,
     pullRequest: null,
@@ -142,7 +133,7 @@ export function newRecord(id: string, session: NewSession, now: number): Session
 
 /** Converts a record to the representation sent to clients. */
 export function toSession(record: SessionRecord): Session {
-  const { attemptOf, instructions, restrictions, cwd, repository, source, changes, pullRequest, failure, reviewState } = record;
+  const { attemptOf, instructions, restrictions, cwd, source, changes, pullRequest, failure, reviewState } = record;
   return {
     id: record.id,
     name: record.name,
@@ -157,7 +148,7 @@ export function toSession(record: SessionRecord): Session {
     createdBy: record.createdBy,
     usage: { inputTokens: record.inputTokens, outputTokens: record.outputTokens, cost: record.cost },
     ...accessFields(record),
-    ...omitNull({ attemptOf, instructions, restrictions, cwd, repository, source, changes, pullRequest, failure, reviewState }),
+    ...omitNull({ attemptOf, instructions, restrictions, cwd, ...toSourceFields(source), changes, pullRequest, failure, reviewState }),
     ...(record.inPlaceFolder === null ? {} : { inPlace: true }),
     ...(record.credentialScope === "personal" ? { isPersonal: true } : {}),
     ...(record.hasUnstoredFiles ? { hasUnstoredFiles: true } : {}),

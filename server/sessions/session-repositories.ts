@@ -49,7 +49,7 @@ export interface SessionRepositories {
 /** Repositories of sessions that are prepared before they are created. */
 export interface PreparedRepositories {
   /** Returns a text that changes whenever a new clone would differ; null if that is unknown, so that the clone cannot be prepared. */
-  stateOf(tenantId: string, session: Pick<SessionRecord, "source" | "repository">): Promise<string | null>;
+  stateOf(tenantId: string, session: Pick<SessionRecord, "source">): Promise<string | null>;
   /** Whether a finished clone has followed the upstream of a folder, and that has changed since. `stateOf` does not cover this. */
   hasUpstreamMoved(session: SessionRuntime): Promise<boolean>;
   /** Stores the uncommitted files that the session begins with, if any. @throws GatewayError */

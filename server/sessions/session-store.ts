@@ -5,6 +5,7 @@ import { suffixRanges } from "../core/storage/name-terms.ts";
 import type { SqlValue, Statement } from "../core/storage/requests.ts";
 import { IS_PREPARED, IS_VISIBLE } from "../core/storage/session-visibility.ts";
 import type { Storage } from "../core/storage/storage.ts";
+import { type CloneSource, toSourceFields } from "./clone-source.ts";
 import type { AccessState, Authorship, GitFields, ScopeState, SessionChange, SessionRecord } from "./session-record.ts";
 
 /* The table `sessions`. The status and the totals of a session follow from its log: `registry-projection.ts` writes them. */
@@ -29,6 +30,9 @@ const CHANGEABLE: Columns<Required<SessionChange>> = {
   members: json("members"),
 };
 
+const SOURCE = json<CloneSource | null>("source");
+const REPOSITORY = json<CloneSource | null>("repository");
+
 const RECORD: Columns<Omit<SessionRecord, "isProjectDenied" | "hasUnstoredFiles">> = {
   ...CHANGEABLE,
   id: "id",
@@ -37,8 +41,13 @@ const RECORD: Columns<Omit<SessionRecord, "isProjectDenied" | "hasUnstoredFiles"
   restrictions: json("restrictions"),
   cwd: "cwd",
   inPlaceFolder: "in_place_folder",
-  repository: json("repository"),
-  source: json("source"),
+  source: {
+    read: (row) => SOURCE.read(row) ?? REPOSITORY.read(row),
+    write(value) {
+      const { repository, source } = toSourceFields(value);
+      return [...REPOSITORY.write(repository), ...SOURCE.write(source)];
+    },
+  },
   changes: json("changes"),
   pullRequest: json("pull_request"),
   reviewState: "review_state",
@@ -267,17 +276,16 @@ export async function sessionsUsingRepository(storage: Reader, tenantId: string,
     WHERE repository ->> 'state' = 'cloning' OR source ->> 'state' = 'cloning'
       OR ((repository IS NOT NULL OR source IS NOT NULL) AND status IN (SELECT value FROM json_each(?)))`;
   const rows = await query(storage, tenantId, sql, [JSON.stringify([...statuses])]);
-  const { id, repository, source, restrictions } = RECORD;
-  return fromRows<Pick<SessionRecord, "id" | "repository" | "source" | "restrictions">>({ id, repository, source, restrictions }, rows);
+  const { id, source, restrictions } = RECORD;
+  return fromRows<Pick<SessionRecord, "id" | "source" | "restrictions">>({ id, source, restrictions }, rows);
 }
 
-/** Returns one session's `source` and `repository` for each repository that sessions have begun with. */
+/** Returns one session's `source` for each repository that sessions have begun with. */
 export async function remotesOfSessions(storage: Reader, tenantId: string) {
   const sql = `SELECT source, repository FROM sessions WHERE id IN (
     SELECT min(id) FROM sessions WHERE source IS NOT NULL OR repository IS NOT NULL
     GROUP BY source ->> 'repositoryId', repository ->> 'owner', repository ->> 'name')`;
-  const columns = { source: RECORD.source, repository: RECORD.repository };
-  return fromRows<Pick<SessionRecord, "source" | "repository">>(columns, await query(storage, tenantId, sql, []));
+  return fromRows<Pick<SessionRecord, "source">>({ source: RECORD.source }, await query(storage, tenantId, sql, []));
 }
 
 /** Whether a session has that agent. */

@@ -4,6 +4,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ArchivedCheckpoints } from "../../../generated/gateway/types.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { resolveRevisions } from "../../sessions/changes/store-queries.ts";
+import { isRegistered } from "../../sessions/clone-source.ts";
 import { type Git, GitError } from "../../sessions/git/git.ts";
 import { objectHeaders, readObjects } from "../../sessions/git/read-objects.ts";
 import { adoptSessionBranch, isBranchNameFor, sessionBranch } from "../../sessions/git/session-branch.ts";
@@ -30,7 +31,7 @@ export async function withOwnSource(
   { repositories, clones, tenantId, tally, repositoryIds }: ImportContext,
 ): Promise<ReadSession> {
   const { record, originalId } = session;
-  if (!record?.source) return session;
+  if (record === null || !isRegistered(record.source)) return session;
   const repositoryId = repositoryIds.get(record.source.repositoryId) ?? record.source.repositoryId;
   const repository = await repositories.store.read(tenantId, repositoryId);
   if (repository === null) {
@@ -63,8 +64,8 @@ export async function restoreRepository({ originalId, id, record, checkpoints }:
   } finally {
     if (checkpoints !== undefined) await rm(pack, { force: true });
   }
-  if ((record.source ?? record.repository)?.state !== "ready") return;
-  const isPending = record.source?.message === NOT_CLONED || (await statWorkspaceEntry(layout.workspace(id), ".git/HEAD")) !== null;
+  if (record.source?.state !== "ready") return;
+  const isPending = record.source.message === NOT_CLONED || (await statWorkspaceEntry(layout.workspace(id), ".git/HEAD")) !== null;
   if (!isPending) return;
   await mkdir(layout.workspace(id), { recursive: true });
   await writeFile(layout.pendingSetup(id), "");

@@ -4,6 +4,7 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { BoundedMap } from "../../core/util/bounded-map.ts";
 import { mirrorTips } from "../../sessions/changes/store-queries.ts";
+import { isRegistered } from "../../sessions/clone-source.ts";
 import { OBJECT_ID } from "../../sessions/git/checkpoint.ts";
 import { GitError } from "../../sessions/git/git.ts";
 import { existingMirror, mirroredRef } from "../../sessions/git/session-base.ts";
@@ -111,7 +112,7 @@ export class BranchTips {
     const names: string[] = [];
     for (const name of [
       pullRequest?.state === "open" ? pullRequest.head : null,
-      source === null ? checkedOut : null,
+      isRegistered(source) ? null : checkedOut,
       ownBranchOf(record),
     ]) {
       if (name !== null && (await this.#options.branches.hasCreated(id, name))) names.push(name);
@@ -163,8 +164,8 @@ async function serversOf(remote: Remote | null, record: SessionRecord): Promise<
 }
 
 async function readTips(mirror: string, record: SessionRecord, servers: Servers, own: readonly string[]) {
-  const { source, repository, pullRequest } = record;
-  const name = pullRequest?.state === "open" ? pullRequest.base : ((source ?? repository)?.ref ?? "");
+  const { source, pullRequest } = record;
+  const name = pullRequest?.state === "open" ? pullRequest.base : (source?.ref ?? "");
   const remote = servers.base?.name ?? source?.remote;
   const isFolder = source?.kind === "folder";
   const [main, mainOfRemote] = await Promise.all([headOf(mirror), headOf(mirror, remote)]);

@@ -78,7 +78,7 @@ test.for([
   fill.mockRejectedValue(error);
   const message = `Cloning failed. ${reason}`;
   expect(await queue.run("acme", "a")).toBe(message);
-  expect(reports).toEqual([{ repository: { ...atGithub("failed").repository, message } }]);
+  expect(reports).toEqual([{ source: { ...atGithub("failed").source, message } }]);
   expect(warnings).toHaveLength(logged);
   expect(existsSync(layout.uncommitted("a"))).toBe(true);
 });

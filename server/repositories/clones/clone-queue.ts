@@ -7,6 +7,7 @@ import { safeMessage } from "../../core/security/error-message.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import { OwnedElsewhereError } from "../../core/util/gateways.ts";
+import { type CloneSource, isRegistered } from "../../sessions/clone-source.ts";
 import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";
 import { GitError } from "../../sessions/git/git.ts";
 import type { SessionGit } from "../../sessions/session-git.ts";
@@ -91,8 +92,9 @@ export class CloneQueue {
    * @throws GitError
    */
   async renameBranch(tenantId: string, record: SessionRecord, branch: string): Promise<void> {
-    if (record.source?.state === "ready") await this.#moveBranch(tenantId, record, record.source.branch, branch);
-    record.source &&= { ...record.source, branch };
+    if (!isRegistered(record.source)) return;
+    if (record.source.state === "ready") await this.#moveBranch(tenantId, record, record.source.branch, branch);
+    record.source = { ...record.source, branch };
   }
 
   async #moveBranch(tenantId: string, record: SessionRecord, former: string, name: string): Promise<void> {
@@ -118,7 +120,7 @@ export class CloneQueue {
       if (session.workspace.lacksFolder) await session.workspace.restoreFolder();
       if (!(await needsClone(layout, record))) return null;
       report = (next) => git.setFields(tenantId, sessionId, withState(record, next));
-      if ((record.source ?? record.repository)?.state !== "cloning") await report({ state: "cloning" });
+      if (record.source?.state !== "cloning") await report({ state: "cloning" });
       const first = record.source?.branch ?? "";
       let shown = 0;
       const { notes, checkout, ...start } = await filler.fill(tenantId, record, signal, (progress) => {
@@ -131,7 +133,8 @@ export class CloneQueue {
       // A clone that is ready is never made again.
       await session.workspace.storeFolder();
       // Directly before the report, from which on `renameBranch` changes the clone itself.
-      if (record.source !== null && record.source.branch !== first) await this.#moveBranch(tenantId, record, first, record.source.branch);
+      if (isRegistered(record.source) && record.source.branch !== first)
+        await this.#moveBranch(tenantId, record, first, record.source.branch);
       if (signal.aborted) return CANCELLED;
       await report({ state: "ready", ...start, ...(notes.length > 0 && { message: safeMessage(notes.join("\n")) }) });
       const used = [layout.uncommitted(sessionId), layout.pendingSetup(sessionId)];
@@ -151,15 +154,14 @@ export class CloneQueue {
 }
 
 /** Whether a session lacks its clone, or the settings of its clone: after an import, and after a rewind has created `.git` again. */
-export async function needsClone(layout: Layout, { id, source, repository }: SessionRecord): Promise<boolean> {
-  const cloned = source ?? repository;
-  if (cloned === null) return false;
-  return cloned.state !== "ready" || existsSync(layout.pendingSetup(id)) || isUnconfigured(layout.workspace(id)).catch(() => false);
+export async function needsClone(layout: Layout, { id, source }: SessionRecord): Promise<boolean> {
+  if (source === null) return false;
+  return source.state !== "ready" || existsSync(layout.pendingSetup(id)) || isUnconfigured(layout.workspace(id)).catch(() => false);
 }
 
 /** Returns the field of a session that shows the state of its clone. Pure. */
-function withState({ source, repository }: SessionRecord, next: CloneState): GitFields {
-  const replaced = <Cloned extends CloneState>({ progress: _progress, message: _message, ...kept }: Cloned) => ({ ...kept, ...next });
-  if (source !== null) return { source: replaced(source) as SessionSource };
-  return repository === null ? {} : { repository: replaced(repository) as typeof repository };
+function withState({ source }: SessionRecord, next: CloneState): GitFields {
+  if (source === null) return {};
+  const { progress: _progress, message: _message, ...kept } = source;
+  return { source: { ...kept, ...next } as CloneSource };
 }

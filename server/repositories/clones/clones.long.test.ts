@@ -128,8 +128,8 @@ test("a clone begins with a branch rather than a tag of its name, and has its ow
   await expect(fill("b")).rejects.toThrow("The repository has no branch or tag main.");
 
   const ofGithub = async (ref: string) => {
-    const { repository } = atGithub("cloning");
-    return (await fill(ref, { source: null, repository: repository && { ...repository, ref } })).checkout;
+    const { source } = atGithub("cloning");
+    return (await fill(ref, { source: source && { ...source, ref } })).checkout;
   };
   expect(await ofGithub("trunk")).toEqual({ head, branch: "trunk" });
   expect(await ofGithub("v1")).toEqual({ head: await git(folder, "rev-parse", "HEAD~"), branch: null });

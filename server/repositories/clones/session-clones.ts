@@ -9,6 +9,7 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { LaunchSettingsSource, StartingSession } from "../../sessions/agent/launch-settings.ts";
 import { reportingGitErrors } from "../../sessions/changes/diffs.ts";
+import { isRegistered } from "../../sessions/clone-source.ts";
 import type { SessionKey } from "../../sessions/directory/owner-calls.ts";
 import { existingMirror } from "../../sessions/git/session-base.ts";
 import type { BranchNaming } from "../../sessions/git/session-branch.ts";
@@ -113,8 +114,8 @@ export class SessionClones implements SessionRepositories {
   }
 
   /** Clones the repository of a session of this gateway, if that has begun and not ended. */
-  continueClone(tenantId: string, { id, source, repository }: Readonly<SessionRecord>): void {
-    if ((source ?? repository)?.state === "cloning") this.begin(tenantId, id);
+  continueClone(tenantId: string, { id, source }: Readonly<SessionRecord>): void {
+    if (source?.state === "cloning") this.begin(tenantId, id);
   }
 
   /** Continues the clones that an earlier process has begun, and the access of agents that have outlived it. Never rejects. */
@@ -122,7 +123,7 @@ export class SessionClones implements SessionRepositories {
     const { storage, gitAccess, continueOnOwner, logger } = this.#options;
     const warn = (error: unknown) => logger.warn({ tenantId, error }, "continuing with repositories failed");
     for (const session of (await sessionsUsingRepository(storage, tenantId, LIVE_SESSION_STATUS).catch(warn)) ?? []) {
-      if ((session.source ?? session.repository)?.state !== "cloning") {
+      if (session.source?.state !== "cloning") {
         if (gitAccess.serves(tenantId, session.id)) await this.#access(tenantId, session).catch(warn);
       } else if (continueOnOwner === undefined) this.begin(tenantId, session.id);
       else continueOnOwner({ tenantId, sessionId: session.id }).catch(warn);
@@ -146,12 +147,12 @@ export class SessionClones implements SessionRepositories {
     }
     if (access === null) return {};
     const { environment, secrets, gitProxy } = access;
-    return { environment, secrets, gitProxy, ...(session.source !== null && "GH_REPO" in environment && { instructions: GH_HEAD }) };
+    return { environment, secrets, gitProxy, ...(isRegistered(session.source) && "GH_REPO" in environment && { instructions: GH_HEAD }) };
   }
 
   /** Names the folder that the session's clone is from, while its repository is registered. */
   readonly provideFolder: LaunchSettingsSource = async ({ tenantId, session }) => {
-    if (session.source === null || isUntrusted(session)) return {};
+    if (!isRegistered(session.source) || isUntrusted(session)) return {};
     const remote = await this.#options.remotes.ofSession(tenantId, session).catch(orElse(null));
     return remote?.kind === "folder" ? { sourceFolder: remote.location } : {};
   };
@@ -159,7 +160,7 @@ export class SessionClones implements SessionRepositories {
   /** Mounts the mirror, and runs the set-up command. Follows all other sources, because the command needs the home and the credentials. */
   readonly complete: LaunchSettingsSource = async (starting, earlier) => {
     const home = await this.#homeWithMirror(starting, earlier);
-    if ((starting.session.source ?? starting.session.repository) === null) return {};
+    if (starting.session.source === null) return {};
     const environment = await this.#scriptVariables(starting, earlier);
     const { setups, storage } = this.#options;
     const notices: AgentEvent[] = [];
@@ -209,10 +210,7 @@ export class SessionClones implements SessionRepositories {
   }
 
   /** Returns null if the remote is no longer available, or the session must not reach it. Agents can work without it. */
-  async #access(
-    tenantId: string,
-    session: Pick<SessionRecord, "id" | "source" | "repository" | "restrictions">,
-  ): Promise<RemoteAccess | null> {
+  async #access(tenantId: string, session: Pick<SessionRecord, "id" | "source" | "restrictions">): Promise<RemoteAccess | null> {
     const { remotes, gitAccess, storage } = this.#options;
     if (isUntrusted(session)) return null;
     const remote = await remotes.ofSession(tenantId, session).catch(orElse(null));

@@ -39,7 +39,7 @@ test("unsigned commits get copies that differ only in signature and parents, onc
 test("a sandboxed program gets no signature, and pushes no unsigned commit if the user signs", async () => {
   const folder = await createRepository();
   const head = await sh(folder, "git rev-parse HEAD");
-  const situation = { folder, store: { path: join(folder, ".git") }, session: { record: { source: null, repository: null } }, signer: {} };
+  const situation = { folder, store: { path: join(folder, ".git") }, session: { record: { source: null } }, signer: {} };
   const check = (isIsolated: boolean, ...published: string[]) =>
     new SessionConventions({ storage: {} } as never, { ...situation, isIsolated } as never).checkSigned(head, published);
   await expect(check(true)).rejects.toThrow("Ask the user to review and push");

@@ -13,6 +13,7 @@ import { GatewayError, invalidField } from "../../core/request/gateway-error.ts"
 import { listed, pageByKey } from "../../core/request/paging.ts";
 import { HostRules } from "../../core/security/host-rules.ts";
 import { PROXIED_LOOKUP_MS } from "../../core/security/proxied-lookup.ts";
+import { isRegistered } from "../../sessions/clone-source.ts";
 import { grantFiles, whyWithoutGrants } from "../../sessions/grant-files.ts";
 import { replanFailedSetup } from "../../sessions/reduction/setup-record.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
@@ -93,7 +94,9 @@ export class SessionHostGrantsOperations implements rest.SessionHostGrantsOperat
     const { storage, store } = this.#options;
     requirePermission(membership, "integration:manage");
     const { repository } = grantFiles(storage.layout, membership.tenantId, record);
-    const repositoryName = record.source ? (await store.read(membership.tenantId, record.source.repositoryId))?.name : repository;
+    const repositoryName = isRegistered(record.source)
+      ? (await store.read(membership.tenantId, record.source.repositoryId))?.name
+      : repository;
     if (!repository || !repositoryName) throw new GatewayError("INVALID_STATE", "The session has no repository.");
     return { repository, repositoryName };
   }

@@ -14,7 +14,7 @@ import { createRepository } from "../../test/fixtures/git-repository.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import fixture from "./testing/host-grants.fixture.ts";
 
-const PLAIN = { id: "a", source: null, repository: null, restrictions: null };
+const PLAIN = { id: "a", source: null, restrictions: null };
 const at = (sessionId: string) => `sessions/${sessionId}/host-grants`;
 const permit = (sessionId: string, host: string, scope = "session"): ApiRequest => [`POST ${at(sessionId)}`, { host, scope }];
 

@@ -14,6 +14,7 @@ import type { Statement } from "../../core/storage/requests.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { transactAsMember } from "../../identity/people/members/holdings.ts";
 import type { StandingApprovals } from "../../sessions/approvers.ts";
+import { isRegistered, unregisteredKey } from "../../sessions/clone-source.ts";
 import { isUnattended } from "../../sessions/session-kinds.ts";
 import { type SessionRecord, workspaceOf } from "../../sessions/session-record.ts";
 import { allows, type Grant, grantsOf } from "./grants.ts";
@@ -140,10 +141,10 @@ export function deleteRulesIn(repositoryId: string): Statement {
 
 /** Returns null for a session without a clone, and for one whose prompts can be text of strangers in a member's name. */
 function targetOf(record: SessionRecord): RuleTarget | null {
-  const { source, repository, agentType, restrictions, inPlaceFolder } = record;
+  const { source, agentType, restrictions, inPlaceFolder } = record;
   if (inPlaceFolder !== null || restrictions !== null || isUnattended(record)) return null;
-  if (source !== null) return { repositoryId: source.repositoryId, repositoryName: source.name, agentType };
-  return repository && { repositoryId: null, repositoryName: `${repository.owner}/${repository.name}`.toLowerCase(), agentType };
+  if (isRegistered(source)) return { repositoryId: source.repositoryId, repositoryName: source.name, agentType };
+  return source && { repositoryId: null, repositoryName: unregisteredKey(source), agentType };
 }
 
 function appliesTo(rule: RuleTarget, { repositoryId, repositoryName, agentType }: RuleTarget): boolean {

@@ -2,6 +2,7 @@ import type * as rest from "../../../generated/gateway/operations.ts";
 import type { Checkout } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import { isRegistered } from "../../sessions/clone-source.ts";
 import { readHead } from "../../sessions/git/read-head.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
@@ -43,12 +44,12 @@ export class CheckoutsOperations implements rest.CheckoutsOperations<SessionCall
     return created(pullRequest);
   }
 
-  async #checkout({ id, source, repository }: Readonly<SessionRecord>): Promise<Checkout> {
-    if (repository === null) {
+  async #checkout({ id, source }: Readonly<SessionRecord>): Promise<Checkout> {
+    if (source === null || isRegistered(source)) {
       const other = "The session began with a registered repository. Use its changes, and PUT for its pull request.";
       throw new GatewayError("NOT_FOUND", source === null ? "The session began without a repository." : other);
     }
-    const { owner, name, ref } = repository;
+    const { owner, name, ref } = source;
     const head = await readHead(this.#storage.layout.workspace(id));
     const [branch, commit] = [head?.branch ?? null, head?.commit ?? null];
     return { owner, name, ref, ...(branch === null ? {} : { branch }), ...(commit === null ? {} : { commit }) };

@@ -12,7 +12,7 @@ import { PullRequestsOperations } from "./pull-requests-operations.ts";
 import { hosted, KNOWN, NEW, OLD, prepared } from "./testing/test-pull-requests.ts";
 import { unattendedProposals } from "./unattended-proposals.ts";
 
-const OF_GITHUB = { source: null, repository: { owner: "acme", name: "shop", ref: "main" } };
+const OF_GITHUB = { source: { owner: "acme", name: "shop", ref: "main" } };
 
 test.each([
   ["is archived", { archived: true }, "SESSION_ARCHIVED"],
@@ -53,7 +53,7 @@ test("a push is reported, and gives its commit only to the open pull request of 
 });
 
 test("a session does not follow the pull request of a branch that only has the same name", async () => {
-  const { service, session } = prepared({ source: { ref: "main", branch: "theirs" } }, [hosted({ head: "theirs" })]);
+  const { service, session } = prepared({ source: { repositoryId: "shop", ref: "main", branch: "theirs" } }, [hosted({ head: "theirs" })]);
   await expect(service.refresh("acme", stub(session))).rejects.toMatchObject({ code: "NOT_FOUND" });
 });
 
@@ -159,7 +159,7 @@ test.each([
 
 test("the older endpoint proposes what is checked out, keeps body and draft, and reports no field that it lacks", async () => {
   const { read, create, push, statements } = await checkedOut("ref: refs/heads/fix", {}, [hosted({ body: "Why", draft: true })]);
-  expect(await read()).toEqual({ ...OF_GITHUB.repository, branch: "fix", commit: NEW });
+  expect(await read()).toEqual({ ...OF_GITHUB.source, branch: "fix", commit: NEW });
   const { body } = await create();
   expect(body).toEqual({ ...hosted({ title: "New", body: "Why", draft: true }), commit: undefined });
   expect(push.mock.lastCall?.[0]).toMatchObject({ commit: NEW, preferred: "fix", base: "main" });
@@ -173,13 +173,13 @@ test("the older endpoint proposes what is checked out, keeps body and draft, and
     await expect(create()).rejects.toMatchObject({ code });
   }
   const detached = await checkedOut(NEW);
-  expect(await detached.read()).toEqual({ ...OF_GITHUB.repository, commit: NEW });
+  expect(await detached.read()).toEqual({ ...OF_GITHUB.source, commit: NEW });
   await detached.create();
   expect(detached.statements.at(-1)?.notification).toMatchObject({ entryType: "pull_request.created" });
   await expect((await checkedOut("ref: refs/heads/unborn")).create()).rejects.toThrow("no commit yet");
   await expect((await checkedOut(NEW, { archived: true })).create()).rejects.toMatchObject({ code: "INVALID_STATE" });
-  await expect((await checkedOut(NEW, { repository: null })).read()).rejects.toThrow("without a repository");
-  await expect((await checkedOut(NEW, { repository: null, source: {} })).read()).rejects.toThrow("registered repository");
+  await expect((await checkedOut(NEW, { source: null })).read()).rejects.toThrow("without a repository");
+  await expect((await checkedOut(NEW, { source: { repositoryId: "shop" } })).read()).rejects.toThrow("registered repository");
 });
 
 test("checks are sorted, and the known ones of the same commit stay if they cannot be read", async () => {
@@ -285,7 +285,7 @@ test("an automation commits only uncommitted work, publishes none of a user, and
 
 test("a session gets the open pull request of its branch, or the one that it began from", async () => {
   const found = async (source: object, open: HostedPullRequest) => {
-    const { service, session } = prepared({ source: { branch: "own", ...source } }, [open]);
+    const { service, session } = prepared({ source: { repositoryId: "shop", branch: "own", ...source } }, [open]);
     return outcomeOf(() => service.refresh("acme", stub(session)));
   };
   expect([await found({}, hosted()), await found({ pullRequest: 1 }, hosted({ head: "theirs" }))]).toEqual(["passed", "passed"]);
@@ -293,7 +293,7 @@ test("a session gets the open pull request of its branch, or the one that it beg
   const ofFolder = { kind: "folder", pullRequest: 1, pullRequestUrl: "https://git.example/acme/shop/issues/1" };
   const at = (owner: string) => found(ofFolder, hosted({ head: "theirs", url: `https://git.example/${owner}/shop/pull/1` }));
   expect([await at("acme"), await at("ada")]).toEqual(["passed", expect.stringMatching(/^NOT_FOUND/)]);
-  const began = prepared({ source: { pullRequest: 1 }, pullRequest: KNOWN });
+  const began = prepared({ source: { repositoryId: "shop", pullRequest: 1 }, pullRequest: KNOWN });
   await began.service.push({ commit: NEW }, stub(began.call));
   expect(began.push.mock.lastCall?.[0].preferred).toBeNull();
   const run = async (isFound: () => Promise<boolean>) => {
@@ -310,7 +310,7 @@ test("a session gets the open pull request of its branch, or the one that it beg
 });
 
 test("a session gets a pull request that was opened and merged unnoticed, but no other one of a branch with that name", async () => {
-  const { service, session, host } = prepared({ source: { branch: "own" }, createdAt: Date.parse("2026-03-12") });
+  const { service, session, host } = prepared({ source: { repositoryId: "shop", branch: "own" }, createdAt: Date.parse("2026-03-12") });
   const merged = (createdAt: string) => [hosted({ state: "merged", createdAt })];
   const find = () => service.find("acme", stub(session.record), "own");
   host.mergedFor.mockResolvedValueOnce(merged("2026-03-11")).mockResolvedValue(merged("2026-03-13"));

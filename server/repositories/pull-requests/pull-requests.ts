@@ -17,6 +17,7 @@ import { omitUndefined } from "../../core/util/objects.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { expectCloned, reportingGitErrors } from "../../sessions/changes/diffs.ts";
 import { isAncestor } from "../../sessions/changes/store-queries.ts";
+import { isRegistered } from "../../sessions/clone-source.ts";
 import { sessionArchived, sessionNotFound } from "../../sessions/errors.ts";
 import { OBJECT_ID } from "../../sessions/git/checkpoint.ts";
 import { readHead } from "../../sessions/git/read-head.ts";
@@ -164,7 +165,7 @@ export class PullRequests {
       const remote = await this.#writableRemote(call);
       const { host, baseUrl, pushRemote } = await this.#hostOf(remote, record);
       const known = record.pullRequest;
-      const ref = (record.source ?? record.repository)?.ref ?? "";
+      const ref = record.source?.ref ?? "";
       const base = proposal.base ?? (known?.state === "open" && checkedOut === undefined ? known.base : ref);
       const preferred = checkedOut === undefined ? await this.#preferredBranch(record) : checkedOut.branch;
       const { commit, branch: head } = await this.#push(proposal, remote, call, { preferred, base, baseUrl });
@@ -424,14 +425,14 @@ export class PullRequests {
   async #searchedBranch(tenantId: string, session: SessionRuntime): Promise<string | undefined> {
     const { record } = session;
     const name = ownBranchOf(record);
-    if (record.source === null || isReservedFor(record.id, name)) return name;
+    if (!isRegistered(record.source) || isReservedFor(record.id, name)) return name;
     if (name === record.pullRequest?.head) return undefined;
     return (await this.#hasCreated(tenantId, session, name)) ? name : undefined;
   }
 
   async #ownsBranch(tenantId: string, session: SessionRuntime, { number, head }: SessionPullRequest): Promise<boolean> {
-    const { source, repository } = session.record;
-    return number !== source?.pullRequest && head !== (source ?? repository)?.ref && this.#hasCreated(tenantId, session, head);
+    const { source } = session.record;
+    return number !== source?.pullRequest && head !== source?.ref && this.#hasCreated(tenantId, session, head);
   }
 
   #hasCreated(tenantId: string, { record, workspace: { lacksFolder } }: SessionRuntime, name: string): Promise<boolean> {
@@ -442,10 +443,10 @@ export class PullRequests {
   }
 
   /** Returns the branch that a session would rather push to than its own. */
-  async #preferredBranch({ id, repository, source, pullRequest }: SessionRecord): Promise<string | null> {
+  async #preferredBranch({ id, source, pullRequest }: SessionRecord): Promise<string | null> {
     // Only `pushBack` writes the branch of the pull request that it began from.
     if (pullRequest?.state === "open" && pullRequest.number !== source?.pullRequest) return pullRequest.head;
-    if (repository === null) return null;
+    if (source === null || isRegistered(source)) return null;
     return (await readHead(this.#options.storage.layout.workspace(id)))?.branch ?? null;
   }
 

@@ -70,7 +70,6 @@ async function prepared(server: GitServer, options: Partial<GitAccessOptions> = 
     gitAccess.forSession(remote, {
       id: "session",
       source: { branch: "own", ref: "base" },
-      repository: null,
       restrictions: null,
       ...fields,
     });
@@ -147,7 +146,7 @@ test("a push reaches the server, and is recorded, only if each ref is a branch w
 
 const [NONE, OLD, NEW] = ["0", "2", "1"].map((digit) => digit.repeat(40));
 const update = (old = "", commit = "", ref = ""): GitCall => ["git-receive-pack", `${packetLine(`${old} ${commit} refs/${ref}\n`)}0000`];
-const WITH_REPOSITORY = { source: null, repository: { owner: "acme", name: "shop", ref: "base" } };
+const WITH_REPOSITORY = { source: { owner: "acme", name: "shop", ref: "base" } };
 
 /** Starts a server that answers each push with the lines of `report`. */
 async function reporting() {
@@ -192,7 +191,7 @@ test.each(["open", "merged"])("a pull request that is %s gives a right to its br
   const { remote, branches } = await prepared(await answering());
   await branches.set("session", { remote }, "own", OLD ?? "");
   const refs = { branches: new Map([["own", NEW ?? ""]]), tags: [], head: "trunk" };
-  const session = (commit = "") => ({ id: "session", source: null, repository: null, pullRequest: { state, head: "own", commit } });
+  const session = (commit = "") => ({ id: "session", source: null, pullRequest: { state, head: "own", commit } });
   const mayWrite = (commit?: string) => branches.mayWrite(stub(session(commit)), { remote }, refs, "own").catch(() => false);
   expect([await mayWrite(NEW), await mayWrite(OLD)]).toEqual([true, false]);
 });

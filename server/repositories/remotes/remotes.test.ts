@@ -89,8 +89,8 @@ test("an origin is read again, unless it is one of the integration", async () =>
   const { remotes, remote } = prepared();
   expect(await remotes.current(remote)).toEqual({ ...remote, credential: "changed" });
   await expect(remotes.current({ ...remote, id: "gone" })).rejects.toThrow("has been removed");
-  expect(await remotes.ofSession("acme", { source: null, repository: null })).toBeNull();
-  const older = await remotes.ofSession("acme", stub({ source: null, repository: { owner: "acme", name: "shop" } }));
+  expect(await remotes.ofSession("acme", { source: null })).toBeNull();
+  const older = await remotes.ofSession("acme", stub({ source: { owner: "acme", name: "shop" } }));
   expect(older).toMatchObject({ id: null, name: "acme/shop", kind: "github", location: remote.location, credential: null });
   expect(await remotes.current({ ...remote, id: null })).toEqual({ ...remote, id: null });
 });

@@ -2,6 +2,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { found } from "../../core/request/resource.ts";
 import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
+import { isRegistered } from "../../sessions/clone-source.ts";
 import { sessionBase } from "../../sessions/git/session-base.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import type { FolderAccess } from "../folders/folder-access.ts";
@@ -51,14 +52,14 @@ export class Remotes {
    *
    * @throws GatewayError INVALID_STATE if the repository was removed; INTEGRATION_NOT_CONNECTED; those of `ofRepository` for a folder
    */
-  async ofSession(tenantId: string, record: Pick<SessionRecord, "source" | "repository">): Promise<Remote | null> {
+  async ofSession(tenantId: string, record: Pick<SessionRecord, "source">): Promise<Remote | null> {
     const { layout, github } = this.#options;
-    const { source, repository } = record;
-    if (source !== null) return withFormerLocations(await this.#stillRegistered(tenantId, source.repositoryId));
+    const { source } = record;
+    if (isRegistered(source)) return withFormerLocations(await this.#stillRegistered(tenantId, source.repositoryId));
     const base = sessionBase(layout, tenantId, record);
-    if (repository === null || base === null) return null;
-    const location = cloneUrl(gitHostOf(await github.apiUrl(tenantId)), repository);
-    const name = `${repository.owner}/${repository.name}`;
+    if (source === null || base === null) return null;
+    const location = cloneUrl(gitHostOf(await github.apiUrl(tenantId)), source);
+    const name = `${source.owner}/${source.name}`;
     return { tenantId, id: null, name, kind: "github", location, mirror: base.mirror, credential: null, setupCommand: null, copyFiles: [] };
   }
 

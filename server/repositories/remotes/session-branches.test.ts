@@ -16,7 +16,7 @@ test("a branch stays the session's if others add to it, but not if it was replac
   const place: BranchPlace = { remote: stub({ kind: "git", mirror }) };
   const mayWrite = (tips: Record<string, string>) =>
     branches.mayWrite(
-      { id: "a", source: null, repository: null },
+      { id: "a", source: null },
       place,
       { branches: new Map(Object.entries({ main: first, ...tips })), tags: [], head: "main" },
       "fix",

@@ -13,8 +13,9 @@ import { serverReason } from "../server-reason.ts";
 import type { FetchedRefs, Remote } from "./remote.ts";
 
 /** The fields of a session that decide on its branches. */
-export interface BranchHolder extends Pick<SessionRecord, "id" | "repository">, Partial<Pick<SessionRecord, "pullRequest">> {
-  readonly source: { readonly branch: string; readonly ref?: string } | null;
+export interface BranchHolder extends Pick<SessionRecord, "id">, Partial<Pick<SessionRecord, "pullRequest">> {
+  /** An unregistered source has no `branch`. */
+  readonly source: { readonly branch?: string; readonly ref?: string } | null;
 }
 
 /** A repository in which sessions create branches. */
@@ -57,8 +58,8 @@ export function ownBranchOf({ id, source }: BranchHolder): string {
 }
 
 /** Returns the names that a new branch of a session must not clash with. Pure. */
-export function takenNames({ source, repository }: BranchHolder, { branches, tags }: PlaceRefs): string[] {
-  return [...branches.keys(), ...tags, (source ?? repository)?.ref ?? ""];
+export function takenNames({ source }: BranchHolder, { branches, tags }: PlaceRefs): string[] {
+  return [...branches.keys(), ...tags, source?.ref ?? ""];
 }
 
 /**
@@ -87,10 +88,10 @@ export class SessionBranches {
 
   /** Whether a session may write a branch. Unless its name is reserved, the write must fail if the branch is no longer as in `refs`. */
   async mayWrite(session: BranchHolder, place: BranchPlace, refs: PlaceRefs, name: string): Promise<boolean> {
-    const [{ id, source, repository, pullRequest }, { remote, url }] = [session, place];
+    const [{ id, source, pullRequest }, { remote, url }] = [session, place];
     if (isReservedFor(id, name)) return true;
     // The base can be created only as the first branch of an empty repository. As the default branch, it then belongs to everybody.
-    if (name === repository?.ref) return refs.branches.size === 0;
+    if (name === source?.ref && source.branch === undefined) return refs.branches.size === 0;
     if (!isBranchNameFor(id, name) || name === source?.ref || name === refs.head) return false;
     const tip = refs.branches.get(name);
     if (tip === undefined) {

@@ -72,7 +72,6 @@ export class RunWorkspace {
       credentialScope: "shared",
       restrictions: { ...session.restrictions, git: "read" },
       source: session.source && { ...session.source, state: "ready" },
-      repository: session.repository && { ...session.repository, state: "ready" },
     };
     this.#originalId = session.id;
     this.#rules = rulesOf(session);
@@ -95,7 +94,7 @@ export class RunWorkspace {
     const id = this.#originalId;
     const paths = await files.sessions.read(tenantId, id, (layout) => PrivatePaths.read(layout, id), ["baseline/private.json"]);
     await restorePermissions(this.#workspace, paths.all);
-    if ((session.source ?? session.repository) !== null) this.notes = (await filler.fill(tenantId, session, signal, () => undefined)).notes;
+    if (session.source !== null) this.notes = (await filler.fill(tenantId, session, signal, () => undefined)).notes;
     await git.sandboxes.release(session.id);
   }
 

@@ -13,6 +13,7 @@ import { OwnedElsewhereError } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import type { AgentLimit } from "../agent/limit/agent-limit.ts";
 import { creationEntry } from "../audited-session.ts";
+import { isRegistered } from "../clone-source.ts";
 import type { SessionDirectory } from "../directory/session-directory.ts";
 import { canRun, type DemandReader, type Placeable, type Placement } from "../placement.ts";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";
@@ -34,7 +35,7 @@ export interface PreparedSessionsOptions extends Pick<ModuleContext, "storage" |
 
 /** A request for a session that has been checked, with all defaults applied. */
 export interface SessionPlan {
-  readonly session: NewSession & Pick<SessionRecord, "source" | "repository" | "visibility">;
+  readonly session: NewSession & Pick<SessionRecord, "source" | "visibility">;
   /** The first events of its log. */
   readonly events: readonly DurableEventBody[];
   /** Whether the request names MCP servers. */
@@ -182,11 +183,11 @@ export class PreparedSessions {
   async #build(call: SessionCall, plan: SessionPlan, runsSetup: boolean): Promise<Draft | null> {
     const { storage, directory, catalogues, clones } = this.#options;
     const { tenantId } = call.membership;
-    const { agentType, source, repository } = plan.session;
+    const { agentType, source } = plan.session;
     const runtime = (await catalogues.of(tenantId, agentType)).entries.get(agentType)?.runtime;
     // Other agents start at a cost, or at once except for the set-up command. MCP servers are stored with the creation.
-    const startsAgent = (runtime === "acp" || (runtime === "ensemble" && runsSetup && source !== null)) && !plan.hasServers;
-    if (!startsAgent && (source ?? repository) === null) return null;
+    const startsAgent = (runtime === "acp" || (runtime === "ensemble" && runsSetup && isRegistered(source))) && !plan.hasServers;
+    if (!startsAgent && source === null) return null;
     if (!(await this.#canRun(tenantId, plan.session))) return null;
     const [entry] = await storage.query<{ newest: number | null }>({ kind: "registry", tenantId }, NEWEST_ENTRY, []);
     const state = await clones.stateOf(tenantId, plan.session);
@@ -194,7 +195,7 @@ export class PreparedSessions {
     const id = randomUUID();
     const hidden = {
       id,
-      source: source && { ...source, branch: plan.branchOf(id) },
+      source: isRegistered(source) ? { ...source, branch: plan.branchOf(id) } : source,
       visibility: "private",
       excludesCreator: true,
     } as const;
@@ -277,8 +278,8 @@ export class PreparedSessions {
 }
 
 /** Whether the clone or the agent of a session has failed, which a new one may not. */
-function hasFailed({ record: { source, repository }, state }: SessionRuntime): boolean {
-  return (source ?? repository)?.state === "failed" || state.status === "error";
+function hasFailed({ record: { source }, state }: SessionRuntime): boolean {
+  return source?.state === "failed" || state.status === "error";
 }
 
 function ownerOf({ membership: { tenantId, userId } }: SessionCall): string {

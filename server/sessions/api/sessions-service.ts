@@ -155,10 +155,10 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     const id = preset?.id ?? randomUUID();
     const wanted = chosenRepository(given, defaults);
     await place?.({ id, agentType, source: wanted.source });
-    const repository = wanted.repository == null ? null : await repositories.find(tenantId, wanted.repository);
+    const unregistered = wanted.repository == null ? null : await repositories.find(tenantId, wanted.repository);
     const naming = wanted.source == null ? null : await repositories.branchNaming(tenantId, wanted.source.repositoryId, userId);
     const branchOf = (sessionId: string) => sessionBranch(branchHint ?? (name === DEFAULT_NAME ? "" : name), sessionId, naming);
-    const source = wanted.source == null ? null : await repositories.findSource(tenantId, wanted.source, branchOf(id));
+    const source = wanted.source == null ? unregistered : await repositories.findSource(tenantId, wanted.source, branchOf(id));
     const storeServers = await this.#options.mcpServers.forNewSession(call, agentType, given);
     const about = {
       id,
@@ -173,7 +173,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     };
     const hasServers = Object.keys(given.mcpServers ?? {}).length + (given.mcpServerNames?.length ?? 0) > 0;
     const scope = await this.#options.scopeOf(call, agentType, hasServers);
-    const session = { agentType, repository, ...about, createdBy: userId, ...scope };
+    const session = { agentType, ...about, createdBy: userId, ...scope };
     return { session, events: initialSettingsEvents({ agentType, settings, userId }, defaults), hasServers, storeServers, branchOf };
   }
 
@@ -207,9 +207,9 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
 
   /** Announces a new session to the other connections of the tenant, and has its worker clone its repository. */
   async announceCreation(call: SessionCall, session: SessionRuntime, destination: Destination = "any"): Promise<Session> {
-    const { id, repository, source } = session.record;
+    const { id, source } = session.record;
     const runsHere = await this.#options.placement.settle(session, destination);
-    if (runsHere && (repository !== null || source !== null)) this.#options.repositories.begin(call.membership.tenantId, id);
+    if (runsHere && source !== null) this.#options.repositories.begin(call.membership.tenantId, id);
     return (await this.#announced(call, serializeSessionCreated, toSession(session.record))).session;
   }
 

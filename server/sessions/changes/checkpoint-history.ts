@@ -50,8 +50,8 @@ export class CheckpointHistory {
 
   /** Returns the checkpoint whose uncommitted files are a user's; null if there is none. A new clone has only those that it was given. */
   async beforeWork(session: CheckpointedSession): Promise<string | null> {
-    const { source, repository } = session.record;
-    if (source !== null || repository !== null) return source?.includeUncommitted ? this.first(session) : null;
+    const { source } = session.record;
+    if (source !== null) return source.includeUncommitted ? this.first(session) : null;
     const [first, second] = await this.#query<Pick<Mark, "moment" | "checkpoint">>(session, OPENING, []);
     return first?.checkpoint ?? (second?.moment === "before_turn" ? second.checkpoint : null);
   }

@@ -143,7 +143,7 @@ export class Diffs {
 
 /** @throws GatewayError INVALID_STATE if the clone of a session is not complete */
 export function expectCloned({ record }: SessionRuntime): void {
-  const state = (record.source ?? record.repository)?.state;
+  const state = record.source?.state;
   if (state === "cloning") throw new GatewayError("INVALID_STATE", "The repository is still being cloned. Try again when it is ready.");
   if (state === "failed") throw new GatewayError("INVALID_STATE", "Cloning the repository has failed. The next turn tries again.");
 }

@@ -235,7 +235,7 @@ async function sessionWith(script: string, isInPlace = false) {
   // The folder of the session is `root`.
   const layout = Object.defineProperty(new Layout(root), "sessions", { value: join(root, "..") });
   const id = root.slice(root.lastIndexOf("/") + 1);
-  const record: SessionRecord = stub({ id, source: null, repository: null, inPlaceFolder: isInPlace ? join(root, "workspace") : null });
+  const record: SessionRecord = stub({ id, source: null, inPlaceFolder: isInPlace ? join(root, "workspace") : null });
   const database = new Database(":memory:");
   database.exec("CREATE TABLE events (seq INTEGER PRIMARY KEY, type TEXT, json TEXT)");
   const query = async (_database: unknown, sql: string, params: string[]) => database.prepare(sql).all(...params);

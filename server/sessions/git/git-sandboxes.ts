@@ -60,7 +60,7 @@ export interface GitPlace {
   readonly reports?: readonly string[];
 }
 
-type GitSession = Pick<SessionRecord, "id" | "agentType" | "source" | "repository" | "inPlaceFolder" | "restrictions">;
+type GitSession = Pick<SessionRecord, "id" | "agentType" | "source" | "inPlaceFolder" | "restrictions">;
 
 /** Folders and rules of a sandbox. */
 interface Plan extends Pick<GitPlace, "workspace" | "mirror"> {

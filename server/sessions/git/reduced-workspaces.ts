@@ -12,7 +12,7 @@ import { CheckpointStore } from "./checkpoint-store.ts";
 import { existingMirror } from "./session-base.ts";
 import { foldersOf, listTree, planRemoval, type Removal, undoRemoval } from "./working-files.ts";
 
-type Session = Pick<SessionRecord, "id" | "source" | "repository">;
+type Session = Pick<SessionRecord, "id" | "source">;
 
 /** Content of `Layout.reduction`. It is on the disk before the first file goes, and until the last one is back. */
 interface Reduction extends Removal {

@@ -3,6 +3,7 @@ import { stat } from "node:fs/promises";
 import { resolve } from "node:path";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { nullIfAbsent } from "../../core/util/files.ts";
+import { isRegistered, unregisteredKey } from "../clone-source.ts";
 import type { SessionRecord } from "../session-record.ts";
 
 /** The repository and ref that a session began from. */
@@ -24,23 +25,15 @@ export function mirroredRef(remote: string | undefined, ref: string): string {
 }
 
 /** Returns null for a session that began without a repository. Pure. */
-export function sessionBase(
-  layout: Layout,
-  tenantId: string,
-  { source, repository }: Pick<SessionRecord, "source" | "repository">,
-): SessionBase | null {
-  if (source !== null) return { mirror: layout.mirror(tenantId, source.repositoryId), ref: source.ref, remote: source.remote };
-  if (repository === null) return null;
-  const hash = createHash("sha256").update(`${repository.owner}/${repository.name}`.toLowerCase()).digest("hex");
-  return { mirror: resolve(layout.mirror(tenantId, `github-${hash.slice(0, 32)}`)), ref: repository.ref };
+export function sessionBase(layout: Layout, tenantId: string, { source }: Pick<SessionRecord, "source">): SessionBase | null {
+  if (source === null) return null;
+  if (isRegistered(source)) return { mirror: layout.mirror(tenantId, source.repositoryId), ref: source.ref, remote: source.remote };
+  const hash = createHash("sha256").update(unregisteredKey(source)).digest("hex");
+  return { mirror: resolve(layout.mirror(tenantId, `github-${hash.slice(0, 32)}`)), ref: source.ref };
 }
 
 /** Returns the absolute path of a session's mirror; null if it has none, or none yet. */
-export async function existingMirror(
-  layout: Layout,
-  tenantId: string,
-  record: Pick<SessionRecord, "source" | "repository">,
-): Promise<string | null> {
+export async function existingMirror(layout: Layout, tenantId: string, record: Pick<SessionRecord, "source">): Promise<string | null> {
   const mirror = sessionBase(layout, tenantId, record)?.mirror;
   return mirror !== undefined && (await stat(mirror).catch(nullIfAbsent)) !== null ? mirror : null;
 }

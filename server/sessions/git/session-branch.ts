@@ -1,4 +1,5 @@
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
+import { isRegistered } from "../clone-source.ts";
 import type { SessionRecord } from "../session-record.ts";
 import { Git } from "./git.ts";
 import type { GitSandboxes } from "./git-sandboxes.ts";
@@ -96,7 +97,7 @@ export async function adoptSessionBranch(
   current: string | null,
 ): Promise<void> {
   const { source } = record;
-  if (source === null || current === null || current === source.branch || current === source.ref) return;
+  if (!isRegistered(source) || current === null || current === source.branch || current === source.ref) return;
   await sandboxes.reuse(tenantId, record, ({ sandbox, workspace }) =>
     new Git(sandbox, workspace).bytes(["branch", "-M", "--", source.branch]),
   );

@@ -36,6 +36,7 @@ import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
 import type { LaunchSettingsSource, StartingSession } from "../agent/launch-settings.ts";
 import { removeScratchSessions } from "../agent/scratch-sessions.ts";
+import { isRegistered } from "../clone-source.ts";
 import type { SessionDirectory } from "../directory/session-directory.ts";
 import { isUntrusted } from "../session-kinds.ts";
 import { prepareHome, prepareHomeForTerminal } from "./prepare-home.ts";
@@ -131,7 +132,7 @@ export class SessionHomes {
     if (entry?.runtime !== "acp") return {};
     return provideProjectSetup(entry, {
       folder: projectFolder(starting, earlier),
-      isClone: session.source !== null && !isUntrusted(session),
+      isClone: isRegistered(session.source) && !isUntrusted(session),
       workspace: resolvePath(workspace)?.real ?? workspace,
       sessionFolder: layout.session(session.id),
       userHome: this.#gatewayHome,

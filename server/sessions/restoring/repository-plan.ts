@@ -67,7 +67,7 @@ function checkpointBefore(marks: readonly CheckpointMark[], turnId: string): str
 
 /** Whether `.git` may be the work of a turn. A turn that began before the gateway took checkpoints lacks the first one, too. */
 async function isCreatedSince(layout: Layout, record: SessionRecord, start: TurnStart): Promise<boolean> {
-  if (record.source !== null || record.repository !== null) return false;
+  if (record.source !== null) return false;
   const facts = await statWorkspaceEntry(workspaceOf(layout, record), ".git");
   if (!facts?.isDirectory()) return false;
   const { createdAt } = presentFile(facts);

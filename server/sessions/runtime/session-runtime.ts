@@ -170,7 +170,7 @@ export class SessionRuntime {
     this.#loop = loop;
     storage.files.sessions.follow(
       sessionId,
-      () => ({ writer: this.#writer, seq: log.lastSeq, isCloning: (record.source ?? record.repository)?.state === "cloning" }),
+      () => ({ writer: this.#writer, seq: log.lastSeq, isCloning: record.source?.state === "cloning" }),
       (isUnstored, isAwaited) => this.workspace.reportUnstored(isUnstored, isAwaited),
     );
     const hosts = this.#hosts;

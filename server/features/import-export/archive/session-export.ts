@@ -19,6 +19,7 @@ import { readPlacedSkills } from "../../../files/workspace/placed-skills.ts";
 import { BaselinePack } from "../../../files/workspace/versions/baseline-pack.ts";
 import { PrivatePaths } from "../../../files/workspace/versions/private-paths.ts";
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
+import { toSourceFields } from "../../../sessions/clone-source.ts";
 import { versionBlobs } from "../../../sessions/git/checkpoint-files.ts";
 import { ALTERNATES, STORED_LFS_CONTENT } from "../../../sessions/git/checkpoint-store.ts";
 import { storedLfsHashes } from "../../../sessions/git/lfs-content.ts";
@@ -127,14 +128,15 @@ export async function exportSession(record: SessionRecord, options: SessionExpor
 }
 
 function described(record: SessionRecord): Omit<ArchivedSession, "emptyFolders" | "baseline"> {
-  const { id, name, agentType, projectId, metadata, archived, cwd, repository, createdBy, createdAt, updatedAt } = record;
+  const { id, name, agentType, projectId, metadata, archived, cwd, createdBy, createdAt, updatedAt } = record;
+  const { repository, source } = toSourceFields(record.source);
   return {
     ...{ id, name, agentType, metadata, archived },
     ...omitUndefined({ projectId: projectId ?? undefined, cwd: cwd ?? undefined, repository: repository ? atRest(repository) : undefined }),
     ...accessFields(record),
     ...(record.instructions === null ? {} : { instructions: record.instructions }),
     ...(record.restrictions === null ? {} : { restrictions: record.restrictions }),
-    ...(record.source === null ? {} : { source: sourceAtRest(record.source) }),
+    ...(source === null ? {} : { source: sourceAtRest(source) }),
     ...{ createdBy, createdAt: new Date(createdAt).toISOString(), updatedAt: new Date(updatedAt).toISOString() },
   };
 }

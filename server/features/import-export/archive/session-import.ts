@@ -95,7 +95,7 @@ class SessionImport {
   }
 
   #recordOf(id: string, described: ArchivedSession): SessionRecord {
-    const { name, agentType, projectId, metadata, archived, cwd = null, repository, createdBy, emptyFolders, baseline } = described;
+    const { name, agentType, projectId, metadata, archived, cwd = null, repository = null, createdBy, emptyFolders, baseline } = described;
     if (described.id.toLowerCase() !== this.#originalId) throw new TransferError("The ID does not match the name of the entry.");
     for (const path of emptyFolders) checkPath(this.#names.workspace + path);
     for (const { path } of described.links ?? []) checkPath(this.#names.workspace + path);
@@ -113,8 +113,7 @@ class SessionImport {
       ...{ name, agentType, metadata, cwd, projectId: projectId?.toLowerCase() ?? null },
       instructions: described.instructions ?? null,
       restrictions: described.restrictions ?? null,
-      repository: repository === undefined ? null : atRest(repository),
-      source: described.source === undefined ? null : sourceAtRest(described.source),
+      source: described.source === undefined ? repository && atRest(repository) : sourceAtRest(described.source),
       createdBy: this.#context.keepsAuthors ? createdBy : this.#context.userId,
       visibility: this.#context.isPrivate ? ("private" as const) : visibility,
       members: this.#context.keepsAuthors ? (described.members ?? []) : [],

@@ -21,8 +21,8 @@ export function recordOf(id: string, fields: Partial<SessionRecord> = {}): Sessi
 }
 
 /** Returns the fields of a session on a repository of the GitHub integration. */
-export function atGithub(state: SessionSource["state"]): Pick<SessionRecord, "source" | "repository"> {
-  return { source: null, repository: { owner: "acme", name: "site", ref: "main", state } };
+export function atGithub(state: SessionSource["state"]): Pick<SessionRecord, "source"> {
+  return { source: { owner: "acme", name: "site", ref: "main", state } };
 }
 
 export function remoteOf(location: string, fields: Partial<Remote> = {}): Remote {

@@ -29,7 +29,7 @@ async function prepared(source: object | null = null) {
     sh(workspace, `git update-ref refs/checkpoints/${head} $(git commit-tree -m c -p ${first} -p ${head} HEAD^{tree})`);
   await keep(second);
   const branches = new SessionBranches(layout, async () => undefined);
-  const record = { id: ID, source, repository: source ? null : { owner: "acme", name: "shop", ref: "v1" } };
+  const record = { id: ID, source: source ? { repositoryId: "shop", ...source } : { owner: "acme", name: "shop", ref: "v1" } };
   const log = { whenPersisted: async () => undefined };
   const session = { record, log, deletion: null, besideTurns: (work: () => Promise<void>) => work() };
   const remote = { tenantId: "acme", kind: "github" };

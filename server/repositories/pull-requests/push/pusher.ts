@@ -6,6 +6,7 @@ import { GatewayError, invalidField } from "../../../core/request/gateway-error.
 import { reportStep } from "../../../core/request/progress.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { isAncestor, isSessionCommit, resolveRevisions } from "../../../sessions/changes/store-queries.ts";
+import { isRegistered } from "../../../sessions/clone-source.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import type { Checkpoints } from "../../../sessions/git/checkpoints.ts";
 import { Git, GitError } from "../../../sessions/git/git.ts";
@@ -164,11 +165,11 @@ export class Pusher {
     return refs.branches.has(branch) && !attempt.branches.has(branch) ? this.#writeOwn({ ...attempt, ...refs }, stem) : taken(branch);
   }
 
-  /** Like `#write`, but also returns null if the server does not permit the name. Only a session with `repository` creates the branch. */
+  /** Like `#write`, but also returns null if the server does not permit the name. Creates the branch only in an unregistered source. */
   async #writePreferred(attempt: Attempt, branch: string): Promise<Omit<Pushed, "commit"> | null> {
-    const { repository } = attempt.session.record;
+    const { source } = attempt.session.record;
     if (attempt.branches.has(branch)) return this.#write(attempt, branch);
-    if (repository === null || branch === repository.ref) return null;
+    if (source === null || isRegistered(source) || branch === source.ref) return null;
     return this.#write(attempt, branch).catch(nullIfGitFails);
   }
 

@@ -25,8 +25,7 @@ export const hosted = (change: Partial<HostedPullRequest> = {}): HostedPullReque
 export function prepared(fields: object = {}, open: HostedPullRequest[] = [], root = "/missing") {
   const record = {
     id: "id",
-    source: { ref: "main" },
-    repository: null,
+    source: { repositoryId: "shop", ref: "main" },
     inPlaceFolder: null,
     archived: false,
     pullRequest: null,

@@ -103,7 +103,7 @@ export function backgroundSessions(options: BackgroundSessionsOptions): Backgrou
       name: record.name,
       createdBy: record.createdBy,
       readers: readersOf(record),
-      hasRepository: (record.source ?? record.repository) !== null,
+      hasRepository: record.source !== null,
       ...(record.pullRequest?.state === "open" && { openPullRequest: { number: record.pullRequest.number, url: record.pullRequest.url } }),
       isArchived: record.archived,
       isWatched: broadcaster.participants(record.id).size > 0,

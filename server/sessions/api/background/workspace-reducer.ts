@@ -149,7 +149,7 @@ export class WorkspaceReducer {
     // It may have left the memory while it waited.
     const session = await directory.find(tenantId, id);
     const { record } = session;
-    const isCloned = ((record.source ?? record.repository)?.state ?? "ready") === "ready";
+    const isCloned = (record.source?.state ?? "ready") === "ready";
     if (record.inPlaceFolder !== null || !isCloned || session.workspace.lacksFolder || !this.#hasFiles(id)) return true;
     if (typeof reason === "number" && Math.max(workspaces.usedAt(id), record.archived ? 0 : record.updatedAt) > reason) return true;
     if (!this.#rests(session, reason)) return false;

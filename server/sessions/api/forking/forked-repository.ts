@@ -1,7 +1,6 @@
 import { existsSync } from "node:fs";
 import { link, mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
-import type { SessionSource } from "../../../../generated/gateway/types.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { nullIfAbsent } from "../../../core/util/files.ts";
 import { prependExclusions } from "../../../files/workspace/git-exclusions.ts";
@@ -9,6 +8,7 @@ import { PrivatePaths } from "../../../files/workspace/versions/private-paths.ts
 import { restorePermissions } from "../../../files/workspace/versions/write-version.ts";
 import { writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { nullIfOutside, openInside } from "../../../files/workspace/workspace-path.ts";
+import { type CloneSource, isRegistered } from "../../clone-source.ts";
 import type { Checkpoint } from "../../git/checkpoint.ts";
 import type { CheckpointStore } from "../../git/checkpoint-store.ts";
 import { expectSuccess, Git, GitError, splitRecords } from "../../git/git.ts";
@@ -47,7 +47,8 @@ export interface RepositoryFork {
 }
 
 /** Returns the source of a fork, which has its own branch and repeats the set-up. Pure. */
-export function forkedSource(original: SessionSource, fork: SessionRecord, naming: BranchNaming | null): SessionSource {
+export function forkedSource(original: CloneSource, fork: SessionRecord, naming: BranchNaming | null): CloneSource {
+  if (!isRegistered(original)) return { owner: original.owner, name: original.name, ref: original.ref, state: "cloning" };
   const { progress: _progress, message: _message, isRenamed: _isRenamed, ...source } = original;
   return { ...source, branch: sessionBranch(fork.name, fork.id, naming), state: "cloning" };
 }

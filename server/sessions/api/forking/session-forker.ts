@@ -2,14 +2,7 @@ import { randomUUID } from "node:crypto";
 import { readdir } from "node:fs/promises";
 import { isDeepStrictEqual } from "node:util";
 import type { DurableEventBody } from "../../../../generated/gateway/serializers.ts";
-import type {
-  DurableEvent,
-  Fork,
-  Session,
-  SessionRepository,
-  SessionSource,
-  SourceReference,
-} from "../../../../generated/gateway/types.ts";
+import type { DurableEvent, Fork, Session, SessionSource, SourceReference } from "../../../../generated/gateway/types.ts";
 import { isForkable, parseStoredSession } from "../../../agents/acp/session/agent-memory.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
@@ -23,6 +16,7 @@ import { type Choices, chosenValues, wantedSettings } from "../../agent/settings
 import { readChoices } from "../../agent/settings/read-choices.ts";
 import { type Approvers, isMode, modeChoices } from "../../approvers.ts";
 import { creationEntry } from "../../audited-session.ts";
+import { isRegistered } from "../../clone-source.ts";
 import { type InitialScope, inheritedScope, isOnlyAuthor } from "../../credential-scope.ts";
 import type { SessionDirectory } from "../../directory/session-directory.ts";
 import { sessionNotFound } from "../../errors.ts";
@@ -143,9 +137,8 @@ export class SessionForker {
       cwd,
     } = { ...source.record, ...(filesOnly && { ...filesOnly, cwd: null }) };
     const chosen = wanted === undefined ? null : await this.#findSource(tenantId, source.record, wanted);
-    const repository = chosen !== null || source.record.repository === null ? null : unclonedRepository(source.record.repository);
     const origin = chosen ?? source.record.source;
-    const naming = origin && (await this.#options.repositories.branchNaming(tenantId, origin.repositoryId, userId));
+    const naming = isRegistered(origin) ? await this.#options.repositories.branchNaming(tenantId, origin.repositoryId, userId) : null;
     const sourceOf = (fork: SessionRecord) => origin && forkedSource(origin, fork, naming);
     // A session without events has no database yet.
     const wasOtherAgent = untilSeq < source.log.committedSeq && (await isOfFormerAgent(this.#options.storage, source.record.id, untilSeq));
@@ -165,7 +158,6 @@ export class SessionForker {
         instructions,
         restrictions,
         cwd,
-        repository,
         createdBy: userId,
         ...scope,
       },
@@ -218,8 +210,8 @@ export class SessionForker {
 
   /** Resolves when the clone of a session is ready or has failed. A second clone could have other commits and uncommitted files. */
   async whenCloned({ session, membership }: Pick<SessionCall, "session" | "membership">): Promise<void> {
-    const { id, source, repository, archived } = session.record;
-    if ((source ?? repository)?.state !== "cloning" || archived) return;
+    const { id, source, archived } = session.record;
+    if (source?.state !== "cloning" || archived) return;
     await this.#options.repositories.whenCloned(membership.tenantId, id);
     if (session.deletion !== null) throw sessionNotFound(id);
   }
@@ -280,7 +272,7 @@ export class SessionForker {
     if (present !== null && (copied.newest?.id ?? present) === present) copied.setNewest(present);
     // Before the first turn, a workspace that is no clone has its files, but no checkpoint yet.
     const isEarly = copied.newest === null && copied.turnIds.length <= 1 && copied.files.length === 0 && untilSeq < source.log.committedSeq;
-    if (isEarly && (source.record.source ?? source.record.repository) === null) {
+    if (isEarly && source.record.source === null) {
       copied.setNewest(await firstCheckpoint(this.#options.storage, source.record.id));
     }
     const files = await ForkedFiles.read(this.#options.storage.layout, source.record, record.id, copied);
@@ -348,7 +340,7 @@ export class SessionForker {
         if (left !== null) return left;
       }
       // A new clone would have newer commits of the origin, which the files of the fork would seem to revert.
-      const later = (original.source ?? original.repository) === null ? null : await this.#takeCheckpoint(tenantId, source);
+      const later = original.source === null ? null : await this.#takeCheckpoint(tenantId, source);
       if (later !== null) await forkEarlierRepository(options, later, log.time);
       return null;
     } catch (error) {
@@ -360,11 +352,6 @@ export class SessionForker {
 /** Whether a fork may have the agent's own copy of the conversation, in which the keys and tokens of a person are not redacted. */
 function mayReadAgentFiles(fork: SessionRecord, source: SessionRecord): boolean {
   return source.credentialScope !== "personal" || (fork.credentialScope === "personal" && fork.createdBy === source.createdBy);
-}
-
-/** Returns the repository of a fork. It is ready once its clone is set up. */
-function unclonedRepository({ owner, name, ref }: SessionRepository): SessionRepository {
-  return { owner, name, ref, state: "cloning" };
 }
 
 /** Replaces the session ID in an event: in its header, and in links to stored files. */

@@ -6,7 +6,7 @@ import { ReducedWorkspaces } from "../../git/reduced-workspaces.ts";
 import { takeCheckpoint } from "../../git/take-checkpoint.ts";
 import { testWorkspace } from "./test-workspace.ts";
 
-const SESSION = { id: "a", source: null, repository: null };
+const SESSION = { id: "a", source: null };
 const FIRST = `git init -qb main; mkdir -p d/e; for f in a d/b d/e/c plain; do echo $f > $f; done; echo '*.env' > .gitignore
   git add -A; git commit -qm first`;
 
