@@ -81,12 +81,12 @@ export async function startApp({ listener, onBuilt, metrics = new Metrics(), now
   const accounts = identity && (await import("../identity/builtin/start-accounts.ts"));
   const notice = identity && accounts && (await accounts.startAccounts(identity, modules.contextOf("accounts"), people, parts));
   const sweeper = (hooks: readonly ("sweep" | "sweepFolder")[]) => async () => {
+    if (hooks.length === 0) return;
     const tenantIds = await parts.directory.tenants();
     for (const module of all) for (const hook of hooks) await module[hook]?.(tenantIds);
   };
-  const { hasFileCopies } = core.storage.layout;
-  const sweep = sweeper(hasFileCopies ? ["sweep"] : ["sweep", "sweepFolder"]);
-  const sweepCopies = hasFileCopies ? sweeper(["sweepFolder"]) : async () => undefined;
+  const { sweeps } = core.storage.files;
+  const [sweep, sweepCopies] = [sweeper(sweeps.once), sweeper(sweeps.onEachGateway)];
   const daily = new DailySweep({ gateways: core.gateways, platform, sweep, now });
   // For commands on the same host.
   writeFact(platform, "publicUrl", identity?.publicUrl ?? null).catch((error: unknown) => {

@@ -51,8 +51,7 @@ export function moduleParts(cluster: Cluster, logger: Logger, connections: () =>
     },
     configStore: async () =>
       (await import("./configuration/database-store.ts")).databaseStore({ database: cluster.database, gateways: cluster, logger }),
-    sessionStore: async () =>
-      new (await import("./tenants/shared-session-store.ts")).SharedSessionStore(cluster.storage, cluster.database.query),
+    sessionStore: async () => new (await import("./tenants/shared-session-store.ts")).SharedSessionStore(cluster),
     searchIndexes: (context) => sharedIndexes(cluster, context),
     rooms: {
       async logsOf(tenantId, options) {

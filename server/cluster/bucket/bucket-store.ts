@@ -1,4 +1,5 @@
 import type { FileStore } from "../../core/storage/file-store/file-store.ts";
+import { ALONE } from "../../core/util/gateways.ts";
 import { UploadPieces } from "./content/upload-pieces.ts";
 import { bucketMirrors } from "./mirrors/bucket-mirrors.ts";
 import type { GatewayPlaces } from "./places.ts";
@@ -12,6 +13,9 @@ export function bucketStore(options: GatewayPlaces & Pick<FileStore, "keys">): F
     objectsIn: (folder) => options.bucket.in(folder),
     uploads: new UploadPieces(options),
     removeTenant: (tenantId) => options.bucket.removeTenant(tenantId),
+    onThisDisk: () => ALONE,
+    onOtherDisks: (gateways) => gateways,
+    sweeps: { once: ["sweep"], onEachGateway: ["sweepFolder"] },
 
     sessions: new StoredSessions({ ...options, query: options.database.query, objects: options.bucket.in(SEGMENTS), mirrors }),
 

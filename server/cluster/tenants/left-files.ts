@@ -9,7 +9,7 @@ import { showAllScopes } from "../database/all-scopes.ts";
 
 /** Removes the files that a gateway without a shared folder leaves if it is killed, or is down or frozen during a purge. */
 export function leftFilesModule(cluster: Cluster, logger: Logger): Pick<Module, "start" | "sweep"> {
-  if (!cluster.storage.layout.hasFileCopies) return {};
+  if (cluster.config.filesBucket === null) return {};
   const warn = (error: unknown) => logger.warn({ error }, "removing files that a gateway has left failed");
   return {
     async start() {

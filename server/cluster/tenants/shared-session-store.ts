@@ -6,11 +6,11 @@ import { readDatabase } from "../../core/storage/sqlite/open-database.ts";
 import { removeAtOnce, type SessionStore } from "../../features/import-export/session-store.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
+import type { Cluster } from "../cluster.ts";
 import type { Query } from "../database/database.ts";
 import type { NumberedSection } from "../logs/log-table.ts";
 import { eventsAfter, turnSections } from "../logs/session-sections.ts";
 import type { SharedLogs } from "../logs/shared-logs.ts";
-import type { SharedStorage } from "../shared-storage.ts";
 
 /** Size of the sections that one statement stores, in bytes. Reading them blocks the event loop for about a millisecond. */
 const WRITE_BYTES = 1024 * 1024;
@@ -20,12 +20,14 @@ const FOREIGN_LOG = "SELECT FROM log WHERE log_id = $1 AND number = 1 AND tenant
 export class SharedSessionStore implements SessionStore {
   readonly #layout: Layout;
   readonly #files: SessionFiles;
+  readonly #hasBucket: boolean;
   readonly #query: Query;
   readonly #logs: Pick<SharedLogs, "write" | "remove">;
 
-  constructor({ layout, files, logs }: Pick<SharedStorage, "layout" | "files" | "logs">, query: Query) {
+  constructor({ storage: { layout, files, logs }, database, config }: Cluster) {
     this.#files = files.sessions;
-    this.#query = query;
+    this.#hasBucket = config.filesBucket !== null;
+    this.#query = database.query;
     this.#layout = layout;
     this.#logs = logs;
   }
@@ -39,7 +41,7 @@ export class SharedSessionStore implements SessionStore {
       await mkdir(staging.session(record.id), { recursive: true });
       await writeFile(staging.importMark(record.id), tenantId);
       // Another gateway may have discarded an attempt of this one.
-      if (this.#layout.hasFileCopies && (await this.#isMarked(tenantId, record.id))) await removeAtOnce(this.#layout, record.id);
+      if (this.#hasBucket && (await this.#isMarked(tenantId, record.id))) await removeAtOnce(this.#layout, record.id);
       await rename(staging.session(record.id), this.#layout.session(record.id));
       for (const section of sectionsOf(tenantId, record, staging)) {
         sections.push(section);
@@ -58,7 +60,7 @@ export class SharedSessionStore implements SessionStore {
   async discard(tenantId: string, sessionId: string): Promise<void> {
     const isMarked = await this.#isMarked(tenantId, sessionId);
     // The mark may be on another disk.
-    const isOwn = this.#layout.hasFileCopies ? (await this.#query(FOREIGN_LOG, [sessionId, tenantId])).length === 0 : isMarked;
+    const isOwn = this.#hasBucket ? (await this.#query(FOREIGN_LOG, [sessionId, tenantId])).length === 0 : isMarked;
     if (!isOwn) return;
     await this.#logs.remove([sessionId]);
     if (isMarked) await removeAtOnce(this.#layout, sessionId);

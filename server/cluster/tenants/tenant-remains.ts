@@ -30,7 +30,7 @@ export class TenantRemains implements PurgeStep {
     const { database, logs, membership } = cluster;
     await membership.refresh();
     // First, because a gateway may still be storing a folder.
-    if (cluster.storage.layout.hasFileCopies) await this.#removeFolders(tenantId);
+    if (cluster.config.filesBucket !== null) await this.#removeFolders(tenantId);
     const found = await database.query<{ id: string }>("SELECT log_id AS id FROM log WHERE tenant_id = $1 GROUP BY log_id", [tenantId]);
     for (let at = 0; at < found.length; at += LOGS_AT_ONCE) await logs.remove(found.slice(at, at + LOGS_AT_ONCE).map(({ id }) => id));
     for (const table of ["claims", "takeovers", "session_files", "unused_segments", "mirrors", "upload_pieces", "key_files"])

@@ -112,7 +112,7 @@ async function exportSessions({ sessionId }: ExportInput, context: Omit<ExportCo
     throw new TransferError(`The tenant has ${listed.length} sessions. An archive can have ${limits.archiveItems}. Delete some first.`);
   }
   const exported: string[] = [];
-  const size = storage.layout.hasFileCopies ? 1 : BATCH;
+  const size = Math.min(BATCH, storage.files.sessions.maxPerRead);
   const add = async (thread: ThreadCall<ArchiveExport>, from: number) => {
     const batch = listed.slice(from, from + size);
     const live = batch.filter(({ status }) => LIVE_SESSION_STATUS.has(status)).map(({ id }) => id);
@@ -155,7 +155,9 @@ async function exportBatch(ids: readonly string[], thread: ThreadCall<ArchiveExp
   }
   const store = () => storeFiles({ tenantId, sessionId: first }, signal);
   const storedSeq = await store();
+  let wasSnapshot = false;
   const added = await storage.files.sessions.read(tenantId, first, async (layout) => {
+    wasSnapshot = layout.files !== storage.layout.files;
     for (const [record, state] of states) {
       const packed = state && (await packCheckpoints(record, state, layout, run));
       if (packed !== null) packs.set(record.id, packed);
@@ -169,14 +171,13 @@ async function exportBatch(ids: readonly string[], thread: ThreadCall<ArchiveExp
     return thread("addSessions", permitted, packs, versions, layout.folders);
   });
   // Turns have continued until the logs were read.
-  const { hasFileCopies } = storage.layout;
   const addLater = async (layout: Layout) => {
     for (const id of added.filter((one) => versions.has(one))) {
       const later = await extractVersions(id, folder, layout, run, versions.get(id));
-      if (later?.size || hasFileCopies) await thread("addVersions", id, later, layout.folders);
+      if (later?.size || wasSnapshot) await thread("addVersions", id, later, layout.folders);
     }
   };
-  if (!hasFileCopies || (await store()) !== storedSeq) await storage.files.sessions.read(tenantId, first, addLater);
+  if (!wasSnapshot || (await store()) !== storedSeq) await storage.files.sessions.read(tenantId, first, addLater);
   for (const { path } of packs.values()) await rm(path);
   await rm(folder, { recursive: true, force: true });
   return added;

@@ -69,8 +69,8 @@ export async function packCheckpoints(
   const { storage, git, tenantId, folder, signal } = run;
   const [sessionId, isCopy] = [record.id, layout.files !== storage.layout.files];
   try {
-    const { current, otherRefs } =
-      isCopy || (layout.hasFileCopies && state.current === null) ? await completeCopy(record, state, layout, run) : state;
+    const mayBeHeld = state.current === null && !storage.files.sessions.checkpointsWhileHeld;
+    const { current, otherRefs } = isCopy || mayBeHeld ? await completeCopy(record, state, layout, run) : state;
     const store = await (isCopy ? CheckpointStore.open(layout.checkpoints(sessionId), null) : git.checkpoints.storeOf(tenantId, record));
     const refs = await store.git.text(["for-each-ref", "--format=%(objectname)", CHECKPOINT_REFS]);
     if (refs === "") return null;

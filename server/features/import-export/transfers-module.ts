@@ -40,7 +40,9 @@ export function transfersModule({ storage, gateways, now }: ModuleContext, needs
     sessionStore: needs.sharedStore ?? (async () => new (await import("./session-store.ts")).LocalSessionStore(storage)),
     uploads: needs.files.uploads,
     takeCheckpoint: owners.define<object, ExportedState>("exports.checkpoint", (session, { tenantId }, signal) =>
-      session.isHeld && storage.layout.hasFileCopies ? { current: null, otherRefs: [] } : takeExportedState(git, tenantId, session, signal),
+      session.isHeld && !storage.files.sessions.checkpointsWhileHeld
+        ? { current: null, otherRefs: [] }
+        : takeExportedState(git, tenantId, session, signal),
     ),
     configStore,
     defaultVisibility,

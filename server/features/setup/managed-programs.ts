@@ -43,6 +43,8 @@ export interface ManagedProgramsOptions extends Pick<ModuleContext, "gateways" |
   readonly layout: Layout;
   /** Store of the chosen versions; the disk by default. */
   readonly files?: SmallFiles;
+  /** The gateways that install into other folders; none by default. */
+  readonly otherDisks?: ModuleContext["gateways"];
   readonly catalogue: Pick<AgentCatalogue, "entries">;
   readonly isSandboxed: (agentType: string) => boolean;
 }
@@ -110,7 +112,7 @@ export class ManagedPrograms {
 
   /** Describes all programs, each with its last installation on any gateway. */
   async list(): Promise<AgentProgram[]> {
-    const { layout } = this.#options;
+    const hasOtherDisks = (this.#options.otherDisks?.others.length ?? 0) > 0;
     const views = [this.#views(), ...(await this.#viewsOfOthers())];
     const searchPath = process.env["PATH"] ?? "";
     return Promise.all(
@@ -119,7 +121,7 @@ export class ManagedPrograms {
         const usesOwnCommand = await isProgram(command, searchPath);
         const installed = usesOwnCommand || (await isProgram(vendorCommand, searchPath));
         const [installation] = views.flatMap((view) => view?.[id] ?? []).sort((a, b) => b.startedAt.localeCompare(a.startedAt));
-        const onAnyDisk = installation?.state === "complete" && layout.hasFileCopies ? installation.version : undefined;
+        const onAnyDisk = installation?.state === "complete" && hasOtherDisks ? installation.version : undefined;
         const installedVersion = onAnyDisk ?? (await this.#installedVersion(program));
         const optional = omitUndefined({ installedVersion, installation });
         return { id, name, version, credentials: [...credentials], installed, usesOwnCommand, ...optional };

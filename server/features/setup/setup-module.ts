@@ -17,6 +17,7 @@ export function setupModule(context: ModuleContext, { parts, credentials }: Need
     ...context,
     layout: storage.layout,
     files: storage.files.keys,
+    otherDisks: storage.files.onOtherDisks(context.gateways),
     catalogue: parts.catalogues.operator,
     isSandboxed: (agentType) => parts.sandboxPolicy.isolationOf(agentType) !== undefined,
   });

@@ -7,6 +7,7 @@ import { withTemporaryPath } from "../../core/storage/data-folder/temporary-path
 import type { FileStore } from "../../core/storage/file-store/file-store.ts";
 import type { ObjectStore } from "../../core/storage/file-store/object-store.ts";
 import { namesIn, syncPath, syncUpTo } from "../../core/util/files.ts";
+import { isMissing } from "../../files/workspace/direct-call.ts";
 import type { SkillFiles } from "./skill-files.ts";
 import { packSkill } from "./skill-tasks.ts";
 
@@ -38,6 +39,12 @@ export class SkillArchives {
     this.#stored = options.files.objectsIn(ARCHIVES);
     this.#marks = options.files.objectsIn("skill-marks");
     options.gateways.subscribe(REMOVED, ([tenantId, hash]: [string, string]) => this.#removeCopy(tenantId, hash));
+  }
+
+  /** Whether the disk shows that a tenant has no archives. */
+  async isKnownEmpty(tenantId: string): Promise<boolean> {
+    const { layout } = this.#options;
+    return this.#stored === null && isMissing(layout.hasLocalFiles, layout.skills(tenantId));
   }
 
   /** Returns the path of an archive, after fetching it if necessary. @throws GatewayError OBJECTS_UNAVAILABLE */

@@ -3,7 +3,6 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import { checkPreconditions, found, isWriteConflict, type Preconditions, retryOnConflict } from "../../core/request/resource.ts";
 import type { Queue } from "../../core/util/queues.ts";
 import { isoTime } from "../../core/util/text.ts";
-import { isMissing } from "../../files/workspace/direct-call.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
 import type { TenantConfiguration } from "../settings/tenant-configuration.ts";
 import { SkillArchives, type SkillArchivesOptions } from "./skill-archives.ts";
@@ -136,8 +135,7 @@ export class SkillsService {
 
   /** Returns the skills that are enabled in a scope. Does not need the configuration store if the folder shows that there are none. */
   async enabledIn(tenantId: string, scope: Scope): Promise<readonly SkillRecord[]> {
-    const { layout } = this.#options;
-    if (!layout.hasFileCopies && (await isMissing(layout.hasLocalFiles, layout.skills(tenantId)))) return [];
+    if (await this.#archives.isKnownEmpty(tenantId)) return [];
     const tenant = await this.#tenant(tenantId);
     const skills = await new SkillStore(tenant, tenantId).all();
     return (await seenFrom(tenant, tenantId, scope, skills)).filter(({ enabled }) => enabled);

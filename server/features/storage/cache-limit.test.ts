@@ -6,6 +6,7 @@ import { createLogger } from "../../core/observability/logger.ts";
 import { stub } from "../../core/request/testing/access-checks.ts";
 import { cacheParts } from "../../core/storage/data-folder/folder-sizes.ts";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
+import { folderStore } from "../../core/storage/file-store/file-store.ts";
 import { CacheLimit } from "./cache-limit.ts";
 
 test("a cache loses its unverified and largest parts once no turn runs, and nothing that it links to", async () => {
@@ -29,7 +30,7 @@ test("a cache loses its unverified and largest parts once no turn runs, and noth
   };
   const threads = { caches: async (id: string) => cacheParts(layout, id, Number.POSITIVE_INFINITY) };
   const options = {
-    storage: { layout, query },
+    storage: { layout, files: folderStore(layout), query },
     threads,
     logger: createLogger("silent"),
     now: Date.now,

@@ -7,13 +7,11 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import type { CachePart } from "../../core/storage/data-folder/folder-sizes.ts";
 import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import { nullIfMissing, nullIfOutside, withEntry } from "../../files/workspace/workspace-path.ts";
-import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";
 import { liveSessions } from "../../sessions/session-store.ts";
 import type { SizeThreads } from "./size-threads.ts";
 
 export interface CacheLimitOptions extends Pick<ModuleContext, "storage" | "logger" | "now"> {
   readonly threads: Pick<SizeThreads, "caches">;
-  readonly directory: Pick<SessionDirectory, "loaded">;
   readonly closed: AbortSignal;
 }
 
@@ -50,11 +48,10 @@ export class CacheLimit {
   }
 
   async #whenQuiet(tenantId: string, deadline: number): Promise<void> {
-    const { storage, directory, now, closed } = this.#options;
-    const usesThisDisk = (id: string) => !storage.layout.hasFileCopies || directory.loaded(tenantId, id) !== undefined;
+    const { storage, now, closed } = this.#options;
     const isBusy = async () =>
       (await liveSessions(storage, tenantId)).some(
-        ({ id, status }) => (status === "activating" || status === "running") && usesThisDisk(id),
+        ({ id, status }) => (status === "activating" || status === "running") && storage.files.sessions.usesThisDisk(id),
       );
     while (now() < deadline && (await isBusy())) await delay(QUIET.pollMs, null, { signal: closed });
   }

@@ -11,7 +11,7 @@ export function onEachDisk<Request, Result>(
 ): (request: Request) => Promise<(Result | null)[]> {
   gateways.serve(name, answer);
   return (request) => {
-    const others = storage.layout.hasFileCopies ? gateways.others : [];
+    const { others } = storage.files.onOtherDisks(gateways);
     const asked = others.map((peer) => gateways.call<Result>(peer, name, request, AbortSignal.timeout(ANSWER_MS)).catch(() => null));
     return Promise.all([answer(request), ...asked]);
   };

@@ -3,7 +3,6 @@ import type { StorageOverview } from "../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { type SessionBytes, totalOf } from "../../core/storage/data-folder/folder-sizes.ts";
 import { BoundedMap } from "../../core/util/bounded-map.ts";
-import { namesIn } from "../../core/util/files.ts";
 import { isResponsible } from "../../core/util/gateways.ts";
 import { countedSessions, createdBy } from "../../sessions/directory/counted-sessions.ts";
 import type { SessionKey } from "../../sessions/directory/owner-calls.ts";
@@ -46,21 +45,16 @@ export class StorageMeter {
     this.overview = this.#onOneGateway("storage.overview", ({ limit }) => this.#overview(limit));
     const reduced: StorageMeter["reduced"] = async ({ tenantId, sessionId, bytes }) =>
       this.#tenants.get(tenantId)?.reduced(sessionId, bytes);
-    this.reduced = options.storage.layout.hasFileCopies ? reduced : this.#onOneGateway("storage.reduced", reduced);
+    this.reduced = this.#onOneGateway("storage.reduced", reduced, options.storage.files.onThisDisk(options.gateways));
     this.#onDisks = onEachDisk(options, "storage.disk-report", (request: ReportRequest) => this.#onThisDisk(request));
   }
 
-  async #onThisDisk({ tenantId, userId, limit }: ReportRequest): Promise<SizeReport> {
+  async #onThisDisk({ tenantId, userId }: ReportRequest): Promise<SizeReport> {
     const { storage } = this.#options;
     const sizes = await this.#tenants.cached(tenantId, () => new TenantSizes(tenantId, this.#options));
-    const all = await countedSessions(storage, tenantId);
-    if (!storage.layout.hasFileCopies) return sizes.report(all, userId, limit);
-    const copies = new Set(await namesIn(storage.layout.sessions));
-    return sizes.report(
-      all.filter(({ id }) => copies.has(id)),
-      userId,
-      copies.size,
-    );
+    const local = await storage.files.sessions.withLocalFolder(await countedSessions(storage, tenantId));
+    // The limit applies to the sums of all disks.
+    return sizes.report(local, userId, local.length);
   }
 
   async #inBucket({ tenantId, userId }: ReportRequest): Promise<SizeReport[]> {
@@ -101,8 +95,11 @@ export class StorageMeter {
     }
   }
 
-  #onOneGateway<Request, Result>(name: string, run: (request: Request) => Promise<Result>): (request: Request) => Promise<Result> {
-    const { gateways } = this.#options;
+  #onOneGateway<Request, Result>(
+    name: string,
+    run: (request: Request) => Promise<Result>,
+    gateways = this.#options.gateways,
+  ): (request: Request) => Promise<Result> {
     gateways.serve(name, run);
     return (request) => {
       const others = isResponsible(gateways, "storage") ? [] : gateways.others;

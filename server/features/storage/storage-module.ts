@@ -23,7 +23,7 @@ export function storageModule({ storage, gate, gateways, logger, now }: ModuleCo
   const threads = new SizeThreads(storage.layout.folders);
   const meter = new StorageMeter({ storage, gateways, directory, workspaces, threads, closed: closing.signal, now, warn });
   const { workspaceDisk: disk, isLow } = diskMonitor;
-  const caches = new CacheLimit({ storage, directory, threads, logger, now, closed: closing.signal });
+  const caches = new CacheLimit({ storage, threads, logger, now, closed: closing.signal });
   const limitCaches = async (tenantIds: readonly string[]) => {
     const maxBytes = isLow() ? LIMITS.packageCacheBytesOnLowDisk : LIMITS.packageCacheBytes;
     // Each waits for its own turns.

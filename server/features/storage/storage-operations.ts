@@ -9,7 +9,6 @@ import { maySee } from "../../core/request/session-access.ts";
 import { releaseReserve } from "../../core/storage/data-folder/disk-reserve.ts";
 import { totalOf } from "../../core/storage/data-folder/folder-sizes.ts";
 import { eventEntry } from "../../core/storage/journal-entry.ts";
-import { namesIn } from "../../core/util/files.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
 import { nullIfDeleted } from "../../sessions/api/background/background-sessions.ts";
@@ -122,17 +121,18 @@ export class StorageOperations implements rest.StorageOperations<Call> {
 
   async #statesHere(sessions: readonly Selected[]): Promise<[string, WorkspaceState][]> {
     const { storage, reducer } = this.#options;
-    const copies = storage.layout.hasFileCopies ? new Set(await namesIn(storage.layout.sessions)) : null;
     const states: [string, WorkspaceState][] = [];
-    for (const session of sessions) if (copies?.has(session.id) ?? true) states.push([session.id, await reducer.stateOf(session)]);
+    for (const session of await storage.files.sessions.withLocalFolder(sessions)) states.push([session.id, await reducer.stateOf(session)]);
     return states;
   }
 
   /** Returns a function that frees a session on a gateway that has its folder. It fetches none from a bucket. */
   async #freer(tenantId: string, sessions: readonly Selected[], isChosen: boolean): Promise<(session: Selected) => Promise<Outcome>> {
-    if (!this.#options.storage.layout.hasFileCopies) return (session) => this.#free(tenantId, session, isChosen);
-    const stateOf = await this.#states(sessions);
-    return async ({ id: sessionId }) => {
+    const elsewhere = new Set(sessions.filter(({ id }) => !this.#options.storage.files.sessions.usesThisDisk(id)));
+    const stateOf = await this.#states([...elsewhere]);
+    return async (session) => {
+      if (!elsewhere.has(session)) return this.#free(tenantId, session, isChosen);
+      const sessionId = session.id;
       if (stateOf(sessionId) !== "full") return { state: stateOf(sessionId) };
       return this.#freeOnOwner({ tenantId, sessionId, isChosen }).catch((error: unknown) => {
         if (error instanceof GatewayError && error.code === "SESSION_NOT_FOUND") throw error;

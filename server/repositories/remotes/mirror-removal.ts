@@ -14,7 +14,7 @@ export interface MirrorRemovalOptions extends Pick<ModuleContext, "storage" | "g
   readonly queue: Queue;
 }
 
-/** News with the ID of a tenant whose mirrors each gateway checks on its own disk. */
+/** Notification with the ID of a tenant whose mirrors each gateway checks on its own disk. */
 const UNUSED = "mirrors.unused";
 
 /** Removes the mirrors that neither a registered repository nor a session has. No method rejects. */
@@ -29,7 +29,7 @@ export class MirrorRemoval {
   async removeUnused(tenantId: string): Promise<void> {
     const { storage, gateways } = this.#options;
     await this.sweepFolder([tenantId]);
-    if (storage.layout.hasFileCopies) await Promise.all([gateways.publish(UNUSED, tenantId), this.sweepStore([tenantId])]);
+    await Promise.all([storage.files.onOtherDisks(gateways).publish(UNUSED, tenantId), this.sweepStore([tenantId])]);
   }
 
   sweepFolder(tenantIds: readonly string[]): Promise<void> {

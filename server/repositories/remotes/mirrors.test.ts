@@ -5,7 +5,7 @@ import { createLogger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { stub } from "../../core/request/testing/access-checks.ts";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
-import { FOLDER_MIRRORS } from "../../core/storage/file-store/file-store.ts";
+import { FOLDER_MIRRORS, folderStore } from "../../core/storage/file-store/file-store.ts";
 import { ALONE } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { writeWorkspaceFile } from "../../files/workspace/workspace.ts";
@@ -103,7 +103,7 @@ test("only mirrors that neither a repository nor a session has are removed, also
   const storage = { layout, query: async () => [{ source: JSON.stringify({ repositoryId: "borrowed" }), repository: null }] };
   await new MirrorRemoval(
     stub({
-      storage: { ...storage, files: { mirrors: FOLDER_MIRRORS } },
+      storage: { ...storage, files: folderStore(layout) },
       gateways: ALONE,
       store: { all: async () => repositories },
       queue: { run },

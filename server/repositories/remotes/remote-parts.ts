@@ -1,6 +1,5 @@
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { restrictedRequest } from "../../core/security/restricted-fetch.ts";
-import { SerialQueue } from "../../core/util/queues.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import { FolderAccess } from "../folders/folder-access.ts";
 import type { GithubIntegration } from "../hosts/github/github-integration.ts";
@@ -50,7 +49,7 @@ export function createRemoteParts(
     },
   });
   const files = storage.files.mirrors;
-  const queue = layout.hasFileCopies ? new SerialQueue() : gateways.queue("mirrors");
+  const queue = storage.files.onThisDisk(gateways).queue("mirrors");
   const mirrors = new Mirrors({ gitAccess, files, queue, logger });
   const names = new BranchNames({ storage, git, remotes, gitAccess, branches, logger });
   git.checkpoints.onTaken((tenantId, session) => names.followInBackground(tenantId, session));

@@ -65,7 +65,7 @@ export class SessionLoader {
     const { status, lastSeq, inputTokens, outputTokens, cost, epoch } = hydrated.row;
     const isDenied = row.inPlaceFolder !== null && !(await this.#services.hooks.permitsProject(tenantId, row.inPlaceFolder));
     const query: Query = (sql, params) => storage.query({ kind: "session", sessionId }, sql, params);
-    const hasUnstoredFiles = storage.layout.hasFileCopies && (await warnsOfUnstoredFiles(query));
+    const hasUnstoredFiles = await storage.files.sessions.hasWarned(() => warnsOfUnstoredFiles(query));
     const unsaved = { ...(isDenied && { isProjectDenied: true }), ...(hasUnstoredFiles && { hasUnstoredFiles }) };
     const record = { ...row, status, lastSeq, inputTokens, outputTokens, cost, epoch, ...unsaved };
     const runtime = this.build(record, new SessionLog(eventLog, tenantId, sessionId, lastSeq), hydrated, false);

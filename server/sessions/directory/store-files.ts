@@ -10,16 +10,17 @@ import type { OwnerCalls, SessionOperation } from "./owner-calls.ts";
 export type StoreFiles = SessionOperation<object, number | null>;
 
 export function filesStorer(storage: Storage, calls: OwnerCalls, owners: SessionOwners | undefined): StoreFiles {
-  if (owners === undefined || !storage.layout.hasFileCopies) return async () => null;
+  if (owners === undefined) return async () => null;
   const onOwner = calls.define("session.store-files", async ({ log: { lastSeq } }, { tenantId, sessionId }) => {
     await storage.files.sessions.store(tenantId, sessionId);
     return lastSeq;
   });
-  return async (key, signal) => {
+  const store: StoreFiles = async (key, signal) => {
     if ((await owners.withoutOwner([key.sessionId])).length > 0) return null;
     return onOwner(key, signal).catch((error: unknown) => {
       if (error instanceof GatewayError && error.code === "SESSION_NOT_FOUND") return null;
       throw error;
     });
   };
+  return async (key, signal) => storage.files.sessions.flush(() => store(key, signal));
 }

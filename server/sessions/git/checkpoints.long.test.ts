@@ -6,6 +6,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { createLogger } from "../../core/observability/logger.ts";
 import { stub } from "../../core/request/testing/access-checks.ts";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
+import { folderStore } from "../../core/storage/file-store/file-store.ts";
 import type { SessionRecord } from "../session-record.ts";
 import { decodeCheckpoint, EMPTY_TREE, encodeCheckpoint } from "./checkpoint.ts";
 import { CheckpointStore } from "./checkpoint-store.ts";
@@ -241,7 +242,11 @@ async function sessionWith(script: string, isInPlace = false) {
   const query = async (_database: unknown, sql: string, params: string[]) => database.prepare(sql).all(...params);
   const logger = createLogger("silent");
   const sandboxes = new GitSandboxes({ layout, policy: { isolationOf: () => undefined }, logger });
-  const checkpoints = new Checkpoints({ storage: stub({ layout, query, applyWal: async () => undefined }), sandboxes, logger });
+  const checkpoints = new Checkpoints({
+    storage: stub({ layout, files: folderStore(layout), query, applyWal: async () => undefined }),
+    sandboxes,
+    logger,
+  });
   const events: object[] = [];
   const session = {
     record,

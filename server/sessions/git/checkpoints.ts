@@ -287,7 +287,7 @@ export class Checkpoints {
       const { onRead = () => undefined, checkout } = occasion;
       const read = async (place: GitPlace) => {
         const request = { place, store, previous, earlier: known.snapshot, firstCopy: known.firstCopy, onRead, signal };
-        const { paths, ...snapshot } = await takeCheckpoint({ ...request, isPlain: this.#options.storage.layout.hasFileCopies });
+        const { paths, ...snapshot } = await takeCheckpoint({ ...request, isPlain: this.#options.storage.files.sessions.deduplicates });
         known.snapshot = snapshot;
         return { checkpoint: snapshot.checkpoint, paths };
       };

@@ -7,6 +7,7 @@ import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { withTemporaryPath } from "../../../core/storage/data-folder/temporary-path.ts";
 import type { FileActivity, RestoreListener, SessionFiles, UnstoredListener } from "../../../core/storage/file-store/session-files.ts";
 import { BoundedMap } from "../../../core/util/bounded-map.ts";
+import { namesIn } from "../../../core/util/files.ts";
 import { CoalescedTask, SerialQueue } from "../../../core/util/queues.ts";
 import { CopyRecords } from "./copy-records.ts";
 import type { Manifest } from "./manifest.ts";
@@ -52,6 +53,9 @@ const REVISIONS = `SELECT session_id AS id, revision, unstored_in AS "unstoredIn
 
 /** The folders of sessions in a bucket, and their copies on this disk. */
 export class StoredSessions implements SessionFiles {
+  readonly maxPerRead = 1;
+  readonly deduplicates = true;
+  readonly checkpointsWhileHeld = false;
   readonly #services: FolderServices;
   readonly #owned = new Map<string, Owned>();
   /** Orders all work on the folder of a session. */
@@ -177,6 +181,23 @@ export class StoredSessions implements SessionFiles {
       await adaptToPlace(copy, sessionId, mirror, null);
       return use(copy);
     });
+  }
+
+  usesThisDisk(sessionId: string): boolean {
+    return this.#restored(sessionId) !== undefined;
+  }
+
+  async withLocalFolder<Session extends { readonly id: string }>(sessions: readonly Session[]): Promise<Session[]> {
+    const copies = new Set(await namesIn(this.#services.layout.sessions));
+    return sessions.filter(({ id }) => copies.has(id));
+  }
+
+  flush<T>(storeOnOwner: () => Promise<T>): Promise<T> {
+    return storeOnOwner();
+  }
+
+  hasWarned(readLog: () => Promise<boolean>): Promise<boolean> {
+    return readLog();
   }
 
   async sizes(tenantId: string): Promise<Map<string, number>> {

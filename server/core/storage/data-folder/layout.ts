@@ -30,14 +30,19 @@ export class Layout {
     return typeof this.folders !== "string";
   }
 
-  /** Whether `files` has copies of what a bucket holds. Each gateway then has its own. */
-  get hasFileCopies(): boolean {
+  /** Whether `files` has copies of what a bucket holds. Private, so that features use the operations of `FileStore`. */
+  get #hasFileCopies(): boolean {
     return typeof this.folders !== "string" && this.folders.shared.isCopy === true;
   }
 
   /** Whether `files` is beside the databases, and therefore not on a network file system. */
   get hasLocalFiles(): boolean {
-    return !this.hasCopies || this.hasFileCopies;
+    return !this.hasCopies || this.#hasFileCopies;
+  }
+
+  /** Whether a session has a folder on any gateway; null if this disk cannot show that. */
+  hasSessionFolder(sessionId: string): boolean | null {
+    return this.#hasFileCopies ? null : existsSync(this.session(sessionId));
   }
 
   get journal(): string {

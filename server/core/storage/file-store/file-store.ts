@@ -1,3 +1,4 @@
+import { ALONE, type Gateways } from "../../util/gateways.ts";
 import type { SealedRecords } from "../../util/sealed-record.ts";
 import { ON_DISK, type SmallFiles } from "../../util/small-files.ts";
 import type { Layout } from "../data-folder/layout.ts";
@@ -16,6 +17,12 @@ export interface FileStore {
   readonly uploads: UploadBytes | null;
   /** Removes all that a tenant has outside of the folder. */
   removeTenant(tenantId: string): Promise<void>;
+  /** Narrows the cluster to the gateways that work on the same folder as this one, such as for a lock. */
+  onThisDisk(gateways: Gateways): Gateways;
+  /** Narrows the cluster to the gateways that work on other folders. */
+  onOtherDisks(gateways: Gateways): Gateways;
+  /** The hooks of modules that one gateway runs for all, and those that each gateway runs. */
+  readonly sweeps: Readonly<Record<"once" | "onEachGateway", readonly ("sweep" | "sweepFolder")[]>>;
 
   readonly sessions: SessionFiles;
 
@@ -70,6 +77,9 @@ export function folderStore(layout: Layout): FileStore {
     objectsIn: () => null,
     uploads: null,
     removeTenant: done,
+    onThisDisk: (gateways) => gateways,
+    onOtherDisks: () => ALONE,
+    sweeps: { once: ["sweep", "sweepFolder"], onEachGateway: [] },
 
     sessions: sessionsInFolder(layout),
 

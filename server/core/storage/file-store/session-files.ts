@@ -28,10 +28,20 @@ export type RestoreListener = (loss: FileLoss | null, isLate: boolean) => Promis
  * session that is not open. Null stands for a promise that would resolve at once.
  */
 export interface SessionFiles {
+  /** Number of sessions whose folders one `read` provides. */
+  readonly maxPerRead: number;
+  /** Whether only the changed parts of files are stored, which compression would prevent. */
+  readonly deduplicates: boolean;
+  /** Whether a gateway that holds a session for a worker can take its checkpoints. */
+  readonly checkpointsWhileHeld: boolean;
   /** Takes charge of the folder of a session that this gateway has claimed. Once restored, it is stored at intervals until `release`. */
   open(tenantId: string, sessionId: string, isNew: boolean): void;
   /** Whether a session is open, but not restored. */
   isMissing(sessionId: string): boolean;
+  /** Whether a session works on the folder that this disk has. */
+  usesThisDisk(sessionId: string): boolean;
+  /** Returns those of some sessions that can take space on this disk. */
+  withLocalFolder<Session extends { readonly id: string }>(sessions: readonly Session[]): Promise<readonly Session[]>;
   /** Brings the local folder up to date. Call it before every use of the folder. */
   restore(sessionId: string): Promise<void> | null;
   /** Calls a function when the folder is restored, and waits for it if that is now. It has to report a loss durably. */
@@ -50,6 +60,10 @@ export interface SessionFiles {
   storeAllOrWarn(): Promise<void>;
   /** Stores the changes now. A session that is not open must be new, and have no owner. */
   store(tenantId: string, sessionId: string): Promise<void>;
+  /** Calls a function that makes an owner store its changes. Returns null instead if `read` finds them without that. */
+  flush<T>(storeOnOwner: () => Promise<T>): Promise<T> | null;
+  /** Returns whether a warning of `storeOrWarn` still applies. A store that never warns does not read the log. */
+  hasWarned(readLog: () => Promise<boolean>): Promise<boolean>;
   /** Stores the folder for the next owner, or removes it. It stays open if that fails. */
   release(tenantId: string, sessionId: string, isDeleted: () => Promise<boolean>): Promise<void>;
   /** Returns the sessions whose last store has failed, or is overdue. */
@@ -91,7 +105,14 @@ export function sessionsInFolder(layout: Layout): SessionFiles {
       storeAll: done,
     },
     afterRestore: (_sessionId, listener) => listener(null, false),
+    maxPerRead: Number.POSITIVE_INFINITY,
+    deduplicates: false,
+    checkpointsWhileHeld: true,
     isMissing: () => false,
+    usesThisDisk: () => true,
+    withLocalFolder: async (sessions) => sessions,
+    flush: nothing,
+    hasWarned: async () => false,
     failing: () => [],
     unstored: () => [],
     read: (_tenantId, _sessionId, use) => use(layout),

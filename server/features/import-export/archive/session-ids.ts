@@ -1,4 +1,3 @@
-import { existsSync } from "node:fs";
 import Database from "better-sqlite3";
 import { derivedId } from "../derived-id.ts";
 import { USED, type UsedId } from "../used-session-ids.ts";
@@ -95,10 +94,9 @@ export class SessionIds {
     return this.#usedInFile?.all(JSON.stringify(ids)) ?? usedIds({ tenantId, of: "own", ids });
   }
 
-  /** Whether something else has the folder of an ID. A copy of the files does not show that. */
+  /** Whether something else has the folder of an ID. Asks the registries if the disk cannot show that. */
   async #isTaken(id: string, wasLookedUp: boolean): Promise<boolean> {
     const { usedIds, tenantId, layout } = this.#options;
-    if (!layout.hasFileCopies) return existsSync(layout.session(id));
-    return !wasLookedUp && (await usedIds({ tenantId, of: "others", ids: [id] })).length > 0;
+    return layout.hasSessionFolder(id) ?? (!wasLookedUp && (await usedIds({ tenantId, of: "others", ids: [id] })).length > 0);
   }
 }
