@@ -116,7 +116,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
       sessionDrafts: new DraftsOperations({ ...services, questions, hooks: needs.hooks }),
       sessionBranch: new BranchOperations(services),
       sessionBranchNames: names,
-      sessionPullRequests: new PullRequestsOperations(pullRequests, storage),
+      sessionPullRequests: new PullRequestsOperations(pullRequests),
       checkouts: new CheckoutsOperations(pullRequests, storage),
       sessionDeliveryWays: new DeliveryWaysOperations(services),
     },

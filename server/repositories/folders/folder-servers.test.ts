@@ -7,6 +7,7 @@ import { createRepository, git } from "../../test/fixtures/git-repository.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { sh } from "../deliveries/testing/test-review.ts";
 import { agreedLocation, upstreamOf } from "../pull-requests/host-access/upstream.ts";
+import { unpushedCommits } from "../pull-requests/push/folder-push.ts";
 import { pushBranch } from "../pull-requests/push/remote-branches.ts";
 import { listRefs } from "../remotes/session-branches.ts";
 import { folderServers, gitForServers, listServer, omittedServers, pushServer } from "./folder-servers.ts";
@@ -16,6 +17,15 @@ test("a remote whose name cannot be part of a URL is left out, and named", async
   for (const name of ["team/ada", "origin"]) await git(location, "remote", "add", name, "/shop.git");
   expect((await folderServers({ location, isOwn: true })).map(({ name }) => name)).toEqual(["origin"]);
   expect(await omittedServers(location)).toEqual([expect.stringMatching(/: team\/ada\.$/)]);
+});
+
+test("commits of the project's remote are not unpushed, whatever its name", async () => {
+  const folder = await createRepository();
+  await sh(folder, "git remote add origin /fork.git; git remote add team /shop.git; git update-ref refs/remotes/team/main HEAD");
+  const unpushed = () => unpushedCommits(folder, {}, join(folder, ".git"), "HEAD");
+  expect(await unpushed()).toMatchObject({ count: 1 });
+  await git(folder, "config", "remote.team.gh-resolved", "base");
+  expect(await unpushed()).toBeNull();
 });
 
 test("a login that hangs ends at the time limit", async () => {

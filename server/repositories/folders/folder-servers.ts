@@ -69,6 +69,14 @@ export async function pushServer(folder: string, session: ServerUser): Promise<F
   throw new GatewayError("INVALID_STATE", "The folder has no remote `origin`. Add one, or bring the commit into the folder as a branch.");
 }
 
+/** Returns the remote to which a session pushes, and that of the project; none if it cannot push. @throws GitError */
+export async function publishingServers(folder: string, session: ServerUser): Promise<FolderServer[]> {
+  const settings = await folderSettings(folder);
+  const servers = serversIn(folder, settings, session);
+  const [own] = pushOrder(servers, settings, session);
+  return own === undefined ? [] : [own, projectServer([own, ...servers]) ?? own];
+}
+
 /** Returns a sentence about the remotes that `folderServers` leaves out, if there are any. @throws GitError */
 export async function omittedServers(folder: string): Promise<string[]> {
   const names = serversIn(folder, await folderSettings(folder)).flatMap(({ name }) => (PLAIN_NAME.test(name) ? [] : name));

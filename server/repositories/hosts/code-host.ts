@@ -6,6 +6,7 @@ import type {
   PullRequestThread,
   SessionPullRequest,
 } from "../../../generated/gateway/types.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
 
 export const GITLAB_DRAFT: DraftMarker = { prefix: "Draft: ", pattern: /^(?:(?:\[draft\]|\(draft\)|draft:)\s*)+/i };
 /** The defaults of `WORK_IN_PROGRESS_PREFIXES`. */
@@ -117,6 +118,8 @@ export interface CodeHost {
   merge(request: MergeRequest): Promise<void>;
   /** Lets the host merge once its rules are met, if the commit is still the newest one. */
   enableAutoMerge(request: MergeRequest): Promise<void>;
+  /** Whether the automatic merge is on. Takes one request, unlike `mergeStatus`. */
+  hasAutoMerge(number: number): Promise<boolean>;
   cancelAutoMerge(number: number): Promise<void>;
   /** Returns the commit of a branch in the repository that has the heads of pull requests; null if it has no such branch. */
   branchCommit(branch: string): Promise<string | null>;
@@ -124,6 +127,17 @@ export interface CodeHost {
   basedOn(branch: string): Promise<HostedPullRequest[]>;
   /** Deletes a branch of that repository. */
   deleteBranch(branch: string): Promise<void>;
+}
+
+/** A host's rejection of a request. Its message can advise to change a credential of the tenant. */
+export class HostRejection extends GatewayError {
+  /** The explanation for a user's own login, to which that advice does not apply. */
+  readonly withoutAdvice: string;
+
+  constructor(code: GatewayError["code"], message: string, withoutAdvice = message) {
+    super(code, message);
+    this.withoutAdvice = withoutAdvice;
+  }
 }
 
 /** Returns the text of the commented line, with which the hunk of a comment ends. */

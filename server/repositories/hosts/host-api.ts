@@ -5,7 +5,7 @@ import { HostNotPermittedError, restrictedFetch } from "../../core/security/rest
 import { retryTime } from "../../core/util/http-headers.ts";
 import { parsedJson } from "../../core/util/json.ts";
 import { isRecord } from "../../core/util/objects.ts";
-import { MAX_PAGES } from "./code-host.ts";
+import { HostRejection, MAX_PAGES } from "./code-host.ts";
 import { conditionalFetch } from "./conditional-fetch.ts";
 import { downloadEnd } from "./job-log.ts";
 
@@ -74,6 +74,12 @@ export class HostApi {
     return this.#withoutToken(await response.text());
   }
 
+  /** Returns the error for a request that the host finds invalid. */
+  invalid(text: string): GatewayError {
+    const reason = safeMessage(this.#withoutToken(text));
+    return invalidField("", reason, `${this.#options.service} rejects the request: ${reason}`);
+  }
+
   async #send<Answer>(schema: Parser<Answer>, method: string, url: string, body?: object) {
     const { service } = this.#options;
     const headers = { accept: "application/json", ...(body && { "content-type": "application/json" }) };
@@ -121,15 +127,18 @@ export class HostApi {
       this.#blockedUntil = now + Math.min(until > now ? Math.ceil((until - now) / 1000) : DEFAULT_WAIT_S, MAX_WAIT_S) * 1000;
       return this.#limited();
     }
-    if (status === 401)
-      return new GatewayError(
+    if (status === 401) {
+      const report = `${service} reports: ${reason}`;
+      return new HostRejection(
         "INTEGRATION_REFUSED",
-        `${service} rejects the token. Update the repository's credential. ${service} reports: ${reason}`,
+        `${service} rejects the token. Update the repository's credential. ${report}`,
+        report,
       );
+    }
     if (status === 403 || status === 423) return new GatewayError("INTEGRATION_REFUSED", `${service} does not permit this: ${reason}`);
     if (status === 404) return new GatewayError("NOT_FOUND", `${service} has no such resource, or its token has no access to it.`);
     if (status >= 500) return unavailable(`${service} failed with the status ${status}. Retry later.`);
-    if (status >= 400) return invalidField("", reason, `${service} rejects the request: ${reason}`);
+    if (status >= 400) return this.invalid(given);
     return unavailable(`${service} redirects the request. If the repository has moved, register its new URL.`);
   }
 

@@ -9,7 +9,6 @@ import type { SessionRecord } from "../../sessions/session-record.ts";
 import { GithubJournal } from "../hosts/github/github-journal.ts";
 import { created } from "../hosts/github/github-operations.ts";
 import type { PullRequests } from "./pull-requests.ts";
-import { recordProposal } from "./pull-requests-operations.ts";
 
 /** REST operations for sessions that began with a `repository` of the GitHub integration. */
 export class CheckoutsOperations implements rest.CheckoutsOperations<SessionCall> {
@@ -40,7 +39,7 @@ export class CheckoutsOperations implements rest.CheckoutsOperations<SessionCall
     const { commit: _, revision: _revision, ...pullRequest } = proposed.hosted;
     const item = { owner, repository: name, number: pullRequest.number };
     if (proposed.isNew) await new GithubJournal(this.#storage).created(call, "pull_request.created", item);
-    else await recordProposal(this.#storage, call, proposed);
+    else await this.#pullRequests.recordProposal(call, proposed);
     return created(pullRequest);
   }
 

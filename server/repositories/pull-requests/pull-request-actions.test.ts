@@ -16,8 +16,8 @@ const UNAVAILABLE = new GatewayError("INTEGRATION_UNAVAILABLE", "Timed out.");
 function begin(fields: object = {}) {
   const open = [hosted()];
   const parts = prepared({ pullRequest: KNOWN, ...fields }, open);
-  const { service, storage, session, host, call, statements } = parts;
-  const operations = new PullRequestsOperations(service, stub(storage));
+  const { service, session, host, call, statements } = parts;
+  const operations = new PullRequestsOperations(service);
   return {
     ...parts,
     open,
@@ -110,7 +110,7 @@ test("auto does not merge a commit whose checks have not started", async () => {
 test("an unreachable API prevents a push only to a branch that is known to merge automatically", async () => {
   const stop = (merge: object, branch: string) => {
     const { service, session, host } = begin({ pullRequest: { ...KNOWN, merge } });
-    host.mergeStatus.mockRejectedValue(UNAVAILABLE);
+    for (const read of [host.hasAutoMerge, host.mergeStatus]) read.mockRejectedValue(UNAVAILABLE);
     return outcomeOf(() => service.stopAutoMerge("acme", stub(session), branch));
   };
   expect([await stop({}, "own"), await stop({ autoMerge: "enabled" }, "other")]).toEqual(["passed", "passed"]);

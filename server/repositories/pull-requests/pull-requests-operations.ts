@@ -1,18 +1,14 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
-import { eventEntry } from "../../core/storage/journal-entry.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { cancelAutoMerge, deleteBranch, merge, reply, requestReview, rerunChecks } from "./pull-request-actions.ts";
-import type { Proposed, PullRequests } from "./pull-requests.ts";
+import type { PullRequests } from "./pull-requests.ts";
 
 /** REST operations that push the work of a session, propose it, and merge it. */
 export class PullRequestsOperations implements rest.SessionPullRequestsOperations<SessionCall> {
   readonly #pullRequests: PullRequests;
-  readonly #storage: Pick<Storage, "transact">;
 
-  constructor(pullRequests: PullRequests, storage: Pick<Storage, "transact">) {
+  constructor(pullRequests: PullRequests) {
     this.#pullRequests = pullRequests;
-    this.#storage = storage;
   }
 
   async push({ body }: rest.SessionPullRequestsPushInput, call: SessionCall) {
@@ -25,7 +21,7 @@ export class PullRequestsOperations implements rest.SessionPullRequestsOperation
 
   async propose({ body }: rest.SessionPullRequestsProposeInput, call: SessionCall) {
     const proposed = await this.#pullRequests.propose(body, call);
-    await recordProposal(this.#storage, call, proposed);
+    await this.#pullRequests.recordProposal(call, proposed);
     return { status: 200, body: proposed.pullRequest } as const;
   }
 
@@ -60,13 +56,4 @@ export class PullRequestsOperations implements rest.SessionPullRequestsOperation
   async deleteBranch(_input: rest.SessionPullRequestsDeleteBranchInput, call: SessionCall) {
     return { status: 200, body: await this.#pullRequests.change(call, deleteBranch, { allowArchived: true }) } as const;
   }
-}
-
-/** Records who has proposed a commit. At the host, all members have the account of the token. */
-export async function recordProposal(storage: Pick<Storage, "transact">, call: SessionCall, { pullRequest, isNew }: Proposed) {
-  const { number, commit, head, base } = pullRequest;
-  const data = { number, commit, head, base, isNew };
-  const subject = `sessions/${call.session.record.id}`;
-  const entry = eventEntry(call.actor, { type: "pull_request.proposed", subject, data, before: null, after: { ...data } });
-  await storage.transact({ kind: "registry", tenantId: call.membership.tenantId }, [entry]);
 }

@@ -104,14 +104,14 @@ test("reading a pull request stores only a change, and watches it only while it 
 
 test("a proposal changes only the fields that it names, and is recorded", async () => {
   const current = hosted({ body: "Why", draft: true, base: "next" });
-  const { service, storage, call, host, push, statements, effects } = prepared({ pullRequest: { ...KNOWN, base: "next" } }, [current]);
+  const { service, call, host, push, statements, effects } = prepared({ pullRequest: { ...KNOWN, base: "next" } }, [current]);
   const propose = (fields: object) => service.propose({ commit: OLD, title: "Title", ...fields }, stub(call));
   expect(await propose({})).toMatchObject({ hosted: current, isNew: false });
   expect([host.update.mock.calls, push.mock.lastCall?.[0].base, effects()]).toEqual([[], "next", ["pull_request.updated", "job.added"]]);
   const changed = { title: "Other", body: "", draft: false, base: "main" };
   expect((await propose({ ...changed, commit: NEW })).hosted).toEqual({ ...current, ...changed });
   expect([...new Set(effects())]).toEqual(["commit.delivered", "pull_request.updated", "job.due", "job.added"]);
-  await new PullRequestsOperations(service, stub(storage)).propose(stub({ body: { commit: NEW, title: "Title" } }), stub(call));
+  await new PullRequestsOperations(service).propose(stub({ body: { commit: NEW, title: "Title" } }), stub(call));
   const data = JSON.stringify({ number: 1, commit: NEW, head: "own", base: "next", isNew: false });
   expect(statements.at(-1)?.notification).toMatchObject({ entryType: "pull_request.proposed", subject: "sessions/id", data });
 });
@@ -247,7 +247,7 @@ test("a watch refreshes a session only for a change, ends with the pull request,
 });
 
 test("an automation commits only uncommitted work, publishes none of a user, and proposes a commit only once", async () => {
-  const { service, storage, session, statements, push } = prepared();
+  const { service, session, statements, push } = prepared();
   let tree = "";
   const create = vi.fn(async (..._given: unknown[]) => ({ body: { commit: NEW } }));
   const store = { git: { text: async () => "committed", bytes: async () => Buffer.from(":100644 100644 1 2 M\0a\0") } };
@@ -260,7 +260,7 @@ test("an automation commits only uncommitted work, publishes none of a user, and
         ofBranch: async () => ({ store, from: "base", checkpoint: { tree, head: OLD }, unpushed }),
         personalFiles: async () => personal,
       },
-      ...{ commits: { create }, pullRequests: service, storage, members: { current: async () => memberWithout() } },
+      ...{ commits: { create }, pullRequests: service, members: { current: async () => memberWithout() } },
     }),
   );
   const work = { tenantId: "acme", sessionId: "id", userId: "bob", correlationId: "run", title: "Fix", body: "Why", commit: NEW };

@@ -79,7 +79,7 @@ export interface PullRequestsOptions extends Pick<ModuleContext, "storage" | "no
   readonly devMode: boolean;
 }
 
-export interface Proposed {
+interface Proposed {
   readonly pullRequest: SessionPullRequest;
   readonly hosted: HostedPullRequest;
   readonly isNew: boolean;
@@ -194,6 +194,12 @@ export class PullRequests {
     }).finally(() => session.log.whenPersisted());
   }
 
+  /** Records who has proposed a commit. */
+  recordProposal({ membership, session, actor }: SessionCall, { pullRequest, isNew }: Proposed): Promise<void> {
+    const { number, commit, head, base } = pullRequest;
+    return this.#auditor(membership.tenantId, session.record, actor)("pull_request.proposed", { number, commit, head, base, isNew });
+  }
+
   /**
    * Reads the session's pull request from its host, and stores it. Without an open one, it first searches for one.
    *
@@ -214,7 +220,7 @@ export class PullRequests {
       });
       // The entry lets the session's thread in Slack or Linear show the link.
       if (found !== null) await this.#auditor(tenantId, record, BY_GATEWAY)("pull_request.found", { number: found.number });
-      // The watch may have ended, after a long rest or while the pull request was closed.
+      // The watch may have ended, after a long idle time or while the pull request was closed.
       await this.#watch(tenantId, record, false);
       return current;
     });
@@ -308,10 +314,10 @@ export class PullRequests {
     const known = session.record.pullRequest;
     if (known?.state !== "open" || known.head !== branch) return;
     // A push needs no access to the host's API.
-    const status = await this.#hostFor(tenantId, session.record)
-      .then((host) => host.mergeStatus(known))
-      .catch(orElse(known.merge));
-    if (status?.autoMerge !== "enabled") return;
+    const isEnabled = await this.#hostFor(tenantId, session.record)
+      .then((host) => host.hasAutoMerge(known.number))
+      .catch(orElse(known.merge?.autoMerge === "enabled"));
+    if (!isEnabled) return;
     await this.#change(tenantId, session, BY_GATEWAY, async (change) => {
       if (change.current.state === "open") await cancelAutoMerge(change);
     }).catch((error: unknown) => {

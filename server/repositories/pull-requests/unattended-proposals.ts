@@ -16,13 +16,12 @@ import type { SessionCall } from "../../sessions/session-call.ts";
 import type { CommitsOperations } from "../deliveries/commits-operations.ts";
 import { abbreviatedPaths } from "../git-commands.ts";
 import type { PullRequests } from "./pull-requests.ts";
-import { recordProposal } from "./pull-requests-operations.ts";
 
-interface Options extends Pick<ModuleContext, "storage" | "logger"> {
+interface Options extends Pick<ModuleContext, "logger"> {
   readonly owners: Pick<OwnerCalls, "define">;
   readonly diffs: Pick<Diffs, "ofBranch" | "personalFiles">;
   readonly commits: Pick<CommitsOperations, "create">;
-  readonly pullRequests: Pick<PullRequests, "propose" | "refresh">;
+  readonly pullRequests: Pick<PullRequests, "propose" | "recordProposal" | "refresh">;
   readonly members: Pick<MemberDirectory, "current">;
 }
 
@@ -50,7 +49,7 @@ function needsReview(cause: string): GatewayError {
   return new GatewayError("INVALID_STATE", safeMessage(`${cause} Review the changes of the session, and push them yourself.`));
 }
 
-export function unattendedProposals({ owners, diffs, commits, pullRequests, storage, members, logger }: Options): UnattendedProposals {
+export function unattendedProposals({ owners, diffs, commits, pullRequests, members, logger }: Options): UnattendedProposals {
   async function callFor(session: SessionRuntime, { tenantId, userId, correlationId }: SessionKey & Work): Promise<SessionCall> {
     const membership = await requireMember(members, { tenantId, userId });
     requirePermission(membership, "session:write");
@@ -91,7 +90,7 @@ export function unattendedProposals({ owners, diffs, commits, pullRequests, stor
       const current = work.keepsText && known?.state === "open" ? await pullRequests.refresh(work.tenantId, session) : null;
       const text = current?.state === "open" ? { title: current.title } : { title, body: withoutLoopbackLinks(body) };
       const proposed = await pullRequests.propose({ commit, ...text }, call);
-      await recordProposal(storage, call, proposed);
+      await pullRequests.recordProposal(call, proposed);
       return proposed.pullRequest.url;
     }),
   };

@@ -243,7 +243,7 @@ export class GiteaHost implements CodeHost {
     const methods = [...new Set((await this.#styles()).map(({ method }) => method))];
     const reviews = await this.#reviews(number);
     const requestedReviewers = awaitedReviewers(reviews, found.base.repo?.owner?.login);
-    const isScheduled = await this.#isScheduled(number).catch(orElse(null, "NOT_FOUND", "INTEGRATION_REFUSED"));
+    const isScheduled = await this.hasAutoMerge(number).catch(orElse(null, "NOT_FOUND", "INTEGRATION_REFUSED"));
     const status = {
       methods,
       ...(await this.#blocker(found, checks, reviews, isScheduled === true)),
@@ -268,6 +268,12 @@ export class GiteaHost implements CodeHost {
     if ((await this.read(request.number)).commit !== request.commit)
       throw invalidField("/commit", "must be the newest commit", "The pull request has a newer commit.");
     return this.#merge(request, { merge_when_checks_succeed: true });
+  }
+
+  /** Reads the timeline, because the pull request has no field for it. */
+  async hasAutoMerge(number: number): Promise<boolean> {
+    const events = await this.#api.request(TIMELINE, "GET", `${this.#url}/issues/${number}/timeline`);
+    return events?.findLast((event) => event?.type.endsWith("_scheduled_merge"))?.type === "pull_scheduled_merge";
   }
 
   cancelAutoMerge(number: number): Promise<void> {
@@ -318,12 +324,6 @@ export class GiteaHost implements CodeHost {
     const candidate = { checks, reviews, isBehind };
     const unmet = unmetRule({ ...rules, ...hidden }, candidate);
     return unmet.blocker === undefined && isScheduled && !name ? likelyRule(rules, candidate) : unmet;
-  }
-
-  /** Whether the automatic merge is on. Only the timeline shows that. */
-  async #isScheduled(number: number): Promise<boolean> {
-    const events = await this.#api.request(TIMELINE, "GET", `${this.#url}/issues/${number}/timeline`);
-    return events?.findLast((event) => event?.type.endsWith("_scheduled_merge"))?.type === "pull_scheduled_merge";
   }
 
   /** A new review counts lines in the newest commit, and would publish the pending review of the token's account. */

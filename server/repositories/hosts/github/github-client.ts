@@ -5,6 +5,7 @@ import { GatewayError, invalidField } from "../../../core/request/gateway-error.
 import { safeMessage, truncate } from "../../../core/security/error-message.ts";
 import { HostNotPermittedError, restrictedFetch } from "../../../core/security/restricted-fetch.ts";
 import { isRecord } from "../../../core/util/objects.ts";
+import { HostRejection } from "../code-host.ts";
 import { conditionalFetch } from "../conditional-fetch.ts";
 
 /** Address of GitHub's API, unless a tenant has its own installation. */
@@ -41,7 +42,7 @@ export interface RepositoryPath {
 }
 
 /** GitHub has answered with 401, 403 or 404, so the request has changed nothing. */
-export class GithubRejection extends GatewayError {
+export class GithubRejection extends HostRejection {
   readonly status: number;
   /** GitHub's text, made safe. */
   readonly reason: string;
@@ -54,14 +55,15 @@ export class GithubRejection extends GatewayError {
     const reason = safeMessage(text);
     const link = SSO_LINK.exec(headers["x-github-sso"] ?? "")?.[0];
     const needed = /not accessible by/i.test(reason) ? permissionNames(headers["x-accepted-github-permissions"]) : "";
+    const report = `GitHub reports: ${reason}`;
     const messages = {
-      401: `GitHub rejects the token. Connect GitHub again with a valid one. GitHub reports: ${reason}`,
+      401: `GitHub rejects the token. Connect GitHub again with a valid one. ${report}`,
       403: `GitHub does not permit this${needed && ` without the permission ${needed}`}: ${reason}`,
       404: "GitHub has no such resource, or its token has no access to it.",
     };
-    const message =
-      link === undefined ? messages[status] : `Open ${link} to authorize the token for single sign-on. GitHub reports: ${reason}`;
-    super(status === 404 ? "NOT_FOUND" : "INTEGRATION_REFUSED", truncate(message, LIMITS.errorMessageLength));
+    const message = link === undefined ? messages[status] : `Open ${link} to authorize the token for single sign-on. ${report}`;
+    const withoutAdvice = status === 401 && link === undefined ? report : undefined;
+    super(status === 404 ? "NOT_FOUND" : "INTEGRATION_REFUSED", truncate(message, LIMITS.errorMessageLength), withoutAdvice);
     this.status = status;
     this.reason = reason;
     this.time = Date.parse(headers["date"] ?? "");

@@ -121,9 +121,9 @@ test("the automatic merge is turned on for one commit, and off", async () => {
   const { repository, host, status, merge } = await start();
   await expect(host.enableAutoMerge({ ...merge, commit: "0".repeat(40) })).rejects.toThrow("Head branch was modified");
   await host.enableAutoMerge(merge);
-  expect((await status()).autoMerge).toBe("enabled");
+  expect([(await status()).autoMerge, await host.hasAutoMerge(1)]).toEqual(["enabled", true]);
   await host.cancelAutoMerge(1);
-  expect((await status()).autoMerge).toBe("available");
+  expect([(await status()).autoMerge, await host.hasAutoMerge(1)]).toEqual(["available", false]);
   repository.allowsAutoMerge = false;
   expect(await status()).not.toHaveProperty("autoMerge");
 });

@@ -32,7 +32,7 @@ interface ThreadsAnswer {
   };
 }
 
-/** Pull requests at GitHub. Prefers the REST API, whose unchanged answers cost no quota. */
+/** Pull requests at GitHub. Prefers the REST API, whose unchanged responses cost no quota. */
 export class GithubHost implements CodeHost {
   readonly #ask: AskGithub;
   /** Like `#ask`, but a rejection is no failure of the tenant's integration: tokens need not have access to checks, or the right to merge. */
@@ -188,6 +188,10 @@ export class GithubHost implements CodeHost {
       mergeMethod: METHODS[method].toUpperCase(),
     };
     await mutate(this.#askQuietly, "enablePullRequestAutoMerge", input);
+  }
+
+  async hasAutoMerge(number: number): Promise<boolean> {
+    return Boolean((await this.#read(number)).auto_merge);
   }
 
   async cancelAutoMerge(number: number): Promise<void> {

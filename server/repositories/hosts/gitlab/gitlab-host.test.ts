@@ -124,10 +124,20 @@ test.each([false, true])("the automatic merge is offered if GitLab offers it, wi
   gitlab.mergeStatus = "ci_still_running";
   await expect(host.enableAutoMerge({ ...pull, usesQueue, commit: "earlier" })).rejects.toThrow("SHA does not match");
   await host.enableAutoMerge({ ...pull, usesQueue });
-  expect(await autoMerge()).toBe("enabled");
+  expect([await autoMerge(), await host.hasAutoMerge(1)]).toEqual(["enabled", true]);
   await host.cancelAutoMerge(1);
-  expect(await autoMerge()).toBe("available");
+  expect([await autoMerge(), await host.hasAutoMerge(1)]).toEqual(["available", false]);
 });
+
+test.each([{ errors: [{ message: "Locked" }] }, { data: { mergeRequestReviewerRereview: { errors: ["Locked"] } } }])(
+  "a failure of GraphQL keeps its reason: %j",
+  async (response) => {
+    const { gitlab, host } = await begin();
+    gitlab.reviewers.set(1, "approved");
+    gitlab.graphqlFailure = response;
+    await expect(host.requestReview(1, ["grace"])).rejects.toThrow("GitLab rejects the request: Locked");
+  },
+);
 
 test("a removal from the merge train is reported until the next push", async () => {
   const { gitlab, host, pull } = await begin(true);

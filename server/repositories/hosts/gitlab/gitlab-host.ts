@@ -72,6 +72,11 @@ const REVIEW_AGAIN = `mutation($path: ID!, $iid: String!, $user: UserID!) {
   mergeRequestReviewerRereview(input: { projectPath: $path, iid: $iid, userId: $user }) { errors } }`;
 const READ_STRATEGIES = `query($path: ID!, $iid: String!) {
   project(fullPath: $path) { mergeRequest(iid: $iid) { availableAutoMergeStrategies } } }`;
+/** A failure has the status 200 too. A mutation has further errors in its result. */
+const GRAPHQL_RESPONSE = z.object({
+  data: z.record(z.string(), z.looseObject({ errors: z.array(z.string()).optional() }).nullable()).nullish(),
+  errors: z.array(z.object({ message: z.string() })).nullish(),
+});
 const HAS_STRATEGY = z.object({
   project: z.object({ mergeRequest: z.object({ availableAutoMergeStrategies: z.array(z.string()).min(1) }) }),
 });
@@ -276,6 +281,10 @@ export class GitlabHost implements CodeHost {
     });
   }
 
+  async hasAutoMerge(number: number): Promise<boolean> {
+    return (await this.#read(number)).merge_when_pipeline_succeeds === true;
+  }
+
   cancelAutoMerge(number: number): Promise<void> {
     return this.#api.change("POST", `${this.#url}/merge_requests/${number}/cancel_merge_when_pipeline_succeeds`);
   }
@@ -316,7 +325,10 @@ export class GitlabHost implements CodeHost {
   /** Runs an operation on a merge request. It needs the current path of the project. */
   async #graphql(query: string, number: number, more: object = {}): Promise<unknown> {
     const body = { query, variables: { path: this.#project.path_with_namespace, iid: String(number), ...more } };
-    return (await this.#api.request(z.object({ data: z.unknown().optional() }), "POST", `${this.#root}/api/graphql`, body)).data;
+    const { data, errors } = await this.#api.request(GRAPHQL_RESPONSE, "POST", `${this.#root}/api/graphql`, body);
+    const reason = errors?.[0]?.message ?? Object.values(data ?? {})[0]?.errors?.[0];
+    if (reason !== undefined) throw this.#api.invalid(reason);
+    return data;
   }
 
   async #userId(name: string): Promise<number> {

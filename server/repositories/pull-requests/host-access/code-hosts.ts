@@ -6,7 +6,7 @@ import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import { orElse } from "../../failures.ts";
 import type { Folder } from "../../folders/consent.ts";
 import { gitHostOf, repositoryAt } from "../../git-address.ts";
-import type { CodeHost } from "../../hosts/code-host.ts";
+import { type CodeHost, HostRejection } from "../../hosts/code-host.ts";
 import { type AskGithub, GithubClient } from "../../hosts/github/github-client.ts";
 import { GithubHost } from "../../hosts/github/github-host.ts";
 import type { GithubIntegration } from "../../hosts/github/github-integration.ts";
@@ -139,9 +139,8 @@ export class CodeHosts {
     const advice = `Log in with gh auth login or glab auth login, or store a token for ${name} in git's credential helper.`;
     if (failure === undefined) throw new GatewayError("INTEGRATION_NOT_CONNECTED", `You have no login for pull requests. ${advice}`);
     if (failure.code === "INTEGRATION_UNAVAILABLE") throw failure;
-    // The advice for a rejected token is meant for the credentials of a tenant.
-    const reason =
-      failure.code === "NOT_FOUND" ? "" : failure.message.replace(/^\w+ rejects the token\. [^.]*\. /, "").replace(/\.?$/, ". ");
+    const explanation = failure instanceof HostRejection ? failure.withoutAdvice : failure.message;
+    const reason = failure.code === "NOT_FOUND" ? "" : explanation.replace(/\.?$/, ". ");
     throw new GatewayError(
       "INTEGRATION_REFUSED",
       safeMessage(`${name} rejects your login, or it has no access to the repository. ${reason}${advice}`),

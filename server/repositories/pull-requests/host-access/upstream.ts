@@ -17,11 +17,12 @@ export async function upstreamOf(folder: Folder, pushUrl: string, session: Serve
   const own = addressOf(pushUrl);
   if (own === null) return null;
   const hostOf = async (url: string) => URL.parse((await webAddress(folder, url)) ?? "")?.hostname;
+  const hasOwnName = ({ url }: FolderServer) => addressOf(url)?.host === own.host;
+  const all = await folderServers(folder, session);
+  // Different names may be aliases of one host.
+  const ownHost = all.every(hasOwnName) ? undefined : await hostOf(pushUrl);
   const servers: FolderServer[] = [];
-  for (const server of await folderServers(folder, session)) {
-    // Different names may be aliases of one host.
-    if (addressOf(server.url)?.host === own.host || (await hostOf(server.fetchUrl)) === (await hostOf(pushUrl))) servers.push(server);
-  }
+  for (const server of all) if (hasOwnName(server) || (await hostOf(server.fetchUrl)) === ownHost) servers.push(server);
   const url = projectUrl(servers, pushUrl, session);
   const { path } = addressOf(url) ?? own;
   return path.toLowerCase() === own.path.toLowerCase() ? null : { url, path, server: servers.find(({ fetchUrl }) => fetchUrl === url) };

@@ -1,9 +1,8 @@
 import { join } from "node:path";
 import type { BaseRemotes } from "../../../sessions/changes/branch-bases.ts";
-import { orElse } from "../../failures.ts";
 import type { Folder } from "../../folders/consent.ts";
 import { expectAccepted } from "../../folders/folder-programs.ts";
-import { gitForServers, pushServer, reachesServers, type ServerUser, transportVariables } from "../../folders/folder-servers.ts";
+import { gitForServers, publishingServers, reachesServers, type ServerUser, transportVariables } from "../../folders/folder-servers.ts";
 import { gitWithUserLogins } from "../../folders/user-logins.ts";
 import type { PushRemote } from "./remote-branches.ts";
 
@@ -14,11 +13,10 @@ export async function unpushedCommits(
   store: string,
   commit: string,
 ): ReturnType<BaseRemotes["unpushed"]> {
-  const remote = await pushServer(folder, session).catch(orElse(null));
-  if (remote === null) return null;
-  const git = gitWithUserLogins(folder, borrowing(store));
   // A fork often lags behind its project, whose commits are not the user's unpushed work.
-  const published = [remote.name, "upstream"].map((name) => `--remotes=${name}/*`);
+  const published = (await publishingServers(folder, session)).map(({ name }) => `--remotes=${name}/*`);
+  if (published.length === 0) return null;
+  const git = gitWithUserLogins(folder, borrowing(store));
   const lines = (await git.text(["rev-list", "--boundary", commit, "--not", ...published, "--"])).split("\n");
   const pushed = lines.filter((line) => line.startsWith("-")).map((line) => line.slice(1));
   return lines[0] === "" ? null : { count: lines.length - pushed.length, pushed };

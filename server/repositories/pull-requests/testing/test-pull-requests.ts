@@ -55,6 +55,7 @@ export function prepared(fields: object = {}, open: HostedPullRequest[] = [], ro
     threads: vi.fn<CodeHost["threads"]>(async () => []),
     mergeStatus: vi.fn<CodeHost["mergeStatus"]>(async () => ({ methods: ["squash"] })),
     merge: vi.fn<CodeHost["merge"]>(async () => undefined),
+    hasAutoMerge: vi.fn<CodeHost["hasAutoMerge"]>(async () => false),
     enableAutoMerge: vi.fn<CodeHost["enableAutoMerge"]>(async () => undefined),
     cancelAutoMerge: vi.fn<CodeHost["cancelAutoMerge"]>(async () => undefined),
     rerun: vi.fn<CodeHost["rerun"]>(async () => undefined),

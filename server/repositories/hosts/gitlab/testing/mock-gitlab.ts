@@ -36,6 +36,7 @@ export class MockGitlab {
   canReadPipelines = true;
   /** Value of `detailed_merge_status`, apart from drafts and open threads. */
   mergeStatus = "mergeable";
+  graphqlFailure: Fields | undefined;
   needsResolvedThreads = false;
   /** Whether the empty project 9 has the path `acme/website`. */
   isPathTaken = false;
@@ -141,6 +142,7 @@ export class MockGitlab {
   }
 
   #graphql(query: string, { path, iid, user: given }: Fields): Fields {
+    if (this.graphqlFailure !== undefined) return this.graphqlFailure;
     if (path !== PATH || typeof iid !== "string") return { errors: [{ message: "The resource does not exist." }] };
     if (query.startsWith("query")) return { data: { project: { mergeRequest: { availableAutoMergeStrategies: this.#strategies() } } } };
     const id = this.reviewers.keys().find((each) => given === `gid://gitlab/User/${each}`);
