@@ -1,6 +1,5 @@
 import type { SessionPause } from "#sdk";
-
-const DAY_MS = 86_400_000;
+import { DAY_MS } from "./durations.ts";
 
 /** Returns a time as on a clock, with its day if it is a day or more ahead. @param timeZone by default that of the user */
 export function resetTime(instant: string, now = Date.now(), timeZone?: string): string {

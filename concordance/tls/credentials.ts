@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { duplexPair } from "node:stream";
 import type { DetailedPeerCertificate, SecureContext } from "node:tls";
+import { UNKNOWN_AUTHORITY } from "../../packages/network/tls-errors.ts";
 
 /** An `import` would also load the public authorities, in nodes without TLS too. */
 const { connect, createSecureContext, TLSSocket } = process.getBuiltinModule("node:tls");
@@ -57,7 +58,7 @@ function explain({ code = "", message, reason = message }: NodeJS.ErrnoException
     return "The key of --tls-key does not belong to the first certificate of --tls-cert.";
   if (code === "ERR_TLS_CERT_ALTNAME_INVALID")
     return `The certificate of --tls-cert is not valid for ${host}. Add that name to it, or set --advertise to one of its names.`;
-  if (/SELF_SIGNED|^UNABLE_TO_|CERT_SIGNATURE/.test(code))
+  if (UNKNOWN_AUTHORITY.test(code))
     return "The certificate of --tls-cert is not trusted. Put its root authority into --tls-ca, and intermediate ones after the certificate.";
   return `The files of --tls-cert and --tls-key cannot be used: ${reason}.`;
 }

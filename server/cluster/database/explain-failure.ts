@@ -1,3 +1,4 @@
+import { UNKNOWN_AUTHORITY } from "../../../packages/network/tls-errors.ts";
 import { splitPasswordFile } from "../../core/util/postgres/database-url.ts";
 import { ConnectError } from "../../core/util/postgres/open-connection.ts";
 
@@ -8,7 +9,6 @@ const POOLER_MISTAKE = /authentication failed|no such (user|database)|unsupporte
 /** Messages of the driver about a missing password and about TLS. */
 const DRIVER_MISTAKE = /^SASL: |does not support SSL|certificate/;
 const WRONG_PASSWORD = /^28P01|(password|SASL) authentication failed/;
-const UNKNOWN_AUTHORITY = /SELF_SIGNED|UNABLE_TO_(GET_ISSUER|VERIFY_LEAF)|CERT_SIGNATURE_FAILURE/;
 
 /** Whether a connection has failed because of its settings, so that waiting does not help. */
 export function isMistake(error: unknown): boolean {

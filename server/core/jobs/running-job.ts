@@ -4,6 +4,7 @@ import type { Logger } from "../observability/logger.ts";
 import { BY_GATEWAY, journalEntry } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
 import type { Storage } from "../storage/storage.ts";
+import { MAX_TIMER_MS } from "../util/durations.ts";
 import { FinalError, type JobDefinition, JobError } from "./job.ts";
 import { buryJob, endJob, givenUp, jobOf, postponeJob, removeDoneJob, reportProgress, retryJob, type TakenJob } from "./job-store.ts";
 import { type AttemptFailure, classifyFailure, MAX_ATTEMPTS, REVIVE_AFTER_MS, retryDelay } from "./retries.ts";
@@ -14,8 +15,6 @@ const GRACE_MS = 10_000;
 const REPORT_MS = 500;
 /** Delay before the result of an attempt is stored again if that failed, in ms. */
 const STORE_AGAIN_MS = 1000;
-/** Longest time for which Node sets a timer, in ms. */
-const MAX_TIMER_MS = 2 ** 31 - 1;
 
 export interface RunningJobOptions {
   readonly tenantId: string;

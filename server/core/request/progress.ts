@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { RequestProgress } from "../../../generated/gateway/types.ts";
 import { safeMessage } from "../security/error-message.ts";
+import { MAX_TIMER_MS } from "../util/durations.ts";
 
 const SHOWN_LINES = 10;
 
@@ -43,5 +44,5 @@ export function reportStep(step: string): void {
 /** Returns the time of the preference `wait` (RFC 7240), in ms; null if there is none. Pure. */
 export function preferredWait(prefer = ""): number | null {
   const seconds = /(?:^|,)\s*wait\s*=\s*"?(\d+)"?\s*(?:$|[,;])/i.exec(prefer)?.[1];
-  return seconds === undefined ? null : Math.min(Number(seconds) * 1000, 2 ** 31 - 1);
+  return seconds === undefined ? null : Math.min(Number(seconds) * 1000, MAX_TIMER_MS);
 }

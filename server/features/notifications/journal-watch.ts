@@ -41,11 +41,6 @@ const RECENT_TURNS = `
   FROM (SELECT sequence, type, actor, data FROM journal WHERE subject = ? ORDER BY sequence DESC LIMIT 1000) AS recent
   WHERE type IN ('turn.started', 'turn.completed', 'turn.stopped', 'turn.failed') ORDER BY sequence DESC`;
 
-/** Whether the data of an entry about the end of a turn says that work is pending in the background. */
-function isContinued(json: string): boolean {
-  return (JSON.parse(json) as JournalData["turn.completed"]).continues === true;
-}
-
 type TurnEndData = Pick<JournalData["turn.completed"], "turnId" | "isEmpty"> & Pick<JournalData["turn.failed"], "pause">;
 
 /** Returns the notification about the end of a turn. Pure. */
@@ -194,7 +189,7 @@ export class JournalWatch {
 
   /** Returns the user whose prompt has led to a turn, by default the last one; null if the agent has started it after a real end. */
   async #waitingUser(tenantId: string, sessionId: string, turnId?: string): Promise<string | null> {
-    const rows = await this.#options.storage.query<{ type: string; actor: string; data: string }>(
+    const rows = await this.#options.storage.query<Pick<StoredEntry, "type" | "actor" | "data">>(
       { kind: "registry", tenantId },
       RECENT_TURNS,
       [`sessions/${sessionId}`],
@@ -203,7 +198,9 @@ export class JournalWatch {
       ({ type, data }) => type === "turn.started" && (turnId === undefined || JSON.parse(data).turnId === turnId),
     );
     const earlier = start === -1 ? [] : rows.slice(start);
-    const first = earlier.find(({ type, actor, data }) => (type === "turn.started" ? !actor.startsWith("agent:") : !isContinued(data)));
+    const first = earlier.find((row) =>
+      row.type === "turn.started" ? !row.actor.startsWith("agent:") : row.type === "turn.failed" || !isInterimEnd(row),
+    );
     return first?.type === "turn.started" ? first.actor.replace(/^user:/, "") : null;
   }
 

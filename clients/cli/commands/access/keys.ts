@@ -1,4 +1,5 @@
 import type { ApiKey, Permission } from "#sdk";
+import { DAY_MS } from "../../../shared/durations.ts";
 import { command } from "../../command.ts";
 import { UsageError } from "../../errors.ts";
 import { COMMON, PERMISSION_OPTION } from "../../options/shared-options.ts";
@@ -6,7 +7,6 @@ import { listing, type Result } from "../../output.ts";
 import { oneLine } from "../../style.ts";
 
 const NAME_LENGTH = 60;
-const DAY_MS = 86_400_000;
 
 export const COMMANDS = [
   command({

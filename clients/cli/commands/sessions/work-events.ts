@@ -1,11 +1,9 @@
 import { type JoinedSession, SessionEndedError, type Turn, type TurnEnd, type TurnEvent, type TurnUsage } from "#sdk";
 import { isEnd } from "#sdk/gateway/turn";
 import type { SessionView } from "#sdk/view";
+import { addDecimals } from "#sdk/view/decimals";
 import { type Continuation, continuationOf } from "../../../shared/continuation.ts";
 import { CommandError } from "../../errors.ts";
-
-/** Number of decimal places of credits. */
-const CREDIT_PLACES = 6;
 
 /** Returns the continuation to wait for after a turn; null if there is none. Pure. */
 export function awaited(end: TurnEnd, waitsForLimit: boolean): Continuation | null {
@@ -55,10 +53,8 @@ export function totalUsage({ turns, usage: { cost } }: SessionView): TurnUsage |
   const total: TurnUsage = { inputTokens: sum("inputTokens"), outputTokens: sum("outputTokens"), ...(cost && { cost }) };
   for (const name of ["cachedInputTokens", "cacheWriteTokens"] as const) if (sum(name) > 0) total[name] = sum(name);
   for (const name of ["credits", "unchargedCredits"] as const) {
-    if (sum(name) > 0)
-      total[name] = sum(name)
-        .toFixed(CREDIT_PLACES)
-        .replace(/\.?0+$/, "");
+    const credits = all.map((usage) => usage[name] ?? "0").reduce(addDecimals, "0");
+    if (credits !== "0") total[name] = credits;
   }
   return total;
 }

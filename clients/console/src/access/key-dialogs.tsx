@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import type { ApiKey, ApiKeyWithSecret, Permission } from "#sdk";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
+import { DAY_MS } from "../../../shared/durations.ts";
 import { rest } from "../gateway/rest.ts";
 import { formatDate } from "../page/format.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
@@ -31,7 +32,6 @@ interface KeyDialogProps {
   readonly onClose: () => void;
 }
 
-const DAY_MS = 86_400_000;
 /** Validity that is chosen at first, in days. */
 const USUAL_DAYS = 90;
 /** Choice of an expiry that stays as it is. */

@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { type ContextSize, GatewayError, type TurnStarted } from "#sdk";
 import type { SessionView, TurnView } from "#sdk/view";
+import { summaryAfterClear, withClear } from "../../../../packages/text-files/clear-command.ts";
 import { UNSTORED_WARNING } from "../../../../packages/text-files/unstored-warnings.ts";
 import { sessionChoice } from "../../../shared/sandbox-notes.ts";
 import { comparedTurn } from "../comparisons/compared-turn.ts";
@@ -38,7 +39,7 @@ import { Failure } from "../ui/failure.tsx";
 import { lazy } from "../ui/lazy.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
-import { clearing, forking, withClear } from "./continuing.ts";
+import { clearing, forking } from "./continuing.ts";
 import { endingOf } from "./ending.ts";
 import { QueueList } from "./queue-list.tsx";
 import { hasRepository, preloadReview, RepositoryNotes, WorkspaceLines } from "./repository-parts.ts";
@@ -248,11 +249,11 @@ function Dock({ opened, view, isArchived, isForeign, agentType }: DockProps): JS
     await opened.run(content, attachments);
   };
   const send = async (message: Message) => {
-    const [clear] = /^\/clear(?:\s+|$)/.exec(message.text) ?? [];
-    if (clear !== undefined) {
+    const summary = summaryAfterClear(message.text);
+    if (summary !== undefined) {
       if (isWorking) throw new Error("A new conversation cannot start while the agent works. Wait for it, or stop it.");
       if (message.attachments.length > 0) throw new Error("/clear takes no files. Remove them, and attach them to your next message.");
-      clearing.value = message.text.slice(clear.length);
+      clearing.value = summary;
       return;
     }
     // A command would take the comments as its arguments. They wait for the next prompt.

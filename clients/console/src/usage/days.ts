@@ -1,6 +1,5 @@
 import type { UsageItem } from "#sdk";
-
-const DAY_MS = 86_400_000;
+import { DAY_MS } from "../../../shared/durations.ts";
 
 /** Returns a day in UTC, as the gateway writes it. Pure. */
 export function utcDay(time: number): string {

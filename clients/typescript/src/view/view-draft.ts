@@ -10,6 +10,7 @@ import type {
   TurnUsage,
 } from "../generated/types.ts";
 import { withChange, withoutTurn, withQueued } from "../shared/turn-queue.ts";
+import { addDecimals } from "./decimals.ts";
 import { itemsOf, turnChangeOf } from "./event-items.ts";
 import { omitUndefined } from "./omit-undefined.ts";
 import { type ChangedFile, EMPTY_VIEW, type SessionView, type TurnView, type WorkspaceEvent } from "./session-view.ts";
@@ -343,23 +344,4 @@ function addUsage({ inputTokens, outputTokens, cost }: SessionUsage, usage: Turn
 function addCost(sum: Cost | null, cost: Cost | null | undefined): Cost | null {
   if (sum === null || cost === undefined || cost === null) return sum ?? cost ?? null;
   return cost.currency === sum.currency ? { ...sum, amount: addDecimals(sum.amount, cost.amount) } : sum;
-}
-
-/** Adds two decimal numbers given as text, without rounding. */
-function addDecimals(left: string, right: string): string {
-  const places = Math.max(decimalPlaces(left), decimalPlaces(right));
-  const sum = scaledDecimal(left, places) + scaledDecimal(right, places);
-  const digits = `${sum < 0n ? -sum : sum}`.padStart(places + 1, "0");
-  const fraction = digits.slice(digits.length - places).replace(/0+$/, "");
-  return `${sum < 0n ? "-" : ""}${digits.slice(0, digits.length - places)}${fraction === "" ? "" : `.${fraction}`}`;
-}
-
-function decimalPlaces(decimal: string): number {
-  return decimal.split(".")[1]?.length ?? 0;
-}
-
-/** Returns the number times 10^places. */
-function scaledDecimal(decimal: string, places: number): bigint {
-  const [whole = "0", fraction = ""] = decimal.split(".");
-  return BigInt(whole + fraction.padEnd(places, "0"));
 }

@@ -1,9 +1,8 @@
 import { SUSPENSION_MS } from "../../../../packages/async/timeout.ts";
+import { MAX_TIMER_MS } from "../../../core/util/durations.ts";
 
 /** Grace period after a standstill of the gateway, in ms: a new token may have arrived but not been read yet. */
 const READING_MS = 2000;
-/** Maximum delay of a timer, in ms. */
-const MAX_TIMER_MS = 2 ** 31 - 1;
 
 /** Timer for a point in time. Supports delays that exceed the maximum of `setTimeout`. */
 export class Expiry {

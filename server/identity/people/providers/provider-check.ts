@@ -1,4 +1,5 @@
 import { OperatorProxyError } from "../../../../packages/network/operator-proxy.ts";
+import { UNKNOWN_AUTHORITY } from "../../../../packages/network/tls-errors.ts";
 import { type GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { HostNotPermittedError, REQUEST_MS, restrictedFetch } from "../../../core/security/restricted-fetch.ts";
 import { parsedRecord } from "../../../core/util/json.ts";
@@ -14,7 +15,6 @@ export interface ProviderClient {
 
 /** A code that no provider has issued. The error says whether client ID and secret are right. */
 const NO_CODE = "diminuendo-checks-the-client";
-const UNKNOWN_AUTHORITY = /SELF_SIGNED_CERT|^UNABLE_TO_(VERIFY_LEAF_SIGNATURE|GET_ISSUER_CERT)/;
 const WRONG_CLIENT = new Set(["invalid_client", "unauthorized_client"]);
 
 /**

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { readClear, withClear } from "./clear-command.ts";
+import { withClear } from "../../../../packages/text-files/clear-command.ts";
+import { readClear } from "./clear-command.ts";
 
 test("only the whole word at the start of a prompt is the command", () => {
   expect(["/clear", " /clear\nSo far ", "/clear-cache", "Run /clear"].map(readClear)).toEqual([{}, { summary: "So far" }, null, null]);
