@@ -250,7 +250,9 @@ test("an automation commits only uncommitted work, publishes none of a user, and
   const { service, session, statements, push } = prepared();
   let tree = "";
   const create = vi.fn(async (..._given: unknown[]) => ({ body: { commit: NEW } }));
-  const store = { git: { text: async () => "committed", bytes: async () => Buffer.from(":100644 100644 1 2 M\0a\0") } };
+  const store = {
+    git: { bytes: async ([name]: string[]) => Buffer.from(name === "rev-parse" ? "committed" : ":100644 100644 1 2 M\0a\0") },
+  };
   const personal = { uncommitted: new Map<string, string>(), committed: new Map<string, string>() };
   let unpushed: object | undefined;
   const { commit, propose } = unattendedProposals(
