@@ -1,4 +1,5 @@
 import type { JsonObject } from "../trace/format.ts";
+import { isObject } from "../trace/match.ts";
 import type { FrameHandlers, Frames, Mutant, MutantRun, PassedAnswer, PassedRequest, TamperedWire } from "./mutant.ts";
 
 export const JSON_TYPE = { "content-type": "application/json" };
@@ -75,4 +76,14 @@ export function changedBodies(concerns: (request: PassedRequest) => boolean, cha
     answer: (request: PassedRequest, answer: PassedAnswer): PassedAnswer =>
       answer.status === 200 && concerns(request) ? { ...answer, body: change(answer.body as JsonObject) } : answer,
   });
+}
+
+/** Creates a mutant that changes the JSON object in some responses. @param route matches the method and the path, as in `GET /health` */
+export function onBody(about: MutantDescription, route: RegExp, change: (body: JsonObject) => JsonObject, status = 200): Mutant {
+  return onHttp(about, () => ({
+    answer: ({ method, path }, answer) =>
+      route.test(`${method} ${path}`) && answer.status === status && isObject(answer.body)
+        ? { ...answer, body: change(answer.body) }
+        : answer,
+  }));
 }

@@ -1,4 +1,5 @@
 import type { OperationModel } from "@diminuendo/typespec-protocol/model";
+import { percentDecoded } from "../../packages/text-files/percent-decoding.ts";
 import type { Json, JsonObject } from "../trace/format.ts";
 import type { HttpResponse } from "../wire/peer.ts";
 import type { ClientValues } from "./client-values.ts";
@@ -45,7 +46,7 @@ export class HttpWriter {
     if (query === undefined) return own;
     const pairs = query.split("&").map((pair) => {
       const [name = "", value] = pair.split("=");
-      return value === undefined ? pair : `${name}=${this.#value(decoded(value), PLACES[name] ?? types.get(name) ?? "", value)}`;
+      return value === undefined ? pair : `${name}=${this.#value(percentDecoded(value), PLACES[name] ?? types.get(name) ?? "", value)}`;
     });
     return `${own}?${pairs.join("&")}`;
   }
@@ -104,13 +105,5 @@ export class HttpWriter {
     const place = kind === "Seq" || kind === "Revision" ? this.#clientValues.place(Number(value)) : null;
     if (place !== null) return reference(place);
     return this.#known.get(kind, value) === undefined ? this.#sent.text(raw) : this.#sent.valueOf(kind, value);
-  }
-}
-
-function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
   }
 }

@@ -1,5 +1,6 @@
 import { closeSync, openSync, readSync } from "node:fs";
 import type { Database } from "better-sqlite3";
+import { printable, readMetaRows } from "../../disk/meta-rows.ts";
 import type { HardState } from "../../raft/entry.ts";
 import { metaChecksum } from "../checksums.ts";
 import type { Base, Identity } from "../contract.ts";
@@ -27,17 +28,7 @@ type MetaKey = (typeof META_KEYS)[number];
 
 /** @throws {LogError} if the format is another one, or the data is damaged */
 export function readMeta(database: Database): Meta {
-  const rows = database.prepare<[], [string, string, number]>("SELECT key, value, checksum FROM meta").raw().all();
-  const values = new Map<string, string>();
-  for (const [key, value, checksum] of rows) {
-    if (checksum !== metaChecksum(key, value)) throw damaged(`${FILES.database}: the row ${printable(key)} of meta fails its checksum`);
-    values.set(key, value);
-  }
-  const get = (key: MetaKey): string => {
-    const value = values.get(key);
-    if (value === undefined) throw damaged(`${FILES.database}: the row ${key} of meta is missing`);
-    return value;
-  };
+  const get = readMetaRows<MetaKey>(database, metaChecksum, (problem) => damaged(`${FILES.database}: ${problem}`));
   // Check the format first: another one may have other rows.
   const format = get("format");
   if (format !== FORMAT) {
@@ -51,10 +42,6 @@ export function readMeta(database: Database): Meta {
     hardState: JSON.parse(get("hard_state")) as HardState,
     base: JSON.parse(get("base")) as Base,
   };
-}
-
-function printable(text: string): string {
-  return JSON.stringify(text.slice(0, 40));
 }
 
 /**

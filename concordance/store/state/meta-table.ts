@@ -1,5 +1,6 @@
 import { crc32 } from "node:zlib";
 import type { Database } from "better-sqlite3";
+import { readMetaRows } from "../../disk/meta-rows.ts";
 import type { Membership } from "../../raft/entry.ts";
 import { FORMAT } from "./schema.ts";
 import { damaged, StateError } from "./state-error.ts";
@@ -24,17 +25,7 @@ export function writeHead(database: Database, { at, machine, count, sum }: State
 
 /** @throws {StateError} if the format is another one, or the data is damaged */
 export function readHead(database: Database, file: string): StateHead {
-  const rows = database.prepare<[], [string, string, number]>("SELECT key, value, checksum FROM meta").raw().all();
-  const values = new Map<string, string>();
-  for (const [key, value, checksum] of rows) {
-    if (checksum !== metaRowChecksum(key, value)) throw damaged(file, `the row ${printable(key)} of meta fails its checksum`);
-    values.set(key, value);
-  }
-  const get = (key: string): string => {
-    const value = values.get(key);
-    if (value === undefined) throw damaged(file, `the row ${key} of meta is missing`);
-    return value;
-  };
+  const get = readMetaRows(database, metaRowChecksum, (problem) => damaged(file, problem));
   const format = Number(get("format"));
   if (format !== FORMAT) throw otherFormat(file, format);
   const membership = JSON.parse(get("membership")) as Membership;
@@ -55,9 +46,4 @@ export function otherFormat(file: string, format: number): StateError {
 
 function metaRowChecksum(key: string, value: string): number {
   return crc32(`${key}\n${value}`);
-}
-
-/** Damaged data may be of any type. */
-function printable(key: unknown): string {
-  return JSON.stringify(String(key).slice(0, 40));
 }

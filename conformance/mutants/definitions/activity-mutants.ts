@@ -1,7 +1,7 @@
 import type { Json, JsonObject } from "../../trace/format.ts";
 import { isObject } from "../../trace/match.ts";
 import type { Mutant } from "../mutant.ts";
-import { changed, confusingIdentities, onClientFrame, onHttp, onServerFrame, onSocket } from "../tamper.ts";
+import { changed, confusingIdentities, onBody, onClientFrame, onServerFrame, onSocket } from "../tamper.ts";
 
 /** Returns a frame with its session changed. */
 function withSession(frame: JsonObject, fields: JsonObject): JsonObject {
@@ -15,14 +15,6 @@ function withoutField(agent: Json, field: string): Json {
 /** Creates a mutant that removes a field from all events. */
 function omitting(field: string, name: string, rule: string): Mutant {
   return onServerFrame({ name, rule, about: `Omits \`${field}\`.` }, ({ [field]: _, ...frame }) => [frame]);
-}
-
-/** Creates a mutant that changes the body of successful responses below a path. */
-function onBody(about: Pick<Mutant, "name" | "rule" | "about">, path: RegExp, change: (body: JsonObject) => JsonObject): Mutant {
-  return onHttp(about, () => ({
-    answer: (request, answer) =>
-      path.test(request.path) && answer.status === 200 && isObject(answer.body) ? { ...answer, body: change(answer.body) } : answer,
-  }));
 }
 
 /** Servers that violate the requirements for the activity, the queue, the settings and the names of sessions. */
@@ -87,7 +79,7 @@ export const ACTIVITY_MUTANTS: readonly Mutant[] = [
   ),
   onBody(
     { name: "activity-list-empty", rule: "REST-ACTIVITY-1", about: "Lists no sessions at work." },
-    /^\/api\/v1\/activity\b/,
+    /^\w+ \/api\/v1\/activity\b/,
     (body) => ({
       ...body,
       items: [],

@@ -1,7 +1,5 @@
-import type { JsonObject } from "../../trace/format.ts";
-import { isObject } from "../../trace/match.ts";
 import type { Mutant } from "../mutant.ts";
-import { changed, JSON_TYPE, onHttp, onServerFrame } from "../tamper.ts";
+import { changed, JSON_TYPE, onBody, onHttp, onServerFrame } from "../tamper.ts";
 
 /** An item that was read. */
 const ITEM = {
@@ -25,22 +23,12 @@ export const NOTIFICATION_MUTANTS: readonly Mutant[] = [
   onHttp({ name: "inbox-of-others", rule: "REST-INBOX-1", about: "Lets people read the items of others." }, () => ({
     answer: ({ path }, answer) => (/^\/api\/v1\/inbox\/[^/]+\/read$/.test(path) && answer.status === 404 ? READ : answer),
   })),
-  onBody({ name: "read-items-count", rule: "REST-INBOX-2", about: "Counts items that were read." }, /^\/api\/v1\/inbox(\?|$)/, (body) =>
+  onBody({ name: "read-items-count", rule: "REST-INBOX-2", about: "Counts items that were read." }, /^GET \/api\/v1\/inbox(\?|$)/, (body) =>
     changed(body, { unread: Array.isArray(body["items"]) ? body["items"].length : 0 }),
   ),
   onBody(
     { name: "default-settings", rule: "REST-NOTIFICATIONS-1", about: "Returns the default settings." },
-    /^\/api\/v1\/me\/notifications$/,
+    /^GET \/api\/v1\/me\/notifications$/,
     (body) => changed(body, { timeZone: "UTC" }),
   ),
 ];
-
-/** Creates a mutant that changes the body of successful reads of a path. */
-function onBody(about: Pick<Mutant, "name" | "rule" | "about">, path: RegExp, change: (body: JsonObject) => JsonObject): Mutant {
-  return onHttp(about, () => ({
-    answer: (request, answer) =>
-      request.method === "GET" && path.test(request.path) && answer.status === 200 && isObject(answer.body)
-        ? { ...answer, body: change(answer.body) }
-        : answer,
-  }));
-}

@@ -3,7 +3,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { JsonObject } from "../../trace/format.ts";
 import { isObject } from "../../trace/match.ts";
 import type { Mutant } from "../mutant.ts";
-import { changed, confusingIdentities, onClientFrame, onHttp, onServerFrame, onSocket, replacedInBody } from "../tamper.ts";
+import { changed, confusingIdentities, onBody, onClientFrame, onHttp, onServerFrame, onSocket, replacedInBody } from "../tamper.ts";
 
 /** Servers that violate the requirements for turns, files and members. */
 export const TURN_MUTANTS: readonly Mutant[] = [
@@ -206,25 +206,24 @@ export const TURN_MUTANTS: readonly Mutant[] = [
   ),
 ];
 
+const TURNS = / \/api\/v1\/turns$/;
+
 export const TURN_CALL_MUTANTS: readonly Mutant[] = [
-  onTurnCallResult(
-    { name: "call-without-files", rule: "REST-TURN-CALL-1", about: "Omits the files that a turn has changed." },
-    200,
-    (body) => ({
-      ...body,
-      changedFiles: [],
-    }),
-  ),
-  onTurnCallResult({ name: "call-output-as-text", rule: "REST-TURN-CALL-2", about: "Returns the output as a string." }, 200, (body) =>
+  onBody({ name: "call-without-files", rule: "REST-TURN-CALL-1", about: "Omits the files that a turn has changed." }, TURNS, (body) => ({
+    ...body,
+    changedFiles: [],
+  })),
+  onBody({ name: "call-output-as-text", rule: "REST-TURN-CALL-2", about: "Returns the output as a string." }, TURNS, (body) =>
     "output" in body ? { ...body, output: JSON.stringify(body["output"]) } : body,
   ),
-  onTurnCallResult(
+  onBody(
     { name: "call-starts-again", rule: "REST-TURN-CALL-3", about: "Names a new turn for each repeated request." },
-    202,
+    TURNS,
     (body) => ({
       ...body,
       turnId: crypto.randomUUID(),
     }),
+    202,
   ),
   onHttp({ name: "misspelt-constraint-ignored", rule: "REST-TURN-CALL-4", about: "Ignores a misspelt constraint of a schema." }, () => ({
     request: (request) => replacedInBody(request, '"requierd"', '"x-requierd"'),
@@ -233,17 +232,3 @@ export const TURN_CALL_MUTANTS: readonly Mutant[] = [
     request: (request) => replacedInBody(request, ',"outputSchema":{}', ""),
   })),
 ];
-
-/** Creates a mutant that changes the responses of `POST /api/v1/turns` that have a status. */
-function onTurnCallResult(
-  about: Pick<Mutant, "name" | "rule" | "about">,
-  status: number,
-  change: (body: JsonObject) => JsonObject,
-): Mutant {
-  return onHttp(about, () => ({
-    answer: (request, answer) =>
-      request.path === "/api/v1/turns" && answer.status === status && isObject(answer.body)
-        ? { ...answer, body: change(answer.body) }
-        : answer,
-  }));
-}

@@ -4,6 +4,7 @@ import { LogBroadcaster } from "../../event-log/log-broadcaster.ts";
 import type { EventPage, EventSource } from "../../event-log/replay.ts";
 import { textFrames } from "../../event-log/text-frame.ts";
 import { SECTION, type SectionDraft } from "../../event-log/wal-format.ts";
+import { firstMatch } from "./core/binary-search.ts";
 import { ANY_EVENT } from "./core/definitions.ts";
 import { headOf } from "./core/events.ts";
 import type { HistorySelection, OpenedLog, Pruning, RemovedEvents, RoomStorage } from "./core/storage.ts";
@@ -32,7 +33,7 @@ class MemoryStorage implements RoomStorage {
       const { events } = this.#log(logId);
       const texts: string[] = [];
       let bytes = 0;
-      let at = firstAfter(events, afterSeq);
+      let at = firstMatch(events, ({ seq }) => seq > afterSeq);
       for (; texts.length < maxCount && bytes < maxBytes; at++) {
         const event = events[at];
         if (event === undefined || event.seq > untilSeq) return { frames: textFrames(texts), count: texts.length, lastSeq: untilSeq };
@@ -108,16 +109,4 @@ export function memoryStorage(): RoomStorage {
 function headOfStored(event: StoredEvent): { readonly name: string; readonly ts: number } {
   event.head ??= headOf(event.json);
   return event.head;
-}
-
-/** Returns the index of the first event after a sequence number. */
-function firstAfter(events: readonly StoredEvent[], seq: number): number {
-  let low = 0;
-  let high = events.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((events[middle]?.seq ?? 0) > seq) high = middle;
-    else low = middle + 1;
-  }
-  return low;
 }

@@ -26,15 +26,16 @@ ${protocol.events
 
 /** Emits a map of all messages with their replies, and the messages that are safe to repeat. */
 export function emitCalls(protocol: ProtocolModel): string {
-  const replies = replyModels(protocol);
-  const rows = protocol.messages.map((message) => `  ${message.type}: { message: ${message.model}; reply: ${replyOf(message, replies)} };`);
+  const rows = protocol.messages.map(
+    (message) => `  ${message.type}: { message: ${message.model}; reply: ${replyOf(protocol, message)} };`,
+  );
   const reads = protocol.messages.flatMap((message) => {
     const condition = readCondition(message);
     return condition === null ? [] : [`  ${message.type}: ${literal(condition)},`];
   });
   return sourceFile(
     "spec/gateway/client-messages.tsp",
-    importTypes(protocol.messages.flatMap((message) => [message.model, replyOf(message, replies)])),
+    importTypes(protocol.messages.flatMap((message) => [message.model, replyOf(protocol, message)])),
     `/** All client messages by \`type\`, with their replies. */\nexport interface Calls {\n${rows.join("\n")}\n}`,
     "/** The `type` of a message. */\nexport type MessageType = keyof Calls;",
     `/** Fields of a message, without \`type\` and \`ref\`. */
@@ -76,7 +77,7 @@ ${methods.join("\n")}}`,
  * Returns the condition under which a message has no side effects: always, or for some values of a property. Returns null if it
  * always has some.
  */
-function readCondition(message: MessageModel): true | { property: string; values: string[] } | null {
+export function readCondition(message: MessageModel): true | { property: string; values: string[] } | null {
   const { permission, permissionWhen, beforeAuthentication, announces } = message;
   if (beforeAuthentication) return null;
   if (permissionWhen) {
@@ -92,17 +93,14 @@ function isRead(permission: string): boolean {
   return permission.endsWith(":read");
 }
 
-function replyModels(protocol: ProtocolModel): Map<string, string> {
-  return new Map(protocol.events.map(({ type, model }) => [type, model]));
-}
-
-function replyOf(message: MessageModel, replies: Map<string, string>): string {
-  const model = replies.get(message.reply);
-  if (model === undefined) throw new SpecError(message.model, `The reply ${message.reply} of ${message.type} is not an event.`);
-  return model;
-}
-
 function importTypes(models: string[]): string {
   const names = [...new Set(models)].sort();
   return `import type {\n${names.map((name) => `  ${name},\n`).join("")}} from "./types.ts";`;
+}
+
+/** Returns the name of the model of the reply to a message. */
+export function replyOf(protocol: ProtocolModel, message: MessageModel): string {
+  const event = protocol.events.find(({ type }) => type === message.reply);
+  if (event === undefined) throw new SpecError(message.model, `The reply ${message.reply} of ${message.type} is not an event.`);
+  return event.model;
 }

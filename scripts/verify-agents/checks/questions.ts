@@ -1,12 +1,8 @@
 import assert from "node:assert/strict";
 import { choiceQuestions, readChoiceAnswer } from "../../../packages/text-files/schema-choices.ts";
+import { QUESTION_OPTIONS } from "../rig/observed-session.ts";
 import { wasSent } from "../rig/scripted-session.ts";
 import type { Checks } from "./check.ts";
-
-const OPTIONS = [
-  { label: "Rename", description: "Breaks every saved cart." },
-  { label: "Alias", description: "Keeps the old name working." },
-];
 
 /** Checks for the agents that ask questions: Claude Code and Codex. */
 export const QUESTION_CHECKS: Checks = {
@@ -18,7 +14,7 @@ export const QUESTION_CHECKS: Checks = {
       const answers = questions[0] && readChoiceAnswer(questions[0], "Drop the field");
       void session.joined.answer(requestId, answers ? { answers } : { dismissed: true });
     });
-    await session.run([{ ask: "How should the field change?", options: OPTIONS }]);
+    await session.run([{ ask: "How should the field change?", options: QUESTION_OPTIONS }]);
     // The tool of Codex's default model has no explanations, and the answer follows the call as a message.
     assert.deepEqual(explanations, [agent === "codex" ? "Alias" : "Keeps the old name working."]);
     await session.run();

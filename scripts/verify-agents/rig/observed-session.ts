@@ -10,7 +10,7 @@ import type { Kind } from "./status-samples.ts";
 const NOTES = "notes.txt";
 /** Time in which the status has to follow an accepted prompt or permission, in ms. The gateway reports it after its reply. */
 const REPORT_MS = 500;
-const OPTIONS = [
+export const QUESTION_OPTIONS = [
   { label: "Rename", description: "Breaks every saved cart." },
   { label: "Alias", description: "Keeps the old name working." },
 ];
@@ -81,7 +81,7 @@ export class ObservedSession {
   }
 
   question(): Step {
-    return { ask: "How should the field change?", options: OPTIONS };
+    return { ask: "How should the field change?", options: QUESTION_OPTIONS };
   }
 
   /** Whether the client has a question to answer, and the model has nothing to do until then. */

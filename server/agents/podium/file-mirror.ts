@@ -1,6 +1,6 @@
-import { createHash } from "node:crypto";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { sha256 } from "../../core/util/files.ts";
 import { IgnoredFolders } from "../../files/workspace/ignored-folders.ts";
 import { listPresentFiles } from "../../files/workspace/versions/present-files.ts";
 import { removeFromWorkspace, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
@@ -180,8 +180,4 @@ async function insideOrNull<T>(find: () => Promise<T>): Promise<T | null> {
     if (error instanceof GatewayError) return null;
     throw error;
   }
-}
-
-function sha256(content: Buffer): string {
-  return createHash("sha256").update(content).digest("hex");
 }

@@ -1,6 +1,7 @@
 import { ConcordanceError, type ErrorDetail, encodeParams } from "#concordance-client";
 import { explain, type Validator } from "../../../generated/runtime/validation.ts";
 import { parseExact, validateExact } from "../../../packages/text-files/exact-json.ts";
+import { parsedJson } from "../../core/util/json.ts";
 
 /** Validation keyword for the size of a JSON value. */
 const SIZE_KEYWORD = "x-max-json-bytes";
@@ -25,12 +26,7 @@ export function cursorAfter(key: string): string {
 
 /** Returns the last key of the page before. @throws ConcordanceError INVALID_REQUEST */
 export function keyBefore(cursor: string): string {
-  let parsed: unknown = null;
-  try {
-    parsed = JSON.parse(Buffer.from(cursor, "base64url").toString("utf8"));
-  } catch {
-    // Rejected below.
-  }
+  const parsed = parsedJson(Buffer.from(cursor, "base64url").toString("utf8"));
   if (Array.isArray(parsed) && typeof parsed[0] === "string" && cursorAfter(parsed[0]) === cursor) return parsed[0];
   throw invalid([{ path: "/cursor", message: "must be the nextCursor of a previous page" }]);
 }

@@ -1,4 +1,5 @@
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
+import { withoutSlash } from "../util/text.ts";
 import { type Env, httpUrl, list, type Variables, valueOrDefault } from "./variables.ts";
 
 /** Configuration of an issuer's tokens. */
@@ -129,8 +130,4 @@ function audience(env: Variables): IssuerConfig["authAudience"] {
   const text = env["AUTH_AUDIENCE"];
   if (!text) return null;
   return text.trim() === "*" ? "*" : [...new Set([text, ...list(env, "AUTH_AUDIENCE")])];
-}
-
-function withoutSlash(url: string): string {
-  return url.replace(/\/+$/, "");
 }

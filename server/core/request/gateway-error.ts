@@ -44,3 +44,8 @@ export class GatewayError extends Error {
 export function invalidField(path: string, message: string, summary = "The message does not match its schema."): GatewayError {
   return new GatewayError("INVALID_MESSAGE", summary, { details: [{ path, message }] });
 }
+
+/** Returns the error for work that a shutdown prevents or interrupts. */
+export function shuttingDown(): GatewayError {
+  return new GatewayError("SHUTTING_DOWN", "The gateway is shutting down.");
+}

@@ -1,3 +1,4 @@
+import { hash } from "node:crypto";
 import { closeSync, fsyncSync, openSync } from "node:fs";
 import { open, readdir, readFile } from "node:fs/promises";
 import { dirname, resolve, sep } from "node:path";
@@ -71,4 +72,9 @@ function pathsUpTo(path: string, top: string): string[] {
 
 function throwIfSyncFailed(error: unknown): undefined {
   if (!NOTHING_TO_SYNC.has((error as NodeJS.ErrnoException).code ?? "")) throw error;
+}
+
+/** Returns the SHA-256 of the content of a file, in hexadecimal. */
+export function sha256(content: Uint8Array): string {
+  return hash("sha256", content);
 }

@@ -74,3 +74,8 @@ export function withoutEscapes(text: string): string {
 export function isoTime(time: number): string {
   return new Date(time).toISOString();
 }
+
+/** Removes the slashes at the end of a URL. */
+export function withoutSlash(url: string): string {
+  return url.replace(/(?<!\/)\/+$/, "");
+}

@@ -3,7 +3,7 @@ import { PATHS } from "../../../generated/gateway/paths.ts";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { AgUiMessage, InlineAttachment, Media } from "../../../generated/gateway/types.ts";
 import { defaultFileName, FILES_ONLY, safeFileName } from "../../agents/runtime/store-attachment.ts";
-import { isRecord } from "../../core/util/objects.ts";
+import { isRecord, textField } from "../../core/util/objects.ts";
 
 /** The limit of `NewTurn.attachments`. */
 const MAX_FILES = 20;
@@ -56,8 +56,7 @@ function readPart(given: unknown): string | MessageFile {
 }
 
 function textIn(record: unknown, field: string): string {
-  const value = isRecord(record) ? record[field] : undefined;
-  return typeof value === "string" ? value : "";
+  return textField(record, field) ?? "";
 }
 
 /** Converts a file of a prompt to a part of its message. */

@@ -1,6 +1,7 @@
 import { type Change, CompactedError } from "#concordance-client";
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
 import { parseExact } from "../../../packages/text-files/exact-json.ts";
+import { percentDecoded } from "../../../packages/text-files/percent-decoding.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { type Actor, BY_GATEWAY, byUser, type EntryDraft, eventEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
@@ -206,11 +207,5 @@ function withoutTexts(fields: Readonly<Record<string, unknown>>): AuditedValue {
 
 /** Returns a namespace as the path of its resource. */
 function resourcePath(place: string): string {
-  const path = place.replace(/^user:/, "members/");
-  try {
-    return decodeURIComponent(path);
-  } catch {
-    // The ID of a user that is not valid Unicode.
-    return path;
-  }
+  return percentDecoded(place.replace(/^user:/, "members/"));
 }

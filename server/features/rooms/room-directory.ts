@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import type { ModuleContext } from "../../core/modules/module.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
+import { GatewayError, shuttingDown } from "../../core/request/gateway-error.ts";
 import { OwnedElsewhereError, Unreachable } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { roomsNamespace } from "../settings/namespaces.ts";
@@ -275,8 +275,4 @@ export class RoomDirectory {
 
 function claimKey(tenantId: string): string {
   return `${CLAIM}/${tenantId}`;
-}
-
-function shuttingDown(): GatewayError {
-  return new GatewayError("SHUTTING_DOWN", "The gateway is shutting down.");
 }

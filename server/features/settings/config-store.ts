@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Config } from "../../core/config/environment.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
+import { shuttingDown } from "../../core/request/gateway-error.ts";
 import { ALONE, type Gateways } from "../../core/util/gateways.ts";
 import { isMissing } from "../../files/workspace/direct-call.ts";
 import { CallGate } from "./call-gate.ts";
@@ -46,7 +46,7 @@ export class ConfigStore {
 
   /** Returns the configuration of a tenant. @throws GatewayError CONFIG_UNAVAILABLE, SHUTTING_DOWN */
   async tenant(tenantId: string): Promise<TenantConfiguration> {
-    if (this.#isClosed) throw new GatewayError("SHUTTING_DOWN", "The gateway is shutting down.");
+    if (this.#isClosed) throw shuttingDown();
     if (this.#gate.pause !== null) await this.#gate.pause;
     const open = this.#open ?? (await inTime(this.#opened(), this.#startLimit));
     return open.tenant(tenantId);

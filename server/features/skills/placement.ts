@@ -1,7 +1,7 @@
-import { createHash } from "node:crypto";
 import { dirname } from "node:path";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
+import { sha256 } from "../../core/util/files.ts";
 import { excludeSkills } from "../../files/workspace/git-exclusions.ts";
 import { type PlacedSkill, readPlacedSkills, writePlacedSkills } from "../../files/workspace/placed-skills.ts";
 import { hashContent as hashOfFile, openContent } from "../../files/workspace/versions/version-blobs.ts";
@@ -109,8 +109,4 @@ async function realFolder(workspace: string, folder: string): Promise<string> {
 async function fileHash(workspace: string, path: string): Promise<string | null> {
   const file = await openContent(workspace, path);
   return file === null ? null : hashOfFile(file);
-}
-
-function sha256(content: Uint8Array): string {
-  return createHash("sha256").update(content).digest("hex");
 }

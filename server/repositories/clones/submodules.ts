@@ -7,6 +7,7 @@ import { folderGit } from "../folders/folder-git.ts";
 import type { Author } from "../folders/user-git.ts";
 import { urlAtServer } from "../git-address.ts";
 import { configEntries, textOrNull } from "../git-commands.ts";
+import { pathOf } from "../remotes/remote-paths.ts";
 import { type CloneTarget, copyFromFolder, gitIn, isProxied } from "./clone.ts";
 import { addSections } from "./clone-config.ts";
 import { addLargeFiles } from "./large-files.ts";
@@ -58,10 +59,6 @@ async function submodulesOf(place: CloneTarget): Promise<Submodule[]> {
     const [key = ""] = paths.find(([, path]) => path === pathOf(line)) ?? [];
     return { path: pathOf(line), commit: line.split(" ")[1] ?? "", url: urls.get(key.replace(/path$/, "url")) ?? null };
   });
-}
-
-function pathOf(indexLine: string): string {
-  return indexLine.slice(indexLine.indexOf("\t") + 1);
 }
 
 async function checkOut(outer: CloneTarget, { path, commit, url: named }: Submodule, author: Author): Promise<CloneTarget> {

@@ -65,7 +65,7 @@ export async function listRecords(git: Git, args: readonly string[]): Promise<st
   });
 }
 
-/** Returns the path in a record of `git ls-tree -z`. Pure. */
+/** Returns the path in a record of `git ls-tree -z` or `git ls-files --stage -z`. Pure. */
 export function pathOf(record: string): string {
   return record.slice(record.indexOf("\t") + 1);
 }

@@ -1,6 +1,6 @@
 import type { RepositorySetup, SetupChoice } from "../../../generated/gateway/types.ts";
 import { shellWord } from "../../../packages/text-files/shell-words.ts";
-import { isRecord, omitUndefined } from "../../core/util/objects.ts";
+import { fieldsOf, isRecord, omitUndefined } from "../../core/util/objects.ts";
 
 /* Converts the settings of Conductor and Paseo. All functions are pure. */
 
@@ -120,10 +120,6 @@ function forShell(script = ""): string | undefined {
 
 function otherNames(fields: Fields, prefix: string, isUsed: Readonly<Record<string, boolean>>): string[] {
   return Object.keys(fields).flatMap((name) => (isUsed[name] === true ? [] : [prefix + name]));
-}
-
-function fieldsOf(value: unknown): Fields {
-  return isRecord(value) ? value : {};
 }
 
 function textsOf(value: unknown): string[] {

@@ -1,6 +1,6 @@
 import { LaterError } from "../../core/jobs/job.ts";
 import { backgroundRetries, followOwner } from "../../core/request/follow-owner.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
+import { GatewayError, shuttingDown } from "../../core/request/gateway-error.ts";
 import type { Gateways, Peer } from "../../core/util/gateways.ts";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { SessionDirectory } from "./session-directory.ts";
@@ -123,8 +123,4 @@ export class OwnerCalls {
     };
     return followOwner(untilMoved, there, backgroundRetries(exhausted, signal));
   }
-}
-
-function shuttingDown(): GatewayError {
-  return new GatewayError("SHUTTING_DOWN", "The gateway is shutting down.");
 }

@@ -11,7 +11,7 @@ import { type SessionState, type StepBuilder, SYSTEM_USER } from "./session-stat
 const NO_SETTINGS: AgentSettings = { modes: null, options: [] };
 
 /** Whether no agent is running, starting or shutting down. */
-export function isDown({ status }: SessionState): boolean {
+export function isDown({ status }: Pick<SessionState, "status">): boolean {
   return status === "inactive" || status === "error";
 }
 

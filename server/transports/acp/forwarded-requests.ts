@@ -8,7 +8,7 @@ import type { Membership } from "../../core/request/membership.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { AcpClient } from "./acp-client.ts";
 import { ClientRequestError } from "./client-requests.ts";
-import { choiceAnswer, choiceRequest, elicitation, elicitationAnswer, permissionAnswer } from "./mapping/requests.ts";
+import { choiceRequest, elicitation, elicitationAnswer, permissionAnswer } from "./mapping/requests.ts";
 
 /** A question or permission request of an agent. */
 export type UserRequest = PermissionRequested | QuestionRequested;
@@ -121,7 +121,7 @@ export class ForwardedRequests {
     client.update(session.record.id, { sessionUpdate: "tool_call", toolCallId, title, kind: "other", status: "pending" });
     const response = await this.#request<RequestPermissionResponse>("session/request_permission", params, withdrawn);
     client.update(session.record.id, { sessionUpdate: "tool_call_update", toolCallId, status: "completed" });
-    return response === null ? null : choiceAnswer(response, request);
+    return response === null ? null : permissionAnswer(response, request);
   }
 
   /** Sends a request to the client. Returns null if it fails or the response is invalid. */

@@ -35,6 +35,7 @@ import type { HistoryService } from "../../sessions/history/history-service.ts";
 import type { Broadcaster, Subscriber } from "../../sessions/log/broadcaster.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
+import { isDown } from "../../sessions/state/agent-steps.ts";
 import type { AcpCaller } from "./acp-connection.ts";
 import { AcpSession, type OpenOptions, type OpenResult } from "./acp-session.ts";
 import { isAbsoluteFolder } from "./mapping/client-folder.ts";
@@ -221,7 +222,7 @@ export class SessionMethods {
         await session.scope.admit(director);
         session.mcpServers = mcpServers;
       }
-      if (isDown(session)) caller.client.countSessionCall();
+      if (isDown(session.record)) caller.client.countSessionCall();
       if (!session.isHeld && !session.slot.hasWaitingTurn) await session.agent.activate();
     } catch (error) {
       this.#logOf(caller, session).warn({ error }, "failed to start the agent of an opened session");
@@ -263,11 +264,6 @@ export class SessionMethods {
   #logOf({ client: { clientId } }: AcpCaller, session: SessionRuntime): Logger {
     return this.#options.logger.child({ clientId, sessionId: session.record.id });
   }
-}
-
-/** Whether the agent has to be started. */
-function isDown({ record: { status } }: SessionRuntime): boolean {
-  return status === "inactive" || status === "error";
 }
 
 /** Returns the update with the agent's commands to send when a client opens a session. Null if there are none. */

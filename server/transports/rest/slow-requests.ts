@@ -2,7 +2,7 @@ import { serializeProblemDetails, serializeRequestProgress } from "../../../gene
 import { untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
 import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts";
 import type { Logger } from "../../core/observability/logger.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
+import { GatewayError, shuttingDown } from "../../core/request/gateway-error.ts";
 import { currentProgress, Progress } from "../../core/request/progress.ts";
 import { toGatewayError } from "../../core/request/report-error.ts";
 import { OwnedElsewhereError } from "../../core/util/gateways.ts";
@@ -99,7 +99,7 @@ export class SlowRequests {
 
   /** Stops the work that a closed connection would stop. The next gateway starts it again if the request is repeated. */
   close(): void {
-    for (const work of this.#running.values()) work.stop(new GatewayError("SHUTTING_DOWN", "The gateway is shutting down."));
+    for (const work of this.#running.values()) work.stop(shuttingDown());
   }
 }
 

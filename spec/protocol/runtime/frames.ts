@@ -55,7 +55,8 @@ function unknownPath(fields: Readonly<Record<string, unknown>>, types: readonly 
   return present === undefined ? "" : `/${present}`;
 }
 
-function parsed(text: string): unknown {
+/** Parses JSON. Returns undefined if it is invalid. */
+export function parsed(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

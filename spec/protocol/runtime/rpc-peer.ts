@@ -1,3 +1,4 @@
+import { parsed } from "./frames.ts";
 import { type CallId, errorFrame, notificationFrame, resultFrame } from "./rpc.ts";
 import { explain, type Validator } from "./validation.ts";
 
@@ -225,12 +226,4 @@ function isObject(value: unknown): value is Record<string, unknown> {
 
 function isCallId(id: unknown): id is CallId {
   return id === null || typeof id === "string" || typeof id === "number";
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }

@@ -1,3 +1,4 @@
+import { percentDecoded } from "../../../../packages/text-files/percent-decoding.ts";
 import { ROOT } from "../page/root.ts";
 import { chooseTenant, chosenTenant } from "../page/tenant.ts";
 import { auth } from "./auth-client.ts";
@@ -10,16 +11,7 @@ export interface TenantOfPerson {
 }
 
 /** Part of the address after `#`: a token, or the path to return to. Browsers do not send it to servers. */
-export const fragment = decoded(location.hash.slice(1));
-
-function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    // A damaged link. The gateway rejects its token.
-    return text;
-  }
-}
+export const fragment = percentDecoded(location.hash.slice(1));
 
 /** Opens a page of the gateway. @param path relative to the gateway; other addresses open the first page */
 export function openPage(path: string): void {

@@ -1,9 +1,9 @@
 import type { JSX } from "preact";
-import { useId } from "preact/hooks";
 import { GatewayError, type RestClient } from "#sdk";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
+import { LinesField } from "../ui/lines-field.tsx";
 import { requested } from "../ui/requested.ts";
 
 interface DialogProps {
@@ -50,34 +50,16 @@ export function CredentialDialog({
             spellcheck={false}
           />
         )}
-        <ValueField />
+        <LinesField
+          label="Value"
+          hint="Agents receive it before their next turn."
+          name="value"
+          class="input mono secret"
+          required
+          maxLength={16384}
+        />
       </Form>
     </Dialog>
-  );
-}
-
-/** A field for a value that may have several lines, such as a private key. The characters are not shown. */
-function ValueField(): JSX.Element {
-  const id = useId();
-  return (
-    <div class="field">
-      <label for={id}>Value</label>
-      <textarea
-        id={id}
-        class="input mono secret"
-        name="value"
-        required
-        rows={2}
-        maxLength={16384}
-        autoComplete="off"
-        autoCapitalize="none"
-        spellcheck={false}
-        aria-describedby={`${id}-hint`}
-      />
-      <span id={`${id}-hint`} class="soft">
-        Agents receive it before their next turn.
-      </span>
-    </div>
   );
 }
 

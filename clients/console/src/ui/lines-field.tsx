@@ -1,16 +1,16 @@
-import type { JSX } from "preact";
+import type { JSX, TextareaHTMLAttributes } from "preact";
 import { useId } from "preact/hooks";
 
-interface LinesFieldProps {
+interface LinesFieldProps extends TextareaHTMLAttributes {
   readonly label: string;
   readonly hint: string;
   readonly name: string;
-  /** Lines that it has at first. */
+  /** The initial lines. */
   readonly lines?: readonly string[] | undefined;
 }
 
-/** A labelled field of a form, with one value in each line. */
-export function LinesField({ label, hint, name, lines }: LinesFieldProps): JSX.Element {
+/** A labelled field of a form, for several lines of text. */
+export function LinesField({ label, hint, lines, ...attributes }: LinesFieldProps): JSX.Element {
   const id = useId();
   return (
     <div class="field">
@@ -18,13 +18,13 @@ export function LinesField({ label, hint, name, lines }: LinesFieldProps): JSX.E
       <textarea
         id={id}
         class="input mono"
-        name={name}
         rows={2}
         defaultValue={lines?.join("\n")}
         autoComplete="off"
         autoCapitalize="none"
         spellcheck={false}
         aria-describedby={`${id}-hint`}
+        {...attributes}
       />
       <span id={`${id}-hint`} class="soft">
         {hint}

@@ -3,6 +3,7 @@ import type { Log } from "../../../event-log/log.ts";
 import type { LogSubscriber } from "../../../event-log/log-broadcaster.ts";
 import type { EventSource } from "../../../event-log/replay.ts";
 import { Audience } from "./audience.ts";
+import { firstMatch } from "./binary-search.ts";
 import { ANY_EVENT } from "./definitions.ts";
 import { EventFormat, parseEvent, type RoomEvent } from "./events.ts";
 import { RETENTION_MS } from "./limits.ts";
@@ -223,25 +224,13 @@ class PositionIndex {
 
   /** Returns the last event that was published up to a position. */
   seqAt(position: number): number {
-    return this.#lastSeqs[firstAbove(this.#positions, position) - 1] ?? this.#base;
+    return this.#lastSeqs[firstMatch(this.#positions, (other) => other > position) - 1] ?? this.#base;
   }
 
   /** Returns the position of an event; 0 if it is forgotten. */
   positionOf(seq: number): number {
-    return seq <= this.#base ? 0 : (this.#positions[firstAbove(this.#lastSeqs, seq - 1)] ?? 0);
+    return seq <= this.#base ? 0 : (this.#positions[firstMatch(this.#lastSeqs, (last) => last >= seq)] ?? 0);
   }
-}
-
-/** Returns the index of the first value above a limit, in ascending values. */
-function firstAbove(values: readonly number[], limit: number): number {
-  let low = 0;
-  let high = values.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((values[middle] ?? 0) > limit) high = middle;
-    else low = middle + 1;
-  }
-  return low;
 }
 
 /** Events to which their senders have given an ID, so that an event that is sent again is recognized. */

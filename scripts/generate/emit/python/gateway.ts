@@ -1,6 +1,6 @@
-import type { MessageModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
-import { SpecError } from "../../spec-error.ts";
+import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { messageDoc } from "../needed-permissions.ts";
+import { readCondition, replyOf } from "../sdk.ts";
 import { argumentsOf, declaration, gathered, methodDoc, methodHead } from "./parameters.ts";
 import { docString, INDENT, importFrom, listed, pythonLiteral, pythonModule, snakeCase } from "./source.ts";
 import { namesIn } from "./types.ts";
@@ -50,7 +50,12 @@ ${body}`,
 export function emitGatewayCalls(protocol: ProtocolModel): string {
   const reads = protocol.messages.flatMap((message) => {
     const condition = readCondition(message);
-    return condition === null ? [] : [`${pythonLiteral(message.type)}: ${condition}`];
+    if (condition === null) return [];
+    const literal =
+      condition === true
+        ? "None"
+        : `(${pythonLiteral(condition.property)}, frozenset({${condition.values.map(pythonLiteral).join(", ")}}))`;
+    return [`${pythonLiteral(message.type)}: ${literal}`];
   });
   const literals = (types: readonly string[]) => listed("Literal[", types.map(pythonLiteral), "]");
   const durable = protocol.events.filter((event) => event.durable);
@@ -73,28 +78,4 @@ export function emitGatewayCalls(protocol: ProtocolModel): string {
     `READS: Mapping[str, tuple[str, frozenset[str]] | None] = ${listed("{", reads, "}")}
 ${docString("Messages without side effects, which can be sent again if their reply was lost. If that depends on a member of the\nmessage, lists its name and the values for which it holds.")}`,
   );
-}
-
-function replyOf(protocol: ProtocolModel, message: MessageModel): string {
-  const event = protocol.events.find(({ type }) => type === message.reply);
-  if (event === undefined) throw new SpecError(message.model, `The reply ${message.reply} of ${message.type} is not an event.`);
-  return event.model;
-}
-
-/**
- * Returns the Python literal for the condition under which a message has no side effects: always, or for some values of a member.
- * Returns null if it always has some.
- */
-function readCondition(message: MessageModel): string | null {
-  const { permission, permissionWhen, beforeAuthentication, announces } = message;
-  if (beforeAuthentication) return null;
-  if (permissionWhen) {
-    const values = Object.entries(permissionWhen.byValue).flatMap(([value, name]) => (isRead(name) ? [pythonLiteral(value)] : []));
-    return `(${pythonLiteral(permissionWhen.property)}, frozenset({${values.join(", ")}}))`;
-  }
-  return announces.length === 0 && (permission === null || isRead(permission)) ? "None" : null;
-}
-
-function isRead(permission: string): boolean {
-  return permission.endsWith(":read");
 }

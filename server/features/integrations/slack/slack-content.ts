@@ -1,4 +1,4 @@
-import { isRecord } from "../../../core/util/objects.ts";
+import { isRecord, objectsIn } from "../../../core/util/objects.ts";
 import { excerpt } from "../../../core/util/text.ts";
 import type { IncomingFile } from "../conversations/channel.ts";
 import { linkText, markupText } from "./slack-markup.ts";
@@ -50,14 +50,14 @@ export function messageContent(message: SlackText, botId: string): SlackContent 
   const text = markupText(message.text, botId);
   // The rich text of a person is the same as their text. The text of a program may be only a summary for notifications.
   const isRepeated = ({ type }: Fields) => type === "rich_text" && text !== "" && !isByProgram(message);
-  const blocks = records(message.blocks).filter((block) => !isRepeated(block));
+  const blocks = objectsIn(message.blocks).filter((block) => !isRepeated(block));
   const attached = excerpt(attachmentsText(message.attachments, botId, 0), ATTACHED_TEXT);
   return { text: joined([merged(text, blockText(blocks, botId, 0)), attached], "\n\n"), files: filesOf({ ...message }, 0) };
 }
 
 function attachmentsText(attachments: unknown, botId: string, depth: number): string {
   if (depth > DEPTH) return "";
-  const quotations = records(attachments).map((attachment) => {
+  const quotations = objectsIn(attachments).map((attachment) => {
     const text = attachmentText(attachment, botId, depth);
     return text === "" ? "" : `${headingOf(attachment)}:\n> ${text.replaceAll("\n", "\n> ")}`;
   });
@@ -71,13 +71,13 @@ function headingOf({ is_share: isShared, is_msg_unfurl: isLinked, from_url: url 
 
 function attachmentText(attachment: Fields, botId: string, depth: number): string {
   const field = (name: string) => markupText(attachment[name], botId);
-  const originals = records(attachment["message_blocks"]).flatMap(({ message }) => records([message]));
-  const original = originals.flatMap(({ blocks }) => records(blocks)).filter(({ type }) => type !== "rich_text" || field("text") === "");
+  const originals = objectsIn(attachment["message_blocks"]).flatMap(({ message }) => objectsIn([message]));
+  const original = originals.flatMap(({ blocks }) => objectsIn(blocks)).filter(({ type }) => type !== "rich_text" || field("text") === "");
   const content = joined([
     field("pretext"),
     linkText(field("title"), stringOf(attachment["title_link"])),
     merged(field("text"), blockText(original, botId, 0)),
-    ...records(attachment["fields"]).map(({ title, value }) =>
+    ...objectsIn(attachment["fields"]).map(({ title, value }) =>
       joined([markupText(title, botId), markupText(stringOf(value), botId)], ": "),
     ),
     blockText(attachment["blocks"], botId, 0),
@@ -119,7 +119,7 @@ function blockText(block: unknown, botId: string, depth: number): string {
     case "rich_text_list":
       return joined(children.map((item) => `- ${inner(item)}`));
     case "table":
-      return joined((Array.isArray(rows) ? rows : []).map((row: unknown) => records(row).map(inner).join(" | ")));
+      return joined((Array.isArray(rows) ? rows : []).map((row: unknown) => objectsIn(row).map(inner).join(" | ")));
     default:
       return linkText(joined(PARTS.map((name) => inner(block[name]))), stringOf(url));
   }
@@ -127,13 +127,13 @@ function blockText(block: unknown, botId: string, depth: number): string {
 
 /** In channels that are shared with other companies, Slack names only the ID of a file. A deleted file has no address either. */
 function filesOf({ files, attachments }: Fields, depth: number): IncomingFile[] {
-  const own = records(files).map(({ id, name, title, mimetype: mimeType, url_private: url }) => ({
+  const own = objectsIn(files).map(({ id, name, title, mimetype: mimeType, url_private: url }) => ({
     name: stringOf(name) || stringOf(title) || "file",
     mimeType: stringOf(mimeType) || "application/octet-stream",
     url: stringOf(url),
     ...(typeof id === "string" && typeof url !== "string" ? { id } : {}),
   }));
-  return depth > DEPTH ? own : [...own, ...records(attachments).flatMap((attachment) => filesOf(attachment, depth + 1))];
+  return depth > DEPTH ? own : [...own, ...objectsIn(attachments).flatMap((attachment) => filesOf(attachment, depth + 1))];
 }
 
 /** Reads a file as `files.info` returns it. Pure. */
@@ -149,10 +149,6 @@ function merged(summary: string, details: string): string {
 
 function joined(texts: readonly string[], separator = "\n"): string {
   return texts.filter((text) => text !== "").join(separator);
-}
-
-function records(value: unknown): Fields[] {
-  return Array.isArray(value) ? value.filter(isRecord) : [];
 }
 
 function stringOf(value: unknown): string {

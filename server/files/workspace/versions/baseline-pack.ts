@@ -5,6 +5,7 @@ import { dirname, join } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { replaceFile } from "../../../core/util/durable-files.ts";
+import { sha256 } from "../../../core/util/files.ts";
 import { nullIfMissing } from "../workspace-path.ts";
 import { type OpenVersion, type Version, WHOLE_BYTES } from "./version-blobs.ts";
 
@@ -147,8 +148,4 @@ async function append(pack: FileHandle, end: number, content: OpenVersion, hasSp
     if (isStored) await pack.appendFile(chunk);
   }
   return { size, hash: hash.digest("hex"), offset: isStored ? end : null };
-}
-
-function sha256(bytes: Buffer): string {
-  return createHash("sha256").update(bytes).digest("hex");
 }

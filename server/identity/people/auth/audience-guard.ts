@@ -5,6 +5,7 @@ import { ALONE, type Gateways } from "../../../core/util/gateways.ts";
 import { isRecord } from "../../../core/util/objects.ts";
 import type { Queue } from "../../../core/util/queues.ts";
 import { ON_DISK, type SmallFiles } from "../../../core/util/small-files.ts";
+import { withoutSlash } from "../../../core/util/text.ts";
 import { authFailed } from "./token-claims.ts";
 
 export interface AudienceGuardOptions extends Pick<ModuleContext, "logger"> {
@@ -50,7 +51,7 @@ export class AudienceGuard {
     this.#options = options;
     this.#queue = (options.gateways ?? ALONE).queue("audiences");
     this.#remembered = remembered;
-    this.#expected = options.configured ?? remembered[issuerKey(options.issuer)] ?? null;
+    this.#expected = options.configured ?? remembered[withoutSlash(options.issuer)] ?? null;
   }
 
   /** Reads the stored audiences and logs the accepted ones. The next admission replaces a damaged file. */
@@ -111,7 +112,7 @@ export class AudienceGuard {
     const { issuer, gateways } = this.#options;
     if (gateways?.isCluster) {
       this.#remembered = await readOrNone(this.#options);
-      this.#expected = this.#remembered[issuerKey(issuer)] ?? null;
+      this.#expected = this.#remembered[withoutSlash(issuer)] ?? null;
     }
     this.check(audiences);
     const entered = await enter();
@@ -123,7 +124,7 @@ export class AudienceGuard {
     const own = audiences.filter((one) => !COMMON.test(one));
     const expected = own.length > 0 ? own : audiences;
     this.#expected = expected;
-    this.#remembered = { ...this.#remembered, [issuerKey(this.#options.issuer)]: expected };
+    this.#remembered = { ...this.#remembered, [withoutSlash(this.#options.issuer)]: expected };
     this.#isSaved = false;
     this.#announce();
     await this.#save();
@@ -163,12 +164,7 @@ function readOrNone({ file, files, logger }: AudienceGuardOptions): Promise<Reme
   });
 }
 
-/** Removes a trailing slash: providers write their issuer with or without one. */
-function issuerKey(issuer: string): string {
-  return issuer.replace(/(?<!\/)\/+$/, "");
-}
-
-/** Stored audiences by issuer. */
+/** Stored audiences by issuer, without a trailing slash: providers write their issuer with or without one. */
 type RememberedAudiences = Readonly<Record<string, readonly string[]>>;
 
 /** Returns the path of the file in a data folder. */

@@ -2,6 +2,7 @@ import { createLocalJWKSet, type JSONWebKeySet } from "jose";
 import { outgoingFetch } from "../../../../packages/network/fetch.ts";
 import { OperatorProxyError } from "../../../../packages/network/operator-proxy.ts";
 import { parsedJson } from "../../../core/util/json.ts";
+import { withoutSlash } from "../../../core/util/text.ts";
 
 /** Public keys that verify tokens. */
 export type KeySet = ReturnType<typeof createLocalJWKSet>;
@@ -155,8 +156,4 @@ export function displayUrl(address: string): string {
   if (!URL.canParse(address)) return JSON.stringify(address.slice(0, 100));
   const { protocol, host, pathname } = new URL(address);
   return `${protocol}//${host}${pathname}`;
-}
-
-function withoutSlash(url: string): string {
-  return url.replace(/(?<!\/)\/+$/, "");
 }

@@ -4,6 +4,7 @@ import { PATHS } from "../../../../generated/gateway/paths.ts";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import type { Attachment } from "../../../../generated/gateway/types.ts";
 import { codePoints, explain } from "../../../../generated/runtime/validation.ts";
+import { percentDecoded } from "../../../../packages/text-files/percent-decoding.ts";
 import { defaultFileName, FILES_ONLY } from "../../../agents/runtime/store-attachment.ts";
 import { type GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { fenced } from "../../../core/util/escaping.ts";
@@ -191,12 +192,7 @@ class AttachmentNames {
 /** Returns the last segment of a path or URI, decoded, without query and fragment. */
 function lastUriSegment(uri: string): string {
   const parts = uri.replace(/[?#].*$/s, "").split(/[\\/]/);
-  const last = parts.findLast((part) => part !== "") ?? "";
-  try {
-    return decodeURIComponent(last);
-  } catch {
-    return last;
-  }
+  return percentDecoded(parts.findLast((part) => part !== "") ?? "");
 }
 
 /** Removes folders, leading dots and control characters. Returns an empty text if no letter or digit is left. */

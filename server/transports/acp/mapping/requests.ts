@@ -37,9 +37,12 @@ export function permissionRequest(event: PermissionRequested, toolCall: KnownToo
 }
 
 /** Converts the client's response. Returns null if no option was selected; the request then stays open for other clients. */
-export function permissionAnswer({ outcome }: RequestPermissionResponse, event: PermissionRequested): RequestAnswer | null {
+export function permissionAnswer(
+  { outcome }: RequestPermissionResponse,
+  event: PermissionRequested | QuestionRequested,
+): RequestAnswer | null {
   if (outcome.outcome !== "selected" || !("optionId" in outcome)) return null;
-  const chosen = event.options.find(({ optionId }) => optionId === outcome.optionId);
+  const chosen = event.options?.find(({ optionId }) => optionId === outcome.optionId);
   return chosen === undefined ? null : { optionId: chosen.optionId, dismissed: false };
 }
 
@@ -101,11 +104,4 @@ export function choiceRequest({
     options: options.map(({ optionId, name }) => ({ optionId, name, kind: "allow_once" })),
     _meta: { ...meta },
   };
-}
-
-/** Converts the client's response. Returns null if no option was selected. */
-export function choiceAnswer({ outcome }: RequestPermissionResponse, { options = [] }: QuestionRequested): RequestAnswer | null {
-  if (outcome.outcome !== "selected" || !("optionId" in outcome)) return null;
-  const chosen = options.find(({ optionId }) => optionId === outcome.optionId);
-  return chosen === undefined ? null : { optionId: chosen.optionId, dismissed: false };
 }

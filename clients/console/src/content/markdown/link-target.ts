@@ -1,3 +1,5 @@
+import { percentDecoded } from "../../../../../packages/text-files/percent-decoding.ts";
+
 /** Destination of a link or an image in Markdown. */
 export type LinkTarget =
   | { readonly kind: "web"; readonly url: string }
@@ -28,14 +30,14 @@ export function linkTarget(address: string, base: LinkBase): LinkTarget | null {
   if (WEB.test(address)) return { kind: "web", url: address };
   if (address.startsWith("//")) return { kind: "web", url: `https:${address}` };
   if (WITHOUT_SCHEME.test(address)) return { kind: "web", url: `${/^www/i.test(address) ? "https" : "http"}://${address}` };
-  if (address.startsWith("#")) return { kind: "heading", slug: slugOf(decoded(address.slice(1))) };
+  if (address.startsWith("#")) return { kind: "heading", slug: slugOf(percentDecoded(address.slice(1))) };
   const [suffix = "", afterColon, afterHash] = LINE.exec(address) ?? [];
   const [scheme = ""] = LOCAL_SCHEME.exec(address) ?? [];
   // A `#` before a slash belongs to a folder's name, such as `C#`.
   const name = address.slice(scheme.length, address.length - suffix.length).replace(/[?#][^/]*$/, "");
   if (scheme === "" && (/^[a-z][a-z\d+.-]+:/i.test(name) || /^(?:tel|sms|javascript|data)$/i.test(name))) return null;
   const isRooted = /^sandbox/i.test(scheme) || (scheme === "" && base.path !== undefined);
-  const path = name === "" ? null : workspacePath(slashed(decoded(name)), base, isRooted);
+  const path = name === "" ? null : workspacePath(slashed(percentDecoded(name)), base, isRooted);
   if (path === null) return null;
   const line = Number(afterColon ?? afterHash ?? 0);
   return line > 0 ? { kind: "file", path, line } : { kind: "file", path };
@@ -75,13 +77,4 @@ function slashed(path: string): string {
   return /^\/?[a-z]:[\\/]/i.test(path)
     ? path.replaceAll("\\", "/").replace(/^\/?(.)/, (_, drive: string) => `/${drive.toLowerCase()}`)
     : path;
-}
-
-function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    // The percent sign is part of the name.
-    return text;
-  }
 }
