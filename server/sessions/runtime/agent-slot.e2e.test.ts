@@ -54,6 +54,13 @@ test("a turn waits until it is stopped or deleted, or nothing has moved for an h
   expect(await client.turnEnd(turnId)).toMatchObject({ retryable: true, message: expect.stringContaining("MAX_RUNNING_AGENTS") });
 });
 
+test("turns that agents wait for run beyond the limit, and their agents then exit", async () => {
+  const { gateway, client } = await startWithOneSlot();
+  const { event } = await begin(client, `${`delegate ${gateway.url} acme~ada `.repeat(2)}say hi`, "turn_complete");
+  expect(event).toMatchObject({ finalText: "hi" });
+  await expect.poll(() => gauges(gateway)).toEqual([1, 0, 1]);
+});
+
 test("a check waits too, and an agent without an answer gives way", async () => {
   const { gateway, clock, client } = await startWithOneSlot();
   const asking = await begin(client, "permission", "permission_requested");

@@ -59,6 +59,14 @@ export class AgentSlot implements Claimant {
     return this.#options.loop.state.active?.turn.userId ?? this.#options.record.createdBy;
   }
 
+  get turnId(): string | undefined {
+    return this.#options.loop.state.active?.turn.turnId;
+  }
+
+  get calledTurns(): readonly string[] | undefined {
+    return this.#options.loop.state.active?.calledTurns;
+  }
+
   get kind(): Claimant["kind"] {
     const { attemptOf, metadata } = this.#options.record;
     return attemptOf !== null || "automation" in metadata ? "background" : "person";

@@ -82,7 +82,7 @@ export type Input =
   | { readonly kind: "update"; readonly event: TurnEventBody }
   /** The sandbox has exceeded a limit while the agent had no prompt. */
   | { readonly kind: "limit_exceeded"; readonly event: Extract<AgentEvent, { type: "sandbox.limit_exceeded" }> }
-  /** Notices of a sandbox that no turn had received when its agent ended. */
+  /** Notices for the running turn, or else for the next one. */
   | { readonly kind: "held"; readonly events: readonly AgentEvent[] }
   /** The agent reported its settings. */
   | ({ readonly kind: "settings" } & SettingsReport)
@@ -330,11 +330,22 @@ function update(builder: StepBuilder, event: TurnEventBody): void {
   const work = trackWork(active.work, event);
   if (work !== active.work) builder.setActive({ work });
   if (event.type === "tool_call") builder.setActive({ hasCalledTool: true });
+  if (event.type === "tool_result") noteCalledTurns(builder, JSON.stringify([event.output, event.content]));
   if (event.type === "agent.retrying") builder.setActive({ retry: retryIn(event) });
   if (event.type === "usage.updated") {
     const { type, turnId, context, creditsReserved, creditsSpent, ...usage } = event;
     builder.setActive({ usage });
   }
+}
+
+/** Number of `calledTurns` that a turn keeps. */
+const MAX_CALLED_TURNS = 100;
+
+/** Finds the turns in a tool's result. A request to the API does not show which agent has sent it, but the response appears here. */
+function noteCalledTurns(builder: StepBuilder, result: string): void {
+  const found = Array.from(result.matchAll(/turnId\W{1,12}([\da-f-]{36})/g), ([, id = ""]) => id);
+  if (found.length === 0) return;
+  builder.setActive({ calledTurns: [...new Set([...found, ...(builder.state.active?.calledTurns ?? [])])].slice(0, MAX_CALLED_TURNS) });
 }
 
 function steer(builder: StepBuilder, content: string, userId: string): void {

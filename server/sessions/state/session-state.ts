@@ -54,6 +54,8 @@ export interface ActiveTurn extends TurnText, TurnActions {
   readonly guidance?: TurnGuidance;
   /** Whether the agent has called a tool since this gateway has the turn. */
   readonly hasCalledTool?: boolean;
+  /** Latest IDs of turns in the results of the agent's tools. The agent has probably started these turns, and waits for them. */
+  readonly calledTurns?: readonly string[];
   readonly work: OpenWork;
   readonly usage: TurnUsage;
 }
@@ -127,7 +129,7 @@ export interface SessionState {
   readonly awaited: string | null;
   /** The prompt whose work is awaited, or was at the start of the running turn; otherwise null. */
   readonly origin: WorkOrigin | null;
-  /** Notices of the sandbox of an agent that has exited, which wait for the next turn. */
+  /** Notices that wait for the next turn, such as those of the sandbox of an agent that has exited. */
   readonly heldEvents: readonly AgentEvent[];
 }
 

@@ -89,6 +89,17 @@ const DEEDS: Readonly<Record<string, (scene: Scene) => Promise<PromptResponse>>>
     await update({ sessionUpdate: "agent_thought_chunk", content: { type: "text", text: rest } });
     return END;
   },
+  /** Runs a turn in a new session of a gateway, and repeats its answer. Takes the gateway's URL, a token and the prompt. */
+  async delegate({ rest, update, say }) {
+    const [url, token, ...words] = rest.split(" ");
+    const headers = { authorization: `Bearer ${token}`, "content-type": "application/json", "idempotency-key": crypto.randomUUID() };
+    const request = { method: "POST", body: JSON.stringify({ agentType: "test", text: words.join(" ") }) };
+    const started = await fetch(`${url}/api/v1/turns`, { ...request, headers: { ...headers, prefer: "wait=1" } });
+    await update({ sessionUpdate: "tool_call", toolCallId: "call", title: "Call", status: "completed", rawOutput: await started.text() });
+    const ended = await fetch(`${url}/api/v1/turns`, { ...request, headers });
+    await say(((await ended.json()) as { text: string }).text);
+    return END;
+  },
   /** Sends the given updates. */
   async updates({ rest, update }) {
     for (const item of JSON.parse(rest) as SessionUpdate[]) await update(item);

@@ -1,6 +1,7 @@
+import { setImmediate as nextPlan } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { Metrics } from "../../../core/observability/metrics.ts";
-import { AgentLimit, defaultAgentLimit, NO_SLOT } from "./agent-limit.ts";
+import { AgentLimit, type Claimant, defaultAgentLimit, NO_SLOT } from "./agent-limit.ts";
 import { type Claim, planSlots } from "./slot-plan.ts";
 
 const GIB = 2 ** 30;
@@ -58,4 +59,29 @@ test("tenants take turns in the slot that an untaken agent leaves, and an aborte
   };
   await Promise.all([..."aaabbc"].map(use));
   expect(order).toBe("abcaba");
+});
+
+test("each of two levels of calls has one spare slot, for turns of the caller's tenant", async () => {
+  const limit = new AgentLimit({ config: { maxRunningAgents: 1 }, metrics: new Metrics(), now: Date.now, hosts: { untakenAgents: 0 } });
+  const started: string[] = [];
+  const request = async (turnId: string, fields: Partial<Claimant> = {}) => {
+    const claimant: Claimant = { ...ADA, kind: "person", use: "working", since: 0, turnId, start: () => started.push(turnId), ...fields };
+    limit.request(claimant);
+    await nextPlan();
+    return claimant;
+  };
+  const caller = await request("caller", { calledTurns: ["foreign", "child", "sibling"] });
+  await request("unrelated");
+  await request("foreign", { tenantId: "other" });
+  const child = await request("child", { calledTurns: ["grandchild"] });
+  await request("sibling");
+  await request("grandchild", { calledTurns: ["too deep"] });
+  await request("too deep");
+  expect(started.splice(0)).toEqual(["caller", "child", "grandchild"]);
+  for (const claimant of [child, caller]) {
+    limit.release(claimant);
+    await nextPlan();
+  }
+  expect(started).toEqual(["sibling", "foreign"]);
+  limit.close();
 });

@@ -10,8 +10,10 @@ const GATEWAY_BYTES = 1024 * 2 ** 20;
 const AGENT_BYTES = 512 * 2 ** 20;
 /** Interval of plans while agents wait, in ms. Some states change by time alone. */
 const PLAN_MS = 1000;
-/** Time for which an agent waits while no other one gets a slot, in ms. It ends deadlocks of agents that wait for other sessions. */
+/** Time for which an agent waits while no other one gets a slot, in ms. It ends the deadlocks that spare slots do not prevent. */
 const MAX_STALL_MS = 3_600_000;
+/** Number of slots beyond the limit for turns that other agents wait for: one for each level of a chain of calls. */
+const SPARE_SLOTS = 2;
 
 /** Failure of an agent that has got no slot. */
 export const NO_SLOT = {
@@ -22,6 +24,10 @@ export const NO_SLOT = {
 
 /** A claim, and the actions that the limit takes on it. */
 export interface Claimant extends Claim {
+  /** ID of the turn for which the agent is needed. */
+  readonly turnId?: string | undefined;
+  /** See `ActiveTurn.calledTurns`. */
+  readonly calledTurns?: readonly string[] | undefined;
   start(): void;
   /** Called at each plan in which no slot is in sight. */
   blocked?(): void;
@@ -68,6 +74,8 @@ export class AgentLimit {
   readonly #limit: number;
   readonly #running = new Set<Claimant>();
   readonly #waiting = new Set<Claimant>();
+  /** Running agents that have a spare slot, with its level from 1. Plans do not count them. */
+  readonly #spares = new Map<Claimant, number>();
   /** See `Slots.served`. */
   readonly #served = new Set<string>();
   #lastStartAt = 0;
@@ -107,6 +115,7 @@ export class AgentLimit {
 
   /** Frees the slot of an agent, or its place in the queue. */
   release(claimant: Claimant): void {
+    this.#spares.delete(claimant);
     if (this.#running.delete(claimant) || this.#waiting.delete(claimant)) this.changed();
   }
 
@@ -145,9 +154,11 @@ export class AgentLimit {
     if (this.#isClosed) return;
     const now = this.#options.now();
     const { untakenAgents } = this.#options.hosts;
-    const slots = { running: [...this.#running], waiting: [...this.#waiting], served: [...this.#served] };
+    const running = [...this.#running.difference(this.#spares)];
+    const slots = { running, waiting: [...this.#waiting], served: [...this.#served] };
     const { start, stop, blocked } = planSlots({ ...slots, limit: this.#limit - untakenAgents });
-    for (const claimant of start) {
+    const called = this.#assignSpares(blocked);
+    for (const claimant of [...start, ...called]) {
       this.#waiting.delete(claimant);
       this.#running.add(claimant);
       this.#served.delete(claimant.tenantId);
@@ -157,13 +168,26 @@ export class AgentLimit {
     }
     // Untaken agents may turn out to need no slot.
     if (untakenAgents === 0) for (const claimant of stop) claimant.stop?.();
-    const overShare = tenantsOverShare([...this.#running], blocked);
-    for (const claimant of this.#running) claimant.setYielding?.(overShare.has(claimant.tenantId));
-    for (const claimant of blocked) {
+    for (const claimant of this.#spares.keys()) if (claimant.use === "idle" || claimant.use === "unanswered") claimant.stop?.();
+    const stillBlocked = blocked.filter((claimant) => !called.includes(claimant));
+    const overShare = tenantsOverShare([...this.#running], stillBlocked);
+    for (const claimant of this.#running) claimant.setYielding?.(overShare.has(claimant.tenantId) || this.#spares.has(claimant));
+    for (const claimant of stillBlocked) {
       if (now - Math.max(claimant.since, this.#lastStartAt) < MAX_STALL_MS) claimant.blocked?.();
       else claimant.expire?.();
     }
     if (this.#waiting.size === 0) this.#served.clear();
-    else this.#timer = setTimeout(() => this.changed(), PLAN_MS).unref();
+    if (this.#waiting.size + this.#spares.size > 0) this.#timer = setTimeout(() => this.changed(), PLAN_MS).unref();
+  }
+
+  /** Assigns the free spare slots, and returns their claimants. Without them, callers could hold all slots that their turns need. */
+  #assignSpares(blocked: readonly Claimant[]): Claimant[] {
+    for (const caller of this.#running) {
+      const level = (this.#spares.get(caller) ?? 0) + 1;
+      if (level > SPARE_SLOTS || [...this.#spares.values()].includes(level)) continue;
+      const called = blocked.find(({ tenantId, turnId = "" }) => tenantId === caller.tenantId && caller.calledTurns?.includes(turnId));
+      if (called !== undefined) this.#spares.set(called, level);
+    }
+    return blocked.filter((claimant) => this.#spares.has(claimant));
   }
 }
