@@ -242,6 +242,11 @@ export function incompleteForks(storage: Reader, tenantId: string): Promise<{ id
   return query(storage, tenantId, "SELECT id FROM sessions WHERE is_copying = 1");
 }
 
+/** Reads the IDs of the sessions that work in place. */
+export function readInPlaceIds(storage: Reader, tenantId: string): Promise<{ id: string }[]> {
+  return query(storage, tenantId, "SELECT id FROM sessions WHERE in_place_folder IS NOT NULL");
+}
+
 /** Lists all sessions but forks that are being copied, by ID. @param id lists only this one */
 export function completeSessions(storage: Reader, tenantId: string, id?: string): Promise<Pick<SessionRecord, "id" | "status">[]> {
   return id === undefined

@@ -14,7 +14,7 @@ import { listEntry, sessionEntries } from "./archive/archive-format.ts";
 import type { ArchiveImport, ImportRequest, SessionBatch } from "./archive/archive-import.ts";
 import { type ArchiveThreadOptions, needsHelper, type ThreadCall, withArchiveThread } from "./archive/archive-thread.ts";
 import { ImportedItems } from "./imported-items.ts";
-import { LoggedSessions } from "./logged-sessions.ts";
+import { inPlaceLogs, LoggedSessions } from "./logged-sessions.ts";
 import { FIRST_PARTS, PARTS } from "./parts/all-parts.ts";
 import { type ArchivePart, type ImportContext, isInCatalogue, readList } from "./parts/archive-part.ts";
 import { suggestions } from "./parts/people.ts";
@@ -46,6 +46,7 @@ export async function runImport(input: ImportInput, run: TransferRun): Promise<S
   const request = {
     ...{ tenantId, userId: by.userId, keepsAuthors, agentType, now: now(), name: file.name, folders: staging.folders },
     ...{ copyKey: copyExisting ? job.id : null, added: [...items.earlier("sessions")] },
+    inPlaceLogs: await inPlaceLogs(run.storage, tenantId),
     keepsModes: keepsAuthors || (await mayChooseModes(run, by.userId)),
     visibility: input.visibility ?? (await run.defaultVisibility(tenantId)),
     isPrivate: input.visibility === "private",

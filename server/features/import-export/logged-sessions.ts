@@ -1,12 +1,16 @@
 import type { SessionSource } from "../../../generated/gateway/types.ts";
+import { copiesOf, readStoredSession } from "../../agents/acp/session/agent-memory.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import { knownAgentOf } from "../../agents/known-agents.ts";
+import type { Storage } from "../../core/storage/storage.ts";
 import { isGitReference } from "../../repositories/clones/source-finder.ts";
 import { orElse } from "../../repositories/failures.ts";
 import type { RepositoryFields } from "../../repositories/remotes/repository-store.ts";
+import { MemoryFile } from "../../sessions/agent/agent-files.ts";
 import { takesPersonalCredentials } from "../../sessions/credential-scope.ts";
 import { sessionBranch } from "../../sessions/git/session-branch.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
+import { readInPlaceIds } from "../../sessions/session-store.ts";
 import { recordIn } from "./archive/conversations/conversation.ts";
 import type { Checkout, LogOrigin, ReadSession } from "./archive/session-source.ts";
 import { NOT_CLONED } from "./imported-checkpoints.ts";
@@ -96,6 +100,16 @@ export class LoggedSessions {
     if (!this.#warnings.has(message)) this.#context.tally.warn({ entry }, message);
     this.#warnings.add(message);
   }
+}
+
+/** Returns the IDs of the agents' logs of sessions that work in place. Their folder does not distinguish them from the user's own logs. */
+export async function inPlaceLogs(storage: Storage, tenantId: string): Promise<string[]> {
+  const logs: string[] = [];
+  for (const { id } of await readInPlaceIds(storage, tenantId)) {
+    const stored = await readStoredSession(new MemoryFile(storage.layout, id));
+    if (stored !== null) logs.push(stored.acpSessionId, ...copiesOf(stored).ids);
+  }
+  return logs;
 }
 
 /**

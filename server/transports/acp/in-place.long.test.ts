@@ -1,11 +1,14 @@
 import { execFileSync } from "node:child_process";
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { methods } from "@agentclientprotocol/sdk";
 import { expect, onTestFinished, test, vi } from "vitest";
 import type { Session } from "../../../generated/gateway/types.ts";
 import { testAgentEntry } from "../../agents/acp/testing/start-test-agent.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
+import { assistant, claudeLog, user } from "../../features/import-export/testing/agent-logs.ts";
+import { TransferClient } from "../../features/import-export/testing/transfer-client.ts";
 import { formOf, skillText, uploadSkill } from "../../features/skills/testing/skill-uploads.ts";
 import { createRepository, shellAgents } from "../../test/fixtures/git-repository.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
@@ -120,4 +123,18 @@ test("a file that the editor formats and saves is not written again, but one tha
     await run(`request ${JSON.stringify({ method: "fs/write_text_file", params: { path: join(project, name), content: "text\n" } })}`);
   }
   expect(sh(project, "cat README.md notes.md")).toBe("TEXT\ntext\n");
+});
+
+test("an import skips the agent's log of a session, but not the user's own log from the same folder", async () => {
+  const project = await createRepository();
+  const gateway = await startTestGateway({ catalogue: shellAgents() });
+  const { sessionId, run } = await openProject(await OfficialClient.connect(gateway.url), project);
+  await run("true");
+  const { acpSessionId } = JSON.parse(readFileSync(new Layout(gateway.dataDir).agentMemory(sessionId), "utf8"));
+  const imported = async (id: string) => {
+    const log = claudeLog([user("Go"), assistant("Yes")], { sessionId: id, cwd: project });
+    return (await new TransferClient(gateway).import(log)).report?.sessionIds;
+  };
+  expect(await imported(acpSessionId)).toEqual([]);
+  expect(await imported("own")).toHaveLength(1);
 });

@@ -17,6 +17,8 @@ export interface SessionIdsOptions extends Pick<ThreadContext, "layout" | "usedI
   readonly copyKey: string | null;
   /** Sessions that earlier attempts of the import have added. */
   readonly added: readonly string[];
+  /** IDs of the logs that agents keep for the tenant's sessions that work in place. */
+  readonly inPlaceLogs: readonly string[];
 }
 
 /**
@@ -59,10 +61,12 @@ export class SessionIds {
     return found.exists && copyKey !== null && !this.#added.has(found.id) ? this.#firstOf(null, [copyKey, key]) : found;
   }
 
-  /** Whether a log is skipped because its agent has worked in a folder of one of the tenant's sessions. */
-  async skipsLogOf(folder: string): Promise<boolean> {
+  /** Whether a log is skipped because its agent has worked for one of the tenant's sessions. */
+  async skipsLog(id: string, folder: string): Promise<boolean> {
+    if (this.#options.copyKey !== null) return false;
+    if (this.#options.inPlaceLogs.includes(id)) return true;
     const ids = folder.match(/(?<=\/)[\da-f-]{36}(?=\/|$)/g);
-    return ids !== null && this.#options.copyKey === null && (await this.#usedInTenant(ids)).some(({ present }) => present === 1);
+    return ids !== null && (await this.#usedInTenant(ids)).some(({ present }) => present === 1);
   }
 
   /** Records that the import adds a session. The registry lists it only later. */

@@ -92,7 +92,7 @@ export class LogImport {
       checkout: { folder, branch, remote },
     } = await this.#folder.read(file, omitted.omit.bind(omitted));
     const checkout = { folder: shown(folder), branch: shown(branch), remote: shown(remote) };
-    if (await this.#context.ids.skipsLogOf(checkout.folder)) {
+    if (await this.#context.ids.skipsLog(id, checkout.folder)) {
       this.#context.tally.omit("logs from the workspaces of existing sessions");
       return null;
     }
