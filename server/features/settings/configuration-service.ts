@@ -138,11 +138,11 @@ export class ConfigurationService implements ConfigMethods<ConfigCaller> {
     this.#register.restrict(sessionNamespace(tenantId, sessionId), readers);
   }
 
-  /** Gives a fork the entries of its original if the store is available. Never rejects. */
-  async copySession(tenantId: string, sessionId: string, forkId: string): Promise<void> {
+  /** Gives a fork the entries of its original. Returns false if that fails, because sessions work without the store. */
+  async copySession(tenantId: string, sessionId: string, forkId: string): Promise<boolean> {
     const { store, logger } = this.#options;
     try {
-      if (!(await store.mayHaveEntries())) return;
+      if (!(await store.mayHaveEntries())) return true;
       const tenant = await store.tenant(tenantId);
       let cursor: string | null = null;
       do {
@@ -152,8 +152,10 @@ export class ConfigurationService implements ConfigMethods<ConfigCaller> {
         }
         cursor = page.nextCursor;
       } while (cursor !== null);
+      return true;
     } catch (error) {
       logger.warn({ tenantId, sessionId, error }, "copying the configuration of a session failed");
+      return false;
     }
   }
 

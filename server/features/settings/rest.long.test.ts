@@ -1,8 +1,9 @@
 import { mkdtemp } from "node:fs/promises";
 import { join } from "node:path";
-import { beforeAll, expect, inject, test } from "vitest";
+import { beforeAll, expect, inject, onTestFinished, test, vi } from "vitest";
 import { openTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
 import { sessionNamespace } from "./namespaces.ts";
+import { TenantConfiguration } from "./tenant-configuration.ts";
 import { useSharedStore } from "./testing/shared-store.ts";
 import { testCaller, testConfiguration } from "./testing/test-configuration.ts";
 
@@ -42,6 +43,19 @@ test("a fork starts with a copy of the values of its session", async () => {
   expect((await tenant.contents(sessionNamespace(store.tenantId, fork.id))).entries).toMatchObject([
     { key: "ticket", value: 4711, expiresAt },
   ]);
+});
+
+test.each([0, 1])("the first turn of a fork has a warning for each of %d failed copies of values", async (failures) => {
+  const client = await gateway.connect(tokenOf("ada"));
+  const sessionId = await client.createSession("echo");
+  const list = vi.spyOn(TenantConfiguration.prototype, "list");
+  onTestFinished(() => list.mockRestore());
+  if (failures > 0) list.mockRejectedValue(new Error("unreachable"));
+  const { body: fork } = await ask("POST", `/sessions/${sessionId}/fork`, {});
+  await client.join(fork.id);
+  await client.runTurn(fork.id, "Hello");
+  const notices = client.eventsOf(fork.id).filter(({ type }) => type === "agent.notice");
+  expect(notices).toMatchObject(Array(failures).fill({ severity: "warning", title: expect.stringContaining("could not be copied") }));
 });
 
 test("preferences and settings are the very entries that config/* has, both ways", async () => {

@@ -81,6 +81,16 @@ test("what is saved during a repeated run stays, and what an editor writes meanw
   expect(sh("cat .env keys/key .git/diminuendo-replaced/.env")).toBe("saved\nsaved\neditor\n");
 });
 
+test("a file still counts as edited after a repeated run, and no other one does", async () => {
+  const { sh, files, run, removed } = await setUp();
+  expect(await files.edited()).toEqual([]);
+  // The clock of a file system advances in steps of up to 10 ms.
+  sh("sleep 0.02; echo mine > .env");
+  await removed();
+  await run();
+  expect(await files.edited()).toEqual([".env"]);
+});
+
 test("a file whose folder a repeated run has replaced is set aside", async () => {
   const { sh, files, removed } = await setUp();
   const run = (command: string) =>

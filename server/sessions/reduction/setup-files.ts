@@ -11,12 +11,16 @@ import { readSetup } from "./setup-record.ts";
 
 /** Content of `Layout.setupFiles`. */
 interface Written {
-  /** Path of the workspace at the last run. */
-  readonly workspace: string;
+  /** Path of the workspace at the last run. Absent in a fork before its first one. */
+  readonly workspace?: string;
   /** Ignored folders that the command has created, each with the time at which it ended; 0 if others may have written there. */
   readonly folders: readonly (readonly [path: string, builtAt: number])[];
   /** Files outside of these that it has written. */
   readonly files: readonly string[];
+  /** Time at which the last run ended. */
+  readonly endedAt?: number;
+  /** Files of the command that somebody had changed before the last run, also in the original of a fork. */
+  readonly edited?: readonly string[];
   /** Set if it has to run again. */
   readonly isDue?: boolean;
   /** Folders that a repeated run has created, until one succeeds. The next run may complete them. */
@@ -50,7 +54,7 @@ export class SetupFiles {
   /** Whether the command has run, but its folders were removed or the workspace has moved. */
   async isDue(): Promise<boolean> {
     const written = await this.#read();
-    if (written !== null) return written.isDue === true || written.workspace !== this.#workspace;
+    if (written !== null) return written.isDue === true || (written.workspace ?? this.#workspace) !== this.#workspace;
     for (const folder of [".venv", "venv"]) {
       const script = await readInside(this.#workspace, `${folder}/bin/activate`, MAX_SCRIPT_BYTES).catch(nullIfOutside);
       if (script?.includes(this.#sessionId) && !script.includes(this.#workspace)) return true;
@@ -62,9 +66,9 @@ export class SetupFiles {
    * Runs the command. After a repeated run, everything that it had written and that still existed is as before, such as an edited `.env`.
    *
    * @param isAlone whether nobody else can have written to the workspace meanwhile
-   * @param edited files that the session has changed, such as those of a fork. Any other run leaves these as they are
+   * @param reported files that the session has changed, such as those of a fork. Any other run leaves these as they are
    */
-  async during<Result>(command: () => Promise<Result>, isAlone: () => boolean, edited: readonly string[] = []): Promise<Result> {
+  async during<Result>(command: () => Promise<Result>, isAlone: () => boolean, reported: readonly string[] = []): Promise<Result> {
     const workspace = this.#workspace;
     const [isDue, stored] = [await this.isDue(), await this.#read()];
     const none = async () => (isDue ? { ...(await this.#guess(0)), workspace: "" } : { workspace, folders: [], files: [] });
@@ -79,9 +83,12 @@ export class SetupFiles {
     }
     const kept: string[] = [];
     for (const path of isDue ? [...written.files, ...own] : []) if ((await statWorkspaceEntry(workspace, path)) !== null) kept.push(path);
-    for (const path of isDue ? [] : edited) if ((await statWorkspaceEntry(workspace, path).catch(nullIfOutside))?.isFile()) kept.push(path);
+    const edited = await this.edited();
+    for (const path of isDue ? [] : new Set([...reported, ...edited])) {
+      if ((await statWorkspaceEntry(workspace, path).catch(nullIfOutside))?.isFile()) kept.push(path);
+    }
     const others = (await listWorkspace(workspace)).folders.filter((path) => !own.includes(path));
-    const running = { ...written, workspace, isDue, run: { startedAt: await this.#clock(), others, kept } };
+    const running = { ...written, workspace, isDue, edited, run: { startedAt: await this.#clock(), others, kept } };
     try {
       await keeping.run(workspace, async () => {
         await this.#write(running);
@@ -91,6 +98,23 @@ export class SetupFiles {
     } finally {
       await keeping.run(workspace, () => this.#finish(running, isAlone() && (isDue || own.length === 0)));
     }
+  }
+
+  /** Returns the files of the command that were changed afterwards. No event reports the edits in a terminal or an editor. */
+  async edited(): Promise<string[]> {
+    const { files = [], edited = [], endedAt, run } = (await this.#read()) ?? {};
+    if (endedAt === undefined || run !== undefined) return [...edited];
+    const all = new Set(edited);
+    for (const path of files) {
+      const facts = await statWorkspaceEntry(this.#workspace, path).catch(nullIfOutside).catch(nullIfUnreadable);
+      if (facts?.isFile() && facts.mtimeMs > endedAt) all.add(path);
+    }
+    return [...all];
+  }
+
+  /** Protects the `edited` files of a fork's original from the first run in the fork. */
+  async inherit(edited: readonly string[]): Promise<void> {
+    if (edited.length > 0) await this.#write({ folders: [], files: [], edited });
   }
 
   /** Saves a user's file so that it outlasts a repeated run which has begun. */
@@ -179,6 +203,7 @@ export class SetupFiles {
       ...written,
       folders: [...folders],
       unfinished,
+      endedAt,
       files: [...new Set([...written.files, ...found.files])],
       run: undefined,
     };

@@ -291,6 +291,11 @@ export class SessionRuntime {
     return this.#loop.state.commands;
   }
 
+  /** Shows a warning in the running turn, or else in the next one if the session stays loaded. */
+  warn(title: string): void {
+    this.#loop.dispatch({ kind: "held", events: [...this.state.heldEvents, { type: "agent.notice", severity: "warning", title }] });
+  }
+
   /** Whether this gateway only writes the log, until the session has a worker. */
   get isHeld(): boolean {
     return this.#services.placement.heldFor(this.record.id) !== undefined;

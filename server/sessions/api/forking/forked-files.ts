@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { FileMode } from "../../../../generated/gateway/types.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { isSameMode, modeOf } from "../../../files/workspace/file-mode.ts";
@@ -10,8 +11,10 @@ import { removeFile } from "../../../files/workspace/versions/staged-restore.ts"
 import { hashContent, openVersion } from "../../../files/workspace/versions/version-blobs.ts";
 import { restorePermissions, writeVersion } from "../../../files/workspace/versions/write-version.ts";
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
-import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
+import { nullIfMissing, nullIfOutside, readInside } from "../../../files/workspace/workspace-path.ts";
 import { versionBlobs } from "../../git/checkpoint-files.ts";
+import { nullIfUnreadable } from "../../reduction/rebuildable.ts";
+import { SetupFiles } from "../../reduction/setup-files.ts";
 import { type SessionRecord, workspaceOf } from "../../session-record.ts";
 import type { ForkedLog } from "./forked-log.ts";
 
@@ -82,6 +85,23 @@ export class ForkedFiles {
         if (content !== undefined) await writeVersion(workspace, path, content, mode).catch(nullIfMissing);
       }
     });
+  }
+
+  /**
+   * Keeps the edits of files that the set-up command writes, such as `.env`.
+   *
+   * @param isPresent whether the fork begins at the present state, whose ignored files may have no version yet
+   */
+  async keepSetupEdits(isPresent: boolean): Promise<void> {
+    const layout = this.#layout;
+    const edited = await new SetupFiles(layout, this.#original.id).edited();
+    for (const path of isPresent ? edited : []) {
+      const mode = await this.#presentMode(path).catch(nullIfOutside).catch(nullIfUnreadable);
+      if (!mode) continue;
+      const content = await readInside(layout.workspace(this.#original.id), path, LIMITS.fileBytes).catch(nullIfUnreadable);
+      if (content !== null) await writeVersion(layout.workspace(this.#forkId), path, content, mode).catch(nullIfMissing);
+    }
+    await new SetupFiles(layout, this.#forkId).inherit(edited);
   }
 
   /**

@@ -77,3 +77,14 @@ test("a fork at an event without a checkpoint does not revert newer commits of t
   await original.shell("echo later > later.txt");
   expect(await (await fork({ seq })).shell("git status --porcelain; git log --format=%s")).toBe(" M a.txt\nFirst commit");
 });
+
+test("the set-up of a fork keeps the files that the agent or an editor has changed since the original's set-up", async () => {
+  const { gateway, repositoryId, joined, fork } = await startClone({ ".gitignore": ".env*\n" });
+  const setupCommand = "pwd | tee .env .env.local .env.path";
+  await gateway.request("PATCH", `/api/v1/repositories/${repositoryId}`, { body: { setupCommand } });
+  const original = await joined("sessions", { agentType: "shell", source: { repositoryId } });
+  await original.shell("echo agent > .env");
+  await writeFile(join(new Layout(gateway.dataDir).workspace(original.id), ".env.local"), "editor\n");
+  const { id, shell } = await fork({}, original.id);
+  expect((await shell("cat .env .env.local .env.path")).split("\n")).toEqual(["agent", "editor", expect.stringContaining(id)]);
+});

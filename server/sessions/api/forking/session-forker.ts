@@ -54,7 +54,7 @@ export interface SessionForkerOptions
   defaultVisibility: SessionsServiceOptions["defaultVisibility"];
   attemptAccess: Pick<AttemptAccess, "exclusively">;
   git: SessionGit;
-  configuration: { copySession(tenantId: string, sessionId: string, forkId: string): Promise<void> };
+  configuration: { copySession(tenantId: string, sessionId: string, forkId: string): Promise<boolean> };
   repositories: Pick<SessionsServiceOptions["repositories"], "findSource" | "branchNaming" | "keepUncommitted" | "whenCloned">;
 }
 
@@ -183,7 +183,9 @@ export class SessionForker {
       },
       keep,
     );
-    if (!filesOnly) await this.#options.configuration.copySession(tenantId, source.record.id, fork.record.id);
+    if (!filesOnly && !(await this.#options.configuration.copySession(tenantId, source.record.id, fork.record.id))) {
+      fork.warn("The configuration of the original session could not be copied. If it has values, set them in this fork, or fork again.");
+    }
     return this.#options.sessions.announceCreation(call, fork);
   }
 
@@ -279,6 +281,7 @@ export class SessionForker {
     const left = await this.#restoreCheckpoint(tenantId, source, record, copied, files);
     await files.copyVersions();
     await files.write(left ?? files.paths);
+    await files.keepSetupEdits(present !== null);
     await files.keepPrivate(await this.#formerPermissions(source, untilSeq));
     // Another agent reads the conversation from the log.
     if (isSameAgent) {
