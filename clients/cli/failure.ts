@@ -7,7 +7,7 @@ import { LoginEndedError } from "./gateway/logins.ts";
 import { proxyFailure } from "./gateway/proxy.ts";
 import { harmless } from "./style.ts";
 
-/** The gateway cannot be reached. The message says what to do. */
+/** The gateway cannot be reached. The message explains what to do. */
 export class UnreachableError extends Error {
   override readonly name = "UnreachableError";
 }
@@ -18,7 +18,7 @@ interface Gateway {
 }
 
 const TOKEN_CODES: readonly string[] = ["AUTH_FAILED", "AUTH_TIMEOUT"];
-/** By error code, the paths of details that are no problems of a field: the files of a delivery, and the output of a hook. */
+/** By error code, the paths of details that are not problems of a field: the files of a delivery, and the output of a hook. */
 const LISTS: Readonly<Record<string, readonly string[]>> = {
   CONFLICT: ["/body/how", "/body/commit"],
   INVALID_STATE: ["/body/how", "/body"],
@@ -80,7 +80,7 @@ export function failureOf(error: unknown, gateway: Gateway): { message: string; 
   return { message: isDown ? `${message} The gateway may be restarting. Try again.` : message, exitCode: EXIT.failed };
 }
 
-/** Returns the error for a gateway that does not answer. @param url URL of the gateway; a password in it is not shown */
+/** Returns the error for a gateway that does not respond. @param url URL of the gateway; a password in it is not shown */
 export function unreachable(url: string, error: unknown): UnreachableError {
   const { protocol, host, pathname } = new URL(url);
   const advice =

@@ -92,7 +92,7 @@ func WithTimeout(timeout time.Duration) Option {
 	return func(c *Client) { c.timeout = timeout }
 }
 
-// WithPatience sets how long work that has begun waits for a gateway that has gone away: [TurnsService.Run],
+// WithPatience sets how long work that has begun waits for a gateway that is unreachable: [TurnsService.Run],
 // a slow request, and the answers of [Client.Allow] and its siblings. The default is 2 minutes.
 func WithPatience(patience time.Duration) Option {
 	return func(c *Client) { c.patience = patience }

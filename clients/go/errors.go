@@ -94,7 +94,7 @@ func HasCode(err error, code ErrorCode) bool {
 	return errors.As(err, &rejection) && rejection.Code == code
 }
 
-// errorOf reads the error from a response that is no success.
+// errorOf reads the error from a response that is not a success.
 func errorOf(response *http.Response) error {
 	if hasType(response, "application/problem+json") {
 		body, err := io.ReadAll(response.Body)

@@ -59,7 +59,7 @@ type request struct {
 	onProgress     func(RequestProgress)
 	// mayHaveArrived is true once an attempt may have taken effect.
 	mayHaveArrived bool
-	// isPatient is true for work that has begun, which waits for a gateway that has gone away.
+	// isPatient is true for work that has begun, which waits for a gateway that is unreachable.
 	isPatient bool
 }
 

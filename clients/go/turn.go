@@ -76,7 +76,7 @@ func endsTurn(event DurableEvent) bool {
 	return false
 }
 
-// Allow allows a permission request once. Only the first answer to a request counts, and a later one is no error:
+// Allow allows a permission request once. Only the first answer to a request counts, and a later one is not an error:
 // [ApprovalResolved] reports the outcome. [SessionsService.Answer] chooses any other option.
 func (c *Client) Allow(ctx context.Context, request *PermissionRequested) error {
 	for _, option := range request.Options {

@@ -51,7 +51,7 @@ func (c *Client) completeJob(ctx context.Context, r *request, result any) error 
 	_ = Unmarshal(r.content, &job)
 	waits := r.header.Get("Prefer") == ""
 	if waits {
-		// The first response comes at once, so that the session is known if the gateway goes away.
+		// The first response comes at once, so that the session is known if the gateway becomes unreachable.
 		r.header.Set("Prefer", "wait=0")
 	}
 	a, err := c.read(ctx, r)

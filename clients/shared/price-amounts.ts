@@ -6,7 +6,7 @@ export const PRICE_AMOUNTS = ["inputTokens", "outputTokens", "cachedInputTokens"
 /** Name of one of these amounts. */
 export type PriceAmount = (typeof PRICE_AMOUNTS)[number];
 
-/** Returns an entered amount of credits, which may be empty. Pure. @throws Error that names the field, if it is no amount */
+/** Returns an entered amount of credits, which may be empty. Pure. @throws Error that names the field, if it is not an amount */
 export function enteredAmount(field: string, text = ""): string {
   const amount = text.trim();
   if (/^(\d{1,9}(\.\d{1,6})?)?$/.test(amount)) return amount;

@@ -72,7 +72,7 @@ export function readableTitle(title: string, diffs: readonly DiffBlock[], worksp
     .replace(/^mcp__(.+?)__/, "$1: ");
 }
 
-/** Returns the fields of a value; none if it is no object. Pure. */
+/** Returns the fields of a value; none if it is not an object. Pure. */
 export function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
   return typeof value === "object" && value !== null && !Array.isArray(value) ? (value as Record<string, unknown>) : {};
 }

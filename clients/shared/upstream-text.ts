@@ -1,7 +1,7 @@
 import type { UpstreamBranch } from "#sdk";
 import { counted } from "./counted.ts";
 
-/** Says where a task with `preferUpstream` starts. Empty if the folder lacks nothing. Pure. */
+/** Describes where a task with `preferUpstream` starts. Empty if the folder lacks nothing. Pure. */
 export function upstreamText({ remote, branch, ahead, behind, message }: UpstreamBranch): string {
   const [name, commits] = [`${remote}/${branch}`, counted(behind, "commit")];
   const start =

@@ -11,7 +11,7 @@ const START = String.raw`(?<![\p{L}\p{N}_.@+~/\\})-])(?:file://)?`;
 const FOLDERS = String.raw`(?:/(?:Application\\? Support|[\p{L}\p{N}_.@+~-]+)){0,40}?`;
 /** End of a word in a command. */
 const END = String.raw`(?=$|[\s'"\x60;&|)])`;
-/** Commands in which a relative path would mean something else: they change the folder, create a link, or write a text. */
+/** Commands in which a relative path would mean something else: they change the folder, create a symlink, or write a text. */
 const NEEDS_WHOLE_PATHS = /\b(?:cd|pushd|popd|chdir|ssh|docker|podman|ln)[\s;&|]|\s(?:-C|--(?:cwd|prefix|dir|directory)\b)|<</;
 
 function rootPattern({ sessionId, cwd = "" }: Workspace): string {

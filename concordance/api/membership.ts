@@ -15,7 +15,7 @@ import type { LeaderForwarder } from "./leader-forwarder.ts";
 import type { LeaderLink } from "./leader-link.ts";
 import { invalidRequest } from "./validation-errors.ts";
 
-/** A member that was heard within this time is running, in ms. */
+/** A member counts as running for this time after its last message, in ms. */
 const RUNNING_MS = 3_000;
 
 /** Cluster status and membership changes, for both REST and `/stream`. */

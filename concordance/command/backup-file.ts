@@ -7,7 +7,7 @@ export interface BackupSummary {
   readonly records: number;
 }
 
-/** Verifies a complete backup. @throws Error that says exactly what is wrong */
+/** Verifies a complete backup. @throws Error that explains exactly what is wrong */
 export function verifyBackup(file: string): BackupSummary {
   const { reader, close } = openReadOnly(file);
   try {

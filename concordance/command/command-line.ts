@@ -18,7 +18,7 @@ export interface CommandSyntax {
   readonly isOnline: boolean;
 }
 
-/** The command line is not valid. The message says why. */
+/** The command line is not valid. The message explains why. */
 export class UsageError extends Error {
   override readonly name = "UsageError";
 }

@@ -5,7 +5,7 @@ import type { CommandLine, CommandSyntax } from "./command-line.ts";
 /** Exit codes of commands. Those from 64 on follow sysexits.h. */
 export const EXIT = {
   DONE: 0,
-  /** The cluster rejected the request, or a file cannot be used. The message says why. */
+  /** The cluster rejected the request, or a file cannot be used. The message explains why. */
   REJECTED: 1,
   /** The entry does not exist or has another version than requested. */
   MISMATCH: 2,

@@ -94,7 +94,7 @@ export function firstSequence(bytes: Buffer): number | null {
   return sequenceAt(bytes, 0);
 }
 
-/** Whether there is the beginning of a frame with this number, which may be incomplete. */
+/** Whether there is the start of a frame with this number, which may be incomplete. */
 export function beginsFrame(bytes: Buffer, at: number, sequence: number): boolean {
   return sequenceAt(bytes, at) === sequence;
 }

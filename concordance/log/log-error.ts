@@ -8,7 +8,7 @@ import { diskProblem } from "../disk/data-folder.ts";
  */
 export type LogErrorCode = "in_use" | "missing" | "damaged" | "format";
 
-/** The log cannot be opened. The message says what is wrong, where, and what to do. Nothing was changed. */
+/** The log cannot be opened. The message explains what is wrong, where, and what to do. Nothing was changed. */
 export class LogError extends Error {
   readonly code: LogErrorCode;
 

@@ -17,7 +17,7 @@ export interface LogOptions {
   /** Called when this write and all earlier ones are durable, also after a crash or power cut. */
   readonly onPersisted: (id: number) => void;
   /**
-   * Called at most once, when the log can no longer be written. The message says why. No write is reported as persisted
+   * Called at most once, when the log can no longer be written. The message explains why. No write is reported as persisted
    * afterwards. The node must stop.
    */
   readonly onFailure: (error: Error) => void;

@@ -8,7 +8,7 @@ interface PendingRequest<Answer> {
   readonly onSettled: (() => void) | undefined;
 }
 
-/** Requests that wait for an answer of the core, with a common timeout. */
+/** Requests that wait for a response of the core, with a common timeout. */
 export class PendingRequests<Answer> {
   readonly #requests = new Map<RequestId, PendingRequest<Answer>>();
   readonly #timeoutMs: number;

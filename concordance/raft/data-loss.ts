@@ -39,7 +39,7 @@ function record(raft: RaftState, id: string, term: number, index: number): void 
  */
 function isReliable(raft: RaftState, message: Message, id: NodeId): boolean {
   if (id !== raft.id) return isVoter(raft.memberships.current, id);
-  // This node rejects a pre-vote while it hears a leader, so that it can wait for the leader's report.
+  // This node rejects a pre-vote while it is in contact with a leader, so that it can wait for the leader's report.
   return message.kind !== "vote_request" || !message.pre || !hearsLeader(raft);
 }
 

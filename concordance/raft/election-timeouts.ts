@@ -24,7 +24,7 @@ export function lengthenTimeouts(raft: RaftState): void {
   if (adaptsTimeouts(raft)) raft.electionBackoff = { factor: Math.min(2 * timeoutFactor(raft), MAX_FACTOR), since: raft.now };
 }
 
-/** Called when this node gives up a leader, possibly itself, because it has not heard enough from others. */
+/** Called when this node gives up a leader, possibly itself, because too few messages have arrived from others. */
 export function suspectLeader(raft: RaftState, leader: NodeId): void {
   raft.suspected = { leader, term: raft.term, since: raft.now };
 }
@@ -42,7 +42,7 @@ function timeoutFactor({ electionBackoff: { factor, since }, now }: RaftState): 
   return Math.max(1, factor / 2 ** Math.floor((now - since) / CALM_MS));
 }
 
-/** Whether this node hears a leader, so that no election is needed (dissertation, section 4.2.3). */
+/** Whether this node is in contact with a leader, so that no election is needed (dissertation, section 4.2.3). */
 export function hearsLeader(raft: RaftState): boolean {
   if (raft.role === "leader") return true;
   return raft.leader !== null && raft.now - raft.leaderHeardAt < electionTimeouts(raft).min;

@@ -8,7 +8,7 @@ import { hasKeptEntries, isLogUpToDate } from "./rules.ts";
 import { send, sendWhenDurable } from "./send.ts";
 import type { RaftState } from "./state.ts";
 
-/** Called when no leader was heard within the election timeout. */
+/** Called when no leader has sent a message within the election timeout. */
 export function onElectionTimeout(raft: RaftState): void {
   if (raft.leader !== null) suspectLeader(raft, raft.leader);
   // Votes may have been late, for example because disks are slow.

@@ -18,7 +18,7 @@ export interface VoteRequest extends Envelope {
   readonly pre: boolean;
   readonly lastIndex: number;
   readonly lastTerm: number;
-  /** The current leader asked the candidate to take over. Voters then ignore that they still hear a leader. */
+  /** The current leader asked the candidate to take over. Voters then ignore that they are still in contact with a leader. */
   readonly transfer: boolean;
 }
 
@@ -45,7 +45,7 @@ export interface AppendResponse extends Envelope {
   readonly kind: "append_response";
   /** The follower's durable log matches the leader's up to this index. Null if the append was rejected. */
   readonly match: number | null;
-  /** The rejected `prevIndex`. The hint says where the logs may still match. */
+  /** The rejected `prevIndex`. The hint indicates where the logs may still match. */
   readonly rejected: number;
   readonly hintIndex: number;
   readonly hintTerm: number;

@@ -1,6 +1,6 @@
 /** Configuration of a node. All nodes of a cluster should use the same values. */
 export interface RaftOptions {
-  /** A follower starts an election after hearing nothing for a random time between these two. */
+  /** A follower starts an election after receiving nothing for a random time between these two. */
   readonly electionTimeoutMinMs: number;
   readonly electionTimeoutMaxMs: number;
   readonly heartbeatIntervalMs: number;

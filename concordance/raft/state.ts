@@ -119,7 +119,7 @@ export interface RaftState {
   /** Time of the leader's last message. */
   leaderHeardAt: number;
   electionBackoff: ElectionBackoff;
-  /** The last leader that this node has given up, until it hears from it. */
+  /** The last leader that this node has given up, until a message from it arrives. */
   suspected: { readonly leader: NodeId; readonly term: number; readonly since: number } | null;
   armedTimer: number | null;
 

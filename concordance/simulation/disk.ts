@@ -22,7 +22,7 @@ export type Write =
 
 /**
  * A simulated disk. Writes take time and are done in order. Writes that wait together complete together. A crash keeps a random
- * part of the unreported writes, and possibly the beginning of the next one.
+ * part of the unreported writes, and possibly the first part of the next one.
  */
 export class Disk {
   hardState: HardState = { term: 0, vote: null };
@@ -169,7 +169,7 @@ export class Disk {
     }
   }
 
-  /** Applies the beginning of a write, or nothing. A snapshot is applied completely or not at all. */
+  /** Applies the first part of a write, or nothing. A snapshot is applied completely or not at all. */
   #tear(write: Write): void {
     if (write.kind !== "persist" || write.snapshot !== null || this.#random.chance(0.4)) return;
     if (write.hardState !== null) this.hardState = write.hardState;

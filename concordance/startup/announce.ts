@@ -28,7 +28,7 @@ const RETRY_MS = 250;
 /** Interval of the checks whether a leader is known, in ms, and the number of failed ones after which the node registers again. */
 const CHECK_MS = 2_500;
 const SILENT_CHECKS = 2;
-/** Number of attempts to hear from a leader before other members are asked. They know whether this node was removed. */
+/** Number of attempts to reach a leader before other members are asked. They know whether this node was removed. */
 const PATIENT_ATTEMPTS = 8;
 
 /**

@@ -34,7 +34,7 @@ export interface OpenNodeOptions extends SeedOptions {
   readonly onFailure: (error: Error) => void;
 }
 
-/** The node cannot start with these settings. The message says what to do. */
+/** The node cannot start with these settings. The message explains what to do. */
 export class StartupError extends Error {
   override readonly name = "StartupError";
 }

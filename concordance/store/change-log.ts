@@ -18,7 +18,7 @@ export interface ChangesQuery {
   readonly valueLength?: number;
 }
 
-/** Changes in order. The page is complete up to `revision`; `more` says whether later changes exist. */
+/** Changes in order. The page is complete up to `revision`; `more` indicates whether later changes exist. */
 export interface ChangesPage {
   readonly changes: readonly Change[];
   readonly revision: number;

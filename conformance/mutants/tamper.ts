@@ -70,7 +70,7 @@ export function withoutField(answer: PassedAnswer, name: string): PassedAnswer {
   return { ...answer, body: JSON.parse(JSON.stringify(answer.body, (key, value) => (key === name ? undefined : value))) };
 }
 
-/** Changes the bodies of successful answers to some requests. */
+/** Changes the bodies of successful responses to some requests. */
 export function changedBodies(concerns: (request: PassedRequest) => boolean, change: (body: JsonObject) => JsonObject) {
   return () => ({
     answer: (request: PassedRequest, answer: PassedAnswer): PassedAnswer =>

@@ -47,7 +47,7 @@ async function members(protocol: ProtocolModel, server: Server): Promise<unknown
   return answer;
 }
 
-/** Reads a path. A busy server may be unable to for a moment, which is no change of what it holds. */
+/** Reads a path. A busy server may be unable to for a moment, which is not a change of what it holds. */
 async function get(server: Server, path: string) {
   for (let attempt = 1; ; attempt++) {
     const response = await call({ url: server.url + path, method: "GET", headers: bearer(server) });

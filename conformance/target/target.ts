@@ -31,7 +31,7 @@ export interface ServerRequirements {
   nodes?: number;
   /** Minimum election timeout of that cluster, in ms. */
   electionMs?: number;
-  /** Requires a tenant of its own, although no message that passes its context shows that: it fills the tenant, or calls it directly. */
+  /** Requires its own tenant, although no message that passes its context shows that: it fills the tenant, or calls it directly. */
   ownTenant?: boolean;
   /** Expects the role or the permissions of an owner. */
   fullOwner?: boolean;

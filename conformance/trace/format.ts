@@ -17,7 +17,7 @@ export interface TraceHeader {
   limits?: string[];
   /** Requires its own server with this environment. */
   env?: Record<string, string>;
-  /** Kills or stops the server, and therefore requires one of its own. */
+  /** Kills or stops the server, and therefore requires a dedicated one. */
   restarts?: boolean;
   /** Requires its own Concordance cluster with this number of nodes. By default, traces share one. */
   nodes?: number;

@@ -18,12 +18,12 @@ export interface HttpCall {
 /** Timeout for a complete response. */
 const TIMEOUT_MS = 40_000;
 
-/** Sends a request and reads the whole response. Does not follow redirects. @throws Error if the server does not answer */
+/** Sends a request and reads the whole response. Does not follow redirects. @throws Error if the server does not respond */
 export function call(what: HttpCall): Promise<HttpResponse> {
   return inTime(async (signal) => wholeAnswer(await begin(what, signal)));
 }
 
-/** Opens a stream of server-sent events. Resolves with the response if it is not one. @throws Error if the server does not answer */
+/** Opens a stream of server-sent events. Resolves with the response if it is not one. @throws Error if the server does not respond */
 export function openEventStream(what: HttpCall): Promise<EventStreamPeer | HttpResponse> {
   return inTime(async (signal) => {
     const response = await begin({ ...what, headers: { accept: "text/event-stream", ...what.headers } }, signal);

@@ -63,7 +63,7 @@ class Batch {
   /** Events by log. They already have sequence numbers, so they are kept until they can be committed. */
   readonly events = new Map<AppendingLog, SectionDraft>();
   recorded: RecordedDraft[] = [];
-  /** Sections committed with the events, such as answers to the requests that have caused them. */
+  /** Sections committed with the events, such as responses to the requests that have caused them. */
   readonly attached: SectionDraft[] = [];
 
   get isEmpty(): boolean {

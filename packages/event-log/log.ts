@@ -13,7 +13,7 @@ export class Log {
   #lastSeq: number;
   #committedSeq: number;
   #isClosed = false;
-  /** Commit of the last section that is no event. */
+  /** Commit of the last section that is not an event. */
   #recording: Promise<void> | undefined;
   #waiting: { seq: number; resolve: () => void; reject?: (error: StorageError) => void }[] = [];
 
@@ -112,7 +112,7 @@ export class Log {
   }
 
   /**
-   * Commits a section that is no event.
+   * Commits a section that is not an event.
    *
    * @param hasEvents whether the events that are appended before the next `await` follow from it. It is then never rejected, and resolves
    * one event-loop tick before they are published

@@ -4,7 +4,7 @@ export type StorageFailure =
   | "full"
   /** The disk is full. The request was accepted, and takes effect when there is space. */
   | "delayed"
-  /** PostgreSQL does not answer, or the gateway has left its cluster. A change may have taken effect. */
+  /** PostgreSQL does not respond, or the gateway has left its cluster. A change may have taken effect. */
   | "away"
   /** A database or the write-ahead log is corrupt. */
   | "corrupt"

@@ -69,7 +69,7 @@ export function streamingFetch(open: OpenRequest): StreamingFetch {
   };
 }
 
-/** Sends a request, and returns the beginning of its response. @param isLong whether the body is sent while it is read */
+/** Sends a request, and returns the first part of its response. @param isLong whether the body is sent while it is read */
 export async function sendRequest(open: OpenRequest, request: Request, signal: AbortSignal, isLong = false): Promise<IncomingMessage> {
   const body = isLong && request.body !== null ? request.body : Buffer.from(await request.arrayBuffer());
   // Some servers reject requests without a user agent.

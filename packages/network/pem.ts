@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 
 const BLOCK = /-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \1-----/g;
 
-/** Returns the certificates of a PEM file. @throws Error that says what the file has instead */
+/** Returns the certificates of a PEM file. @throws Error that explains what the file has instead */
 export function certificatesIn(bytes: Buffer): string {
   const blocks = blocksIn(bytes, "CERTIFICATE");
   try {
@@ -13,7 +13,7 @@ export function certificatesIn(bytes: Buffer): string {
   }
 }
 
-/** Returns the private key of a PEM file. @throws Error that says what the file has instead */
+/** Returns the private key of a PEM file. @throws Error that explains what the file has instead */
 export function privateKeyIn(bytes: Buffer): string {
   if (/[ ,]ENCRYPTED/.test(textOf(bytes))) throw new Error("has a key with a passphrase");
   return blocksIn(bytes, "PRIVATE KEY").join("");

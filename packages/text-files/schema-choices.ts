@@ -78,7 +78,7 @@ export function choiceIndex(choices: readonly Choice[], text: string): number {
   );
 }
 
-/** Returns the fields that a typed answer fills: `2`, `1, 3`, `2: a note`, or own words. Returns null if it is no answer. Pure. */
+/** Returns the fields that a typed answer fills: `2`, `1, 3`, `2: a note`, or own words. Returns null if it is not an answer. Pure. */
 export function readChoiceAnswer(question: ChoiceQuestion, line: string): Record<string, unknown> | null {
   const { name, choices, isMultiple, ownField, ownChoice } = question;
   const picked = (text: string) => {

@@ -72,7 +72,7 @@ export class GatewayClient {
     if (index !== -1) this.#waiting.splice(index, 1)[0]?.resolve(event);
   }
 
-  /** A measurement needs every answer, so that one error ends all that waits. */
+  /** A measurement needs every response, so that one error ends all that waits. */
   #fail(reason: Error): void {
     for (const { reject } of this.#waiting.splice(0)) reject(reason);
   }

@@ -6,7 +6,7 @@ import { describeDuration, hasTimeFor, MAX_MINUTES, planRun } from "./plan.ts";
 import { printSection } from "./steps.ts";
 import { failuresOf, finish, TestRun } from "./test-run.ts";
 
-/** More failed files than this are no accident, and are not repeated. */
+/** More failed files than this indicate a real fault, and are not retried. */
 const MAX_REPEATED = 10;
 const FILES_SHOWN = 20;
 

@@ -6,7 +6,7 @@ export interface BalancerOptions {
   readonly port: number;
   /** URLs of the gateways. They count as ready until a probe fails. */
   readonly targets?: readonly string[];
-  /** Interval at which `/ready` of each gateway is probed, in ms; null for targets that are no gateways. */
+  /** Interval at which `/ready` of each gateway is probed, in ms; null for targets that are not gateways. */
   readonly probeMs?: number | null;
   /** Whether to connect from the loopback address of the client, so that gateways see it. Linux only. */
   readonly keepsAddress?: boolean;

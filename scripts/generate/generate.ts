@@ -27,7 +27,7 @@ import { withSdkSamples } from "./sdk-samples.ts";
 import { emitSocketIoTypes, socketIoDocument } from "./socket-io.ts";
 import { withTaskOrder } from "./tasks.ts";
 
-/** Files that the SDK and `@diminuendo/rooms` both need. Each is a package of its own. */
+/** Files that the SDK and `@diminuendo/rooms` both need. Each is a separate package. */
 const SHARED_WITH_ROOMS = [
   "scripts/generate/client-runtime/event-json.ts",
   "scripts/generate/client-runtime/drop-gate.ts",

@@ -77,7 +77,7 @@ export function scansOf(database: Database.Database, sql: string): Scan[] {
   const withoutParameters = sql.replace(/'[^']*'|(\?\d*|[@:$][a-z]\w*)/gi, (text, parameter) => (parameter === undefined ? text : "@p"));
   const programs: Instruction[][] = [];
   for (const instruction of database.prepare<[object], Instruction>(`EXPLAIN ${withoutParameters}`).all({ p: null })) {
-    // Triggers and actions of foreign keys follow as programs of their own.
+    // Triggers and actions of foreign keys follow as separate programs.
     if (instruction.addr === 0) programs.push([]);
     programs.at(-1)?.push(instruction);
   }

@@ -3,7 +3,7 @@
  * Source: https://github.com/oasdiff/oasdiff, checker/rules.go at commit 001f320b91e0399dd7f1a6d90f1c9a8f213a240f.
  *
  * Left out are rules about things that this comparison does not read: deprecation and sunset dates, stability levels, webhooks, and
- * extensions. The library writes types with read-only or write-only properties twice, so that they need no rules of their own.
+ * extensions. The library writes types with read-only or write-only properties twice, so that they need no separate rules.
  */
 
 /** Level of a rule. Errors and warnings break clients, information does not. */

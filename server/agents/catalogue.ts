@@ -177,7 +177,7 @@ export class AgentCatalogue {
 
   /**
    * Returns the agent type of sessions created without one: the first entry marked as `default`, those of the tenant first, else the
-   * operator's first model agent, else an agent of the tenant, else in production any agent that is no demonstration, else `coding-agent`.
+   * operator's first model agent, else an agent of the tenant, else in production any agent that is not a demo, else `coding-agent`.
    */
   defaultType(): string {
     const ofTenant = [...this.#entries].filter(([agentType]) => this.#tenantAgents.has(agentType));

@@ -1,7 +1,7 @@
 import type { AgentConfig, EnsembleAgent } from "../../generated/gateway/types.ts";
 import { isModelKey } from "./known-agents.ts";
 
-/** Variables that say where requests go. With a value of their own, members would receive the keys of the tenant or the operator. */
+/** Variables that specify where requests go. With their own value, members would receive the keys of the tenant or the operator. */
 const ADDRESS_VARIABLE_NAME = /(?:BASE_URL|API_BASE|ENDPOINT|PROXY)$/i;
 
 type Variables = Readonly<NodeJS.ProcessEnv>;

@@ -1,6 +1,6 @@
 /** Places of the set-up that a user gives to an agent beside its settings. Relative paths are in the home; a name may be `*`. */
 export interface SetupFacts {
-  /** Folders with hooks, plugins, skills and commands. A private home has links to their entries. */
+  /** Folders with hooks, plugins, skills and commands. A private home has symlinks to their entries. */
   readonly folders: readonly string[];
   /** Files that declare hooks. Absolute ones are managed settings. Later ones take precedence. */
   readonly hookFiles: readonly string[];

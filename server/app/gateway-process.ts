@@ -8,7 +8,7 @@ import { nullIfMissing } from "../files/workspace/workspace-path.ts";
 const FILE = "process";
 /** Name of that file after `diminuendo stop`. */
 const STOPPED = "stopped-process";
-/** Name of the file that says why the gateway has rejected a restart. */
+/** Name of the file that explains why the gateway has rejected a restart. */
 const REJECTION = "restart-rejected";
 /** Last sentence of `diminuendo restart` after a rejection. */
 export const KEEPS_RUNNING = "The gateway keeps running with its previous configuration.";

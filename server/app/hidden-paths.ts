@@ -12,7 +12,7 @@ const SERVICE_SETTINGS = "/etc/diminuendo/environment";
 const SECRET_PATH = /^(OTEL_EXPORTER_OTLP_(\w+_)?CLIENT_(KEY|CERTIFICATE)|PGPASSFILE|PGSSLKEY|PGSSLCERT|CREDENTIALS_DIRECTORY)$/;
 const BUCKET_SECRET_PATH = /^AWS_(SHARED_CREDENTIALS|CONFIG|WEB_IDENTITY_TOKEN|CONTAINER_AUTHORIZATION_TOKEN)_FILE$/;
 
-/** Returns the absolute paths of the gateway's data and secrets, and the targets of those that are links. Some may not exist. */
+/** Returns the absolute paths of the gateway's data and secrets, and the targets of those that are symlinks. Some may not exist. */
 export async function hiddenPaths(config: Config, { env, execArgv }: Invocation = process): Promise<string[]> {
   const { dataDir, cluster, agentsFile, roomsFile, bucket } = config;
   const folders = cluster === null ? [dataDir] : [dataDir, cluster.filesDir];

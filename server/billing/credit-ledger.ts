@@ -217,7 +217,7 @@ export class CreditLedger {
     return null;
   }
 
-  /** Returns the error that says why nothing was reserved. */
+  /** Returns the error that explains why nothing was reserved. */
   async #rejection(reservation: Reservation, limits: readonly AppliedLimit[]): Promise<GatewayError> {
     const { sessionId, least } = reservation;
     const { reserved, isCharged } = await this.#state(reservation);

@@ -186,7 +186,7 @@ export class TurnCharges {
     const account = this.#accounts.get(turnId);
     if (!account) return account === null ? Number.MAX_SAFE_INTEGER : 0;
     const { credits } = account;
-    // A further step spares the next requests this call, and lets the turn continue while the gateway is away.
+    // A further step spares the next requests this call, and lets the turn continue while the gateway is unreachable.
     for (const covered of account.isUnfunded ? [] : new Set([total + credits.step, total, least])) {
       try {
         // Only a reservation that grows is checked, and the present one may exceed the balance.

@@ -16,7 +16,7 @@ export interface UsageQuery {
   readonly reader: string;
   /** Keys of the groups to omit. */
   readonly except?: readonly string[];
-  /** Unix milliseconds. Later sessions get no group of their own, so that a listing ends while they are created. */
+  /** Unix milliseconds. Later sessions get no separate group, so that a listing ends while they are created. */
   readonly createdUntil?: number;
   readonly offset: number;
   readonly limit: number;

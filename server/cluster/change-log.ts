@@ -132,7 +132,7 @@ export class ChangeLog {
 
   /** Looks for new rows in the background. */
   poll(): void {
-    // The database reports that it is away, and the next heartbeat polls again.
+    // The database reports that it is unreachable, and the next heartbeat polls again.
     if (this.#isFollowing) this.sync().catch(() => undefined);
   }
 

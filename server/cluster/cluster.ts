@@ -44,7 +44,7 @@ export interface ClusterParts extends Pick<ModuleContext, "logger"> {
   readonly unlock: () => void;
 }
 
-/** Topic of the news that a gateway has joined. */
+/** Topic of the notification that a gateway has joined. */
 const JOINED = "joined";
 /** Kind of the claims of rooms. */
 const ROOMS = "rooms";

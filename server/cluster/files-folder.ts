@@ -70,7 +70,7 @@ export async function readStore(query: Query): Promise<{ id: string; hasBucket: 
   return { id: row?.id ?? "", hasBucket: row?.has_bucket ?? false };
 }
 
-/** The bucket does not answer, or rejects the request. */
+/** The bucket does not respond, or rejects the request. */
 class BucketUnavailableError extends StorageError {}
 
 async function checkBucketMark(query: Query, bucket: S3Store, id: string, isNew: boolean): Promise<void> {

@@ -55,7 +55,7 @@ const START_MS = 30_000;
 /**
  * Joins the cluster.
  *
- * @throws StorageError if a folder cannot be used, if a key is missing, or if PostgreSQL does not answer or rejects the gateway
+ * @throws StorageError if a folder cannot be used, if a key is missing, or if PostgreSQL does not respond or rejects the gateway
  */
 export async function openCluster({
   config,

@@ -66,7 +66,7 @@ export class SharedStorage extends Storage {
     changes.follow((entry, gateway) => this.#follow(entry, gateway === id));
   }
 
-  /** Waits for as long as PostgreSQL is away, and for ever once the gateway is gone. @throws StorageError `full` */
+  /** Waits for as long as PostgreSQL is unreachable, and for ever once the gateway is gone. @throws StorageError `full` */
   override async commit(drafts: readonly SectionDraft[]): Promise<Buffer[]> {
     const batch = encodeBatch(drafts);
     await this.logs.commit(drafts, batch);

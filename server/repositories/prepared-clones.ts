@@ -107,7 +107,7 @@ export class PreparedClones implements PreparedRepositories {
   }
 }
 
-/** Returns a text that changes with an entry and with the target of a link. That of a file without a stamp never recurs. */
+/** Returns a text that changes with an entry and with the target of a symlink. That of a file without a stamp never recurs. */
 async function stateOfFile(path: string): Promise<string> {
   const found = await Promise.all([lstat(path), stat(path)].map((stats) => stats.catch(() => null)));
   return found.map((stats) => stats && (stats.isDirectory() ? stats.ctimeMs : (stampOf(stats) ?? randomUUID()))).join();

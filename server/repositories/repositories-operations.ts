@@ -117,7 +117,7 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
       }
       const remote = remotes.of(tenantId, repository);
       if (isMoved) {
-        // The mirror stays, because sessions borrow its objects. Waiting lets the answer have the state of the new location.
+        // The mirror stays, because sessions borrow its objects. Waiting lets the response have the state of the new location.
         const stopped = mirrors.stop((other) => other.id === old.id && other.location !== location);
         await waitAtMost(Promise.allSettled([stopped, mirrors.refresh(remote)]), WAIT_MS);
       } else if (body.credential !== undefined && old.kind !== "folder") this.#mirrorInBackground(remote);

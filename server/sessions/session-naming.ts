@@ -113,7 +113,7 @@ export function promptTitle(prompt: string): string | null {
 }
 
 function plainText(line: string): string {
-  // A very long line is cut early, because only its beginning is used.
+  // A very long line is cut early, because only its first part is used.
   let text = line
     .slice(0, 100 * MAX_TITLE_LENGTH)
     .toWellFormed()

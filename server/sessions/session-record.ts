@@ -64,7 +64,7 @@ export interface SessionRecord {
   visibility: SessionVisibility;
   /** IDs of the users who are invited. */
   members: readonly string[];
-  /** Session whose comparison has created this one; null if it is no attempt. See `AttemptAccess`. */
+  /** Session whose comparison has created this one; null if it is not an attempt. See `AttemptAccess`. */
   attemptOf: string | null;
   /** Whether an attempt was restricted separately. It then gains no readers from its session. */
   hasOwnAccess: boolean;

@@ -50,7 +50,7 @@ model AgentNotice {
 
   /**
    * Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
-   * connection, and `description` says how it can be permitted. A turn has one such notice for each of at most five hosts, and one
+   * connection, and `description` explains how it can be permitted. A turn has one such notice for each of at most five hosts, and one
    * without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
    * the gateway's machine. `LEFT_OUT`: the agent works without files or commands of its repository, for lack of consent.
    */

@@ -155,7 +155,7 @@ model ArchivedCheckpoints {
   /** IDs of all checkpoints. */
   ids: GitObjectId[];
 
-  /** Checkpoint that an import restores. Absent if the workspace is no repository any more. */
+  /** Checkpoint that an import restores. Absent if the workspace is not a repository any more. */
   current?: GitObjectId;
 
   /** Commit with which the changes of the session are compared. */
@@ -167,7 +167,7 @@ model ArchivedLink {
   /** Path in the workspace. */
   path: string;
 
-  /** Content of the link. */
+  /** Content of the symlink. */
   @minLength(1)
   @maxLength(4095)
   target: string;

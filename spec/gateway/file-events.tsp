@@ -32,7 +32,7 @@ union FileMode {
 }
 
 /**
- * Version of a file that no event of its own has reported, because the file was placed in the workspace outside of a turn. Its number is
+ * Version of a file that no separate event has reported, because the file was placed in the workspace outside of a turn. Its number is
  * one less than `iteration`, or `iteration` if the file was deleted.
  */
 model FileBaseline {

@@ -2,7 +2,7 @@ namespace Diminuendo;
 
 /**
  * Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the
- * path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.
+ * path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a symlink.
  */
 @maxLength(4096)
 scalar WorkspacePath extends string;
@@ -15,7 +15,7 @@ scalar Iteration extends safeint;
 model FileEntry {
   path: WorkspacePath;
 
-  /** Type of the entry. Links are not followed. */
+  /** Type of the entry. Symlinks are not followed. */
   type: "file" | "directory" | "link";
 
   /** Size in bytes; 0 for a directory. */

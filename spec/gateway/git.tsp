@@ -330,7 +330,7 @@ model SkippedPath {
   path: WorkspacePath;
 
   /**
-   * `size`: the file exceeds `checkpointFileBytes`, or is `unreadable`. `repository`: the folder is a repository of its own, and no
+   * `size`: the file exceeds `checkpointFileBytes`, or is `unreadable`. `repository`: the folder is a separate repository, and no
    * submodule. `submodule`: the folder is a submodule with uncommitted changes, and the checkpoint has only its commit.
    */
   reason: "size" | "repository" | "submodule";

@@ -241,7 +241,7 @@ model RoomSynced {
 
 /**
  * People have entered or left a room. Changes that follow each other quickly are reported together. Somebody whose last connection is lost
- * leaves after `roomAbsence`, so a short break is no change. A change can repeat what `room_joined` has reported.
+ * leaves after `roomAbsence`, so a short break is not a change. A change can repeat what `room_joined` has reported.
  */
 @event
 @chapter("Rooms")

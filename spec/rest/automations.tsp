@@ -317,7 +317,7 @@ model NewAutomation {
   /** Secret of the webhook trigger. Required for every scheme except `none`. */
   webhookSecret?: WebhookSecret;
 
-  /** By default `queue` if a trigger is an event or a webhook, because each of these brings work of its own; otherwise `skip`. */
+  /** By default `queue` if a trigger is an event or a webhook, because each of these brings its own work; otherwise `skip`. */
   overlap?: OverlapPolicy;
 
   ...AutomationBrakes;

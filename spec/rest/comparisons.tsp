@@ -37,7 +37,7 @@ union ComparisonState {
  * Status of a test run.
  * - `pending`, `running`: it has not ended.
  * - `passed`, `failed`: the result of the test command.
- * - `incompatible`: the tests fail only because they use names that this code does not have. This is no verdict on the code.
+ * - `incompatible`: the tests fail only because they use names that this code does not have. This is not a verdict on the code.
  * - `timed_out`: the command exceeded the repository's `testTimeLimitMs`.
  * - `error`: the command could not run, for example because the set-up failed, or its failure did not repeat.
  * - `cancelled`: it was stopped, or one of its attempts did not complete.

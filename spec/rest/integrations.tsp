@@ -41,7 +41,7 @@ model IntegrationSettings {
   projectId?: ProjectId;
 
   /**
-   * Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,
+   * Member with whose permissions people act who are not members of the tenant. The caller must have all of these permissions. By default,
    * such people are rejected.
    */
   strangers?: UserId;

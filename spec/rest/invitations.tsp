@@ -47,7 +47,7 @@ model InvitationWithToken {
   @maxLength(2000)
   link: string;
 
-  /** Whether the mail server of the gateway has accepted an email with the link to `email`. If not, pass the link on to the invited person. */
+  /** Whether the gateway's SMTP server has accepted an email with the link to `email`. If not, pass the link on to the invited person. */
   mailed: boolean;
 }
 
@@ -94,7 +94,7 @@ interface Invitations {
   list(...PageRequest): InvitationPage | Problem;
 
   /**
-   * Invites somebody. Emails the link if the invitation is for an email address and the gateway has a mail server. The response is not
+   * Invites somebody. Emails the link if the invitation is for an email address and the gateway has an SMTP server. The response is not
    * stored, so a repeated request creates another invitation. Fails with `CONFLICT` beyond `openInvitations`.
    */
   @post

@@ -65,7 +65,7 @@ union HoldingKind {
   /** An integration that the member has connected. It belongs to the tenant, but may use a token of the member. */
   integration: "integration",
 
-  /** An integration in which people who are no members act with the member's permissions. */
+  /** An integration in which people who are not members act with the member's permissions. */
   strangers: "strangers",
 
   /** A room whose agents answer in the member's name. */

@@ -10,7 +10,7 @@ enum NotificationChannel {
   /** The inbox, which every client can show. */
   inbox,
 
-  /** An email to the address of the person. Requires a mail server. */
+  /** An email to the address of the person. Requires an SMTP server. */
   email,
 
   /** A message to the browsers of the person that have registered for it. */
@@ -135,7 +135,7 @@ model WebhookNotification {
 
 /** State of the channels by which the caller can be reached. */
 model ReachableChannels {
-  /** Address that emails are sent to; null if there is no mail server, or the person has no confirmed address. */
+  /** Address that emails are sent to; null if there is no SMTP server, or the person has no confirmed address. */
   email: string | null;
 
   /** Number of browsers that have registered for push messages. */

@@ -76,7 +76,7 @@ model FindingRun {
    * - `failed`: a test of the file has failed, by an assertion or by an error from the tested code.
    * - `passed`: it has run and passed.
    * - `incompatible`: it names something that these files do not have.
-   * - `inconclusive`: it does not load, fails by an error of its own, is flaky, or has not run.
+   * - `inconclusive`: it does not load, fails because of an error in the test, is flaky, or has not run.
    */
   outcome: "failed" | "passed" | "incompatible" | "inconclusive";
 
@@ -338,7 +338,7 @@ model ReviewEntries {
 @tag("Reviews")
 interface Reviews {
   /**
-   * Starts a review. The reviewer gets a copy of the present files, the user's prompts and the diff, but nothing that the author has said.
+   * Starts a review. The reviewer gets a copy of the present files, the user's prompts and the diff, but none of the author's messages.
    * Fails with `INVALID_STATE` if another review is running, if the session has no changes in a git repository, or if it began
    * from a pull request and the reviewer has no sandbox.
    */
@@ -352,7 +352,7 @@ interface Reviews {
   )
   create(@path sessionId: SessionId, ...SlowRequest, @body body: NewReview): Created<Review> | InProgress | Problem;
 
-  /** Estimates a review. Fails with `INVALID_STATE` if the workspace is no git repository, or if the review needs a sandbox and has none. */
+  /** Estimates a review. Fails with `INVALID_STATE` if the workspace is not a git repository, or if a required sandbox is missing. */
   @get
   @route("/review-estimate")
   @permission(Permission.sessionCreate, Permission.sessionRead)

@@ -126,7 +126,7 @@ model BranchUpdateReceipt {
   warning?: ErrorMessage;
 }
 
-/** Both endpoints fail with `INVALID_STATE` if the workspace is no git repository. */
+/** Both endpoints fail with `INVALID_STATE` if the workspace is not a git repository. */
 @route("/api/v1/sessions/{sessionId}/branch")
 @tag("Changes")
 interface SessionBranch {

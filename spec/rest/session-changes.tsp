@@ -236,7 +236,7 @@ model DeliveryReceipt {
   warning?: ErrorMessage;
 }
 
-/** All endpoints fail with `INVALID_STATE` if the workspace is no git repository. */
+/** All endpoints fail with `INVALID_STATE` if the workspace is not a git repository. */
 @route("/api/v1/sessions/{sessionId}/changes")
 @tag("Changes")
 interface SessionChanges {
@@ -345,7 +345,7 @@ interface SessionCommits {
    * user's hooks. Fails with `CONFLICT`, and changes nothing, if
    * work in the folder would be lost; each detail names a file, at most 100. Its path is `/body/how` if the cause is in the folder, and
    * `/body/commit` if the agent can remove it. A detail for `/body/replaces` names the commit by which the caller can confirm that a branch
-   * is replaced. Fails with `INVALID_STATE` if the repository is no folder.
+   * is replaced. Fails with `INVALID_STATE` if the repository is not a folder.
    */
   @summary("Delivers a commit to the folder")
   @post

@@ -46,7 +46,7 @@ interface SessionDrafts {
    * Drafts a commit message, and the title and description of a pull request. The session's agent writes them from the diff and the
    * conversation, in the style of the repository's log. It does so outside of the conversation and without tools. Its usage is charged to
    * the caller, once for each state of the work. If it fails, the response has plain texts and a `problem`. Fails with `INVALID_STATE` if
-   * the workspace is no git repository.
+   * the workspace is not a git repository.
    */
   @summary("Drafts messages for the changes")
   @post

@@ -29,7 +29,7 @@ model WorkspaceFileBytes {
 
 /** A workspace file after it was saved. */
 model SavedFile {
-  /** Path of the file that was written. It differs from the requested path if that leads through a link. */
+  /** Path of the file that was written. It differs from the requested path if that leads through a symlink. */
   path: WorkspacePath;
 
   /** Size in bytes. */

@@ -161,7 +161,7 @@ model PullRequestMerge {
 model ThreadReply {
   threadId: FeedbackId;
 
-  /** Text in Markdown. A reply to a comment on the whole pull request may become a comment of its own. */
+  /** Text in Markdown. A reply to a comment on the whole pull request may become a separate comment. */
   body?: GithubText;
 
   /** If true, also resolves the thread, which must have `canResolve`. */

@@ -118,7 +118,7 @@ model WebhookAttempt {
   /** Cause of the failure. Absent if the attempt succeeded. */
   error?: ErrorMessage;
 
-  /** Beginning of the body of the answer. Absent if it was empty. */
+  /** First part of the body of the response. Absent if it was empty. */
   @maxLength(1000)
   response?: string;
 }

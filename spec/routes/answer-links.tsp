@@ -37,7 +37,7 @@ model AnswerLinkPage<Status extends int32> {
 @customRoutes
 interface AnswerLinks {
   /**
-   * Shows the request of an agent. It changes nothing, because mail scanners open links. The status is 404 if the link has expired, or if its
+   * Shows an agent's request. It changes nothing, because email scanners open links. The status is 404 if the link has expired, or if its
    * person may no longer read the session.
    */
   @get

@@ -222,7 +222,7 @@ model SocialServices {
   hasPassword?: boolean;
 }
 
-/** Beginning of a sign-in at a service. */
+/** Start of a sign-in at a service. */
 model SocialSignInRequest {
   /** One of the services that the gateway offers. */
   provider: string;

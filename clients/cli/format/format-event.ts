@@ -261,7 +261,7 @@ function seconds(ms: number): string {
   return `${Math.round(ms / 1000)} s`;
 }
 
-/** Says how an agent got its context after a restart. Nothing is shown if it loaded its former session. */
+/** Describes how an agent got its context after a restart. Nothing is shown if it loaded its former session. */
 function contextLine({ how, messages, leftOut = 0, reason }: ContextRestored, style: Style): string {
   if (how === "loaded") return "";
   if (how === "lost") {

@@ -29,7 +29,7 @@ export function statusText(activity: SessionActivity): string {
 /** Returns the status of a session and its reasons, each with a label. */
 export function statusRows(activity: SessionActivity): string[][] {
   const { session, pendingRequests, background = [], pause, queuedTurns } = activity;
-  // A usage limit that pauses the session is no failure.
+  // A usage limit that pauses the session is not a failure.
   const failure = pause?.reason === "usageLimit" ? undefined : session.failure;
   return [
     ["Status", statusText(activity)],

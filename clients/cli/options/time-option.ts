@@ -2,7 +2,7 @@ import { UsageError } from "../errors.ts";
 
 const UNIT_MS: Readonly<Record<string, number>> = { m: 60_000, h: 3_600_000, d: 86_400_000 };
 
-/** Reads a time, which is UTC unless it says otherwise, or an age. @throws UsageError */
+/** Reads a time, which is UTC unless it specifies otherwise, or an age. @throws UsageError */
 export function readTime(option: string, text: string | undefined, now: number): string | undefined {
   if (text === undefined) return undefined;
   const [, count, unit = ""] = /^(\d{1,6})([mhd])$/.exec(text) ?? [];

@@ -27,7 +27,7 @@ import { WatchConnections } from "./watch/watch-connections.ts";
 export interface ClientOptions {
   /**
    * Addresses of cluster nodes, each as `host:port`. One is enough, more improve availability; the client learns the others from
-   * the cluster. Watches and reads that need not be linearizable go to the first node that answers.
+   * the cluster. Watches and reads that need not be linearizable go to the first node that responds.
    * With `https://` before one, all connections use TLS.
    */
   readonly addresses: readonly string[];

@@ -129,7 +129,7 @@ async function closed(socket: Socket): Promise<void> {
   if (!socket.closed) await new Promise((resolve) => socket.once("close", resolve));
 }
 
-/** Reads the beginning of a connection, at least up to the end of the request head. Returns null if it is not a request. */
+/** Reads the start of a connection, at least up to the end of the request head. Returns null if it is not a request. */
 function readRequestHead(socket: Socket): Promise<Buffer | null> {
   return new Promise((resolve) => {
     let head = Buffer.alloc(0);

@@ -32,7 +32,7 @@ export interface StateOptions {
   /** The entry after which the log begins. If it is not known yet, the thread starts meanwhile. */
   readonly logBase: LogBase | Promise<LogBase>;
   /**
-   * Called at most once, when the state can no longer be written. The message says why. The node must stop. Operations that only
+   * Called at most once, when the state can no longer be written. The message explains why. The node must stop. Operations that only
    * read or copy, such as `readChunk` and `backup`, reject instead.
    */
   readonly onFailure: (error: Error) => void;

@@ -6,7 +6,7 @@ import { type CoreClient, coreCheck, PROMPT, runningTurnCheck } from "./core-cli
 
 const ACCEPTED = { type: "ack", turnId: { $is: "uuid" } };
 
-/** Checks of turns. An echo can end at any time, so the log decides whether a server may answer as for an idle session. */
+/** Checks of turns. An echo can end at any time, so the log decides whether a server may respond as for an idle session. */
 export const TURN_CHECKS: readonly Check[] = [
   coreCheck(
     "turns/echo",

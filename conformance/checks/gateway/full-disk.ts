@@ -40,7 +40,7 @@ export const FULL_DISK_CHECKS: readonly Check[] = [
   },
 ];
 
-/** Retries until the server can write again, and returns its answer. */
+/** Retries until the server can write again, and returns its response. */
 async function recovered(connection: Connection): Promise<JsonObject> {
   const deadline = performance.now() + RECOVERY_MS;
   for (;;) {

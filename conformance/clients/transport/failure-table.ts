@@ -5,7 +5,7 @@ import { matchesGlob } from "node:path";
 export interface Fault {
   /** Number of requests that it concerns. All by default. */
   readonly times?: number;
-  /** `drop` destroys the connection, `stall` never answers, `mute` sends only the headers, and `drip` sends a JSON body that never ends. */
+  /** `drop` destroys the connection, `stall` never responds, `mute` sends only the headers, and `drip` sends an endless JSON body. */
   readonly does?: "drop" | "stall" | "mute" | "drip";
   readonly status?: number;
   /** In their values, `{host}` and `{path}` stand for those of the request, and `{soon}` for the date in two to three seconds. */

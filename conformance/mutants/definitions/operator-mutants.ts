@@ -16,7 +16,7 @@ export const GATEWAY_LIST_MUTANTS: readonly Mutant[] = [
   })),
 ];
 
-/** Answers with an empty list instead of an error. */
+/** Responds with an empty list instead of an error. */
 function ignoringError(code: string) {
   return () => ({
     answer: ((_request, answer) =>

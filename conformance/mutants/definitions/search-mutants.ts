@@ -2,7 +2,7 @@ import type { JsonObject } from "../../trace/format.ts";
 import type { Mutant } from "../mutant.ts";
 import { changed, onHttp } from "../tamper.ts";
 
-/** Answers a search with the last answer to the same query that had results. */
+/** Responses a search with the last response to the same query that had results. */
 function cachedAnswers(concerns: (item: JsonObject) => boolean) {
   return onHttpSearch(() => {
     const cache = new Map<string, JsonObject>();

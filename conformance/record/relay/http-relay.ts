@@ -36,7 +36,7 @@ export class HttpRelay {
       if (request.method === "GET" && isEventStream(incoming)) this.#stream(request, incoming, response);
       else await this.#answer(request, body, incoming, response, place);
     } catch {
-      // The server did not answer: report 502 to the client, and record nothing.
+      // The server did not respond: report 502 to the client, and record nothing.
       if (!response.headersSent) response.writeHead(BAD_GATEWAY);
       response.end();
     }

@@ -19,7 +19,7 @@ export interface Action {
 
 const HARMLESS: Action = { isConfined: true, permissions: [] };
 const TENANT_WIDE: Action = { isConfined: false, permissions: [] };
-/** Endpoints without a session that change nothing, and whose answers do not depend on the data of a tenant. */
+/** Endpoints without a session that change nothing, and whose responses do not depend on the data of a tenant. */
 const NEUTRAL_ENDPOINTS: ReadonlySet<string> = new Set(["GET /api/v1/me", "GET /api/v1/links/{token}"]);
 
 /** Classifies a message of `/ws`. */

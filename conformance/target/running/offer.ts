@@ -42,7 +42,7 @@ export interface OfferedAgent {
 
 /** Identities, agents and settings of a running gateway. */
 export interface Offer {
-  /** False if the gateway says that it accepts everybody. */
+  /** False if the gateway reports that it accepts everybody. */
   readonly requiresAuth: boolean;
   /** The identities with valid tokens. The first is `owner`. */
   readonly identities: readonly [Identity, ...Identity[]];
@@ -55,7 +55,7 @@ export interface Offer {
   readonly time: number;
 }
 
-/** Describes an offer for the beginning of a report. */
+/** Describes an offer for the start of a report. */
 export function describeOffer({ requiresAuth, identities, hasRest, agents, ratePolicy }: Offer): string {
   const rows = [
     ["authentication", requiresAuth ? "required" : "off"],

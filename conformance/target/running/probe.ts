@@ -125,7 +125,7 @@ async function readAgents(url: string, token: string): Promise<OfferedAgent[]> {
   return agents;
 }
 
-/** @throws UnusableTarget if nothing answers */
+/** @throws UnusableTarget if nothing responds */
 async function get(url: string, path: string, token: string | undefined): Promise<HttpResponse> {
   try {
     return await call({ url: url + path, method: "GET", headers: bearer(token) });

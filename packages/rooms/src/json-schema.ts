@@ -17,7 +17,7 @@ const CHECK_COST = 2_000_000;
 const UNSUPPORTED = new Set(["pattern", "patternProperties", "uniqueItems", "$ref", "$dynamicRef", "$recursiveRef", "$async"]);
 /** Keywords whose value is data. */
 const DATA = new Set(["const", "enum", "default", "examples", "example"]);
-/** Keywords whose value has schemas by a name that is no keyword. */
+/** Keywords whose value has schemas by a name that is not a keyword. */
 const BY_NAME = new Set(["properties", "dependentSchemas", "dependencies", "$defs", "definitions"]);
 
 const OPTIONS = { strict: false, validateFormats: false, logger: false, allErrors: false } as const;
@@ -27,7 +27,7 @@ const meta = new Ajv2020(OPTIONS);
 /**
  * Makes a schema for the events of a room from a JSON Schema (draft 2020-12). Formats are not checked.
  *
- * @throws RoomError INVALID_REQUEST if it is no JSON Schema, too large, or uses an unsupported keyword
+ * @throws RoomError INVALID_REQUEST if it is not a JSON Schema, too large, or uses an unsupported keyword
  */
 export function jsonSchema(schema: object): StandardSchemaV1 {
   const json = JSON.stringify(schema);

@@ -1,6 +1,6 @@
 /*
  * Bun's own publish: every connection subscribes to one topic; an order {"events", "perTick", "payload"} publishes that
- * payload so often. Says its port, then {"published"} for each order.
+ * payload so often. Reports its port, then {"published"} for each order.
  */
 const server = Bun.serve({
   port: 0,

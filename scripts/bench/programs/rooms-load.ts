@@ -16,7 +16,7 @@ type Command = { await: number } | { events: number; perTick: number; text: stri
 const [port = 0, count = 1, rooms = 1, roomsEach = 1] = process.argv.slice(2).map(Number);
 /** The character DEL. Nothing else has its byte: these frames have 128 to 382 bytes. */
 const MARK = 0x7f;
-/** An answer to a ping that is sent early prevents the ping. */
+/** A response to a ping that is sent early prevents the ping. */
 const PONG_MS = 15_000;
 const buffer = Buffer.allocUnsafe(1024 * 1024);
 const sockets: Socket[] = [];

@@ -60,7 +60,7 @@ async function slowestTurn(
   return slowest;
 }
 
-/** Starts a mail server that writes each email to a file, and returns its URL. */
+/** Starts an SMTP server that writes each email to a file, and returns its URL. */
 async function receiveEmail(path: string): Promise<string> {
   const server = new SMTPServer({
     disabledCommands: ["AUTH", "STARTTLS"],

@@ -3,7 +3,7 @@ import { withoutUnusedComponents } from "./openapi-previous.ts";
 
 const JSON_TYPE = "application/json";
 const REQUEST_TYPES = new Set([JSON_TYPE, "application/octet-stream"]);
-/** Headers that make the server answer with another type of body. */
+/** Headers that make the server respond with another type of body. */
 const OMITTED_HEADERS = new Set(["if-none-match", "last-event-id"]);
 
 /**

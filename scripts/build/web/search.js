@@ -1,6 +1,6 @@
 /*
  * Search on the start page. The index is loaded on first use. The query is kept in the address, so that the results are
- * still there when the user comes back from one of them.
+ * still there when the user returns from one of them.
  */
 
 const MAX_RESULTS = 50;

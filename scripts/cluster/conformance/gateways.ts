@@ -143,7 +143,7 @@ async function startGateway(role: Role, diskName = `${role}-${randomUUID().slice
       if (address !== undefined && !line.startsWith("{")) resolve(address);
     });
   });
-  // It answers only once it serves.
+  // It responds only once it serves.
   await fetch(`${url}/ready`).then((response) => response.arrayBuffer());
   return { url, role, child, exited, lastOutput };
 }

@@ -17,7 +17,7 @@ const LINGER_MS = 10_000;
 
 const USUAL_ADDRESS_PREFIX = "127.0.";
 const LASTING_ADDRESS_PREFIX = "127.1.";
-/** The generated negative checks, which take long, use no address of their own. */
+/** The generated negative checks, which take long, use no separate address. */
 const DEFAULT_ADDRESS = "127.0.0.1";
 
 /** Returns the address of a lasting client in place of the usual one. */

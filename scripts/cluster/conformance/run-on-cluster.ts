@@ -33,7 +33,7 @@ const EXPECTED = new URL("../../../conformance/expected-failures.json", import.m
 const OUTLASTING = ["acp-v1/http/idle"];
 /**
  * A drain rejects requests, closes connections, and stops idle agents. The repetition shows whether a failure had another cause.
- * `OUTCOME_UNKNOWN` is no such sign: the spec reserves it for a gateway that fails.
+ * `OUTCOME_UNKNOWN` does not indicate that: the spec reserves it for a gateway that fails.
  */
 const SIGNS_OF_DRAIN =
   /\b(server_shutdown|SHUTTING_DOWN|GATEWAY_RESTARTED|1001|503|inactive|connection (was )?(closed|stopped)|did not answer|hang up|ECONNRESET)\b/;

@@ -7,11 +7,11 @@ const GATEWAYS = ["g1", "g2", "g3"];
 const TENANTS = ["t1", "t2", "t3"];
 /** Number of requests of each gateway. */
 const REQUESTS = 20;
-/** Number of steps after which an answer counts as lost. */
+/** Number of steps after which a response counts as lost. */
 const ANSWER_STEPS = 40;
 
 /**
- * Lets three gateways grant and spend the credits of the same tenants, while statements are late or rolled back, and answers are lost.
+ * Lets three gateways grant and spend the credits of the same tenants, while statements are late or rolled back, and responses are lost.
  * Returns the first invariant that was violated; null if none.
  */
 export function simulateCommits(seed: number, flaw: Flaw | null): string | null {

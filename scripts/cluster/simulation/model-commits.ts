@@ -1,6 +1,6 @@
 import type { Flaw } from "./flaws.ts";
 
-/** Transactions of a gateway. Each adds an amount to the balance of a tenant unless that would become negative, and carries news. */
+/** Transactions of a gateway. Each adds an amount to a tenant's balance unless that would become negative, and carries notifications. */
 export interface ModelCommit {
   readonly gateway: string;
   readonly serial: number;

@@ -63,7 +63,7 @@ export class ModelDatabase {
     return [...this.claims].flatMap(([key, { owner }]) => (this.beats.has(owner) ? [] : key));
   }
 
-  /** @param isRepeated whether a number that is taken is no error */
+  /** @param isRepeated whether a number that is taken is accepted */
   append(id: string, logId: string, number: number, text: string, isRepeated: boolean): "stored" | "fenced" | "taken" {
     if (!this.beats.has(id) && this.#flaw !== "no fence") return "fenced";
     const log = this.logs.get(logId) ?? new Map<number, string>();

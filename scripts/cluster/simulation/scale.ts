@@ -16,7 +16,7 @@ const COSTS = {
   /** In PostgreSQL: a read of the log of changes, and each row that it returns. */
   read: 0.2,
   readRow: 0.0034,
-  /** In each gateway: a read of the log of changes, and the news of each row. */
+  /** In each gateway: a read of the log of changes, and the notifications of each row. */
   sync: 0.36,
   apply: 0.01,
 };
@@ -30,7 +30,7 @@ const LOAD = {
   sectionsPerSecond: 50,
   /** A turn lasts 20 s. */
   turnsPerSecond: 0.5,
-  /** Its start and its end each change the registry, and add a row of news. */
+  /** Its start and its end each change the registry, and add a row of notifications. */
   changesPerTurn: 2,
 };
 const DATABASE_CORES = 32;
@@ -43,7 +43,7 @@ export interface ScaleResult {
   readonly gateways: number;
   /** Shares of the CPUs of PostgreSQL. */
   readonly database: Readonly<Record<"beats" | "events" | "changes", number>>;
-  /** Share of one CPU that each gateway needs to follow the news of all. */
+  /** Share of one CPU that each gateway needs to follow the notifications of all. */
   readonly applying: number;
   /** Median duration of a commit of events, in ms. */
   readonly commitMs: number;

@@ -18,7 +18,7 @@ export interface World {
   readonly database: ModelDatabase;
   readonly takeoverMs: number;
   readonly flaw: Flaw | null;
-  /** Carries a statement to the database, and its answer back. Either may be late, or lost. */
+  /** Carries a statement to the database, and its response back. Either may be late, or lost. */
   send<T>(from: SimulatedGateway, statement: () => T, answer: (result: T) => void): void;
   /** Returns the time between the decision to accuse a gateway and the statement, in ms. */
   accusationDelay(): number;
@@ -33,7 +33,7 @@ interface Owned {
   isAppending: boolean;
 }
 
-/** Time after which the answer to a statement counts as lost, and the delay before it is repeated, in ms. */
+/** Time after which the response to a statement counts as lost, and the delay before it is repeated, in ms. */
 const ANSWER_MS = 1500;
 const RETRY_MS = 100;
 

@@ -14,11 +14,11 @@ export interface RunResult {
   readonly inherited: number;
 }
 
-/** A fault of the network between a gateway and the database: requests or answers are lost, or wait until it ends. */
+/** A fault of the network between a gateway and the database: requests or responses are lost, or wait until it ends. */
 interface LinkFault {
   readonly of: "requests" | "answers";
   readonly loses: boolean;
-  /** Until this time, answers are only slow. */
+  /** Until this time, responses are only slow. */
   readonly from: number;
   readonly until: number;
 }

@@ -10,7 +10,7 @@ import { API_KEY } from "../model/model-api.ts";
 import { LLAMA_SERVER, MODEL_FILE } from "./install.ts";
 
 const TEMPLATE = fileURLToPath(new URL("chat-template.jinja", import.meta.url));
-/** Always free, because the rig has a network namespace of its own. */
+/** Always free, because the rig has its own network namespace. */
 const PORT = "8080";
 const URL_OF_SERVER = `http://127.0.0.1:${PORT}`;
 const POLL_MS = 100;

@@ -10,7 +10,7 @@ export const USAGE: Usage = { input: 1000, cached: 600, written: 100, output: 50
 /** The only key that the scripted model accepts. */
 export const API_KEY = "made-up-key";
 
-/** Signature of every thought. Providers reject thoughts that come back without theirs. */
+/** Signature of every thought. Providers reject thoughts that are sent back without theirs. */
 export const SIGNATURE = "c2lnbmF0dXJl";
 
 /** A tool that an agent offers to the model. */

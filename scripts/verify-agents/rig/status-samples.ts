@@ -4,7 +4,7 @@ export type Kind = TrueStatus["kind"];
 
 /** The status of a session at one moment, beside what its agent really does. */
 export interface Sample {
-  /** Time for which the client has been connected, in ms. It stands still while the gateway is away. */
+  /** Time for which the client has been connected, in ms. It stands still while the gateway is unreachable. */
   readonly at: number;
   readonly shown: Kind;
   /** The statuses that are right, the most fitting one first. */

@@ -29,7 +29,7 @@ export class StatusWatch {
     return sessions.every((session) => session.real[0] === kind && this.#shown(session) === kind);
   }
 
-  /** Waits until a condition holds. @param stage says what is awaited */
+  /** Waits until a condition holds. @param stage describes what is awaited */
   async until(stage: string, holds: () => boolean): Promise<void> {
     const deadline = performance.now() + STAGE_MS;
     while (!holds()) {

@@ -69,7 +69,7 @@ export class AgentPrompts {
     return checked.kind === "complete" ? (this.#notifiedFailure ?? checked) : checked;
   }
 
-  /** Forgets the failure that the agent has reported in a turn. It may report that of its own next turn before that turn begins. */
+  /** Forgets the failure that the agent has reported in a turn. It may report the failure of its own next turn before that turn begins. */
   turnEnded(): void {
     this.#options.failure.reset();
   }

@@ -53,7 +53,7 @@ export class PendingUpdates {
     this.#updates.push(update);
   }
 
-  /** Buffers an update that needs no turn of its own. Returns false if there are too many. */
+  /** Buffers an update that needs no separate turn. Returns false if there are too many. */
   defer(update: unknown): boolean {
     if (this.#deferred.length >= MAX_DEFERRED || this.#updates.length > 0) return false;
     this.#deferred.push(update);

@@ -9,7 +9,7 @@ const MAX_ENTRIES = 2_000;
 const MAX_BYTES = 256 * 1024 ** 2;
 
 /**
- * Copies the conversations of known agents from the home of a session to that of its fork, where the agent can then fork them. Skips links.
+ * Copies the conversations of known agents from a session's home to that of its fork, where the agent can then fork them. Skips symlinks.
  *
  * @throws Error if they exceed the limits
  */
@@ -17,7 +17,7 @@ export async function copyConversations(from: string, to: string): Promise<void>
   const left = { entries: MAX_ENTRIES, bytes: MAX_BYTES };
   const folders = KNOWN_HOMES.flatMap(({ conversations }) => conversations ?? []);
   for (const folder of folders) {
-    // A link could lead to other files of the home, such as a personal key.
+    // A symlink could lead to other files of the home, such as a personal key.
     const entries = await withFolder(from, folder, {}, async ({ location }, real) =>
       real === folder ? readdir(location, { withFileTypes: true }) : null,
     ).catch(nullIfOutside);

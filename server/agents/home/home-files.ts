@@ -1,7 +1,7 @@
 import { removeTreeInside, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { nullIfOutside, readInside } from "../../files/workspace/workspace-path.ts";
 
-/* Programs of a session can write to its home, so every access follows the rules of a workspace: no link leads out of the folder. */
+/* Programs of a session can write to its home, so every access follows the rules of a workspace: no symlink leads out of the folder. */
 
 /** Maximum size of a file of settings. That of Claude Code grows with each project. */
 const MAX_FILE_BYTES = 16 * 1024 ** 2;
@@ -25,7 +25,7 @@ export async function setInHomeFile(folder: string, path: string, settings: Read
   return after !== before;
 }
 
-/** Removes a file, a link or a folder with its content. No-op if it is missing, or outside of the folder. */
+/** Removes a file, a symlink or a folder with its content. No-op if it is missing, or outside of the folder. */
 export async function removeFromHome(folder: string, path: string): Promise<void> {
   await removeTreeInside(folder, path).catch(nullIfOutside);
 }

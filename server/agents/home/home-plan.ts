@@ -149,7 +149,7 @@ function withSources(paths: readonly string[], sourceOf: (path: string) => HomeF
 }
 
 /**
- * Returns the folders to mount for shared ones. A folder below another one is replaced by that: a session could replace it by a link, which
+ * Returns the folders to mount for shared ones. Nested ones give way to the outer one: a session could replace them by a symlink, which
  * the next mount would follow. Pure.
  *
  * @param others folders that the sessions of other entries write to

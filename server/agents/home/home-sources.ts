@@ -11,7 +11,7 @@ export async function findHomeSources(situation: HomeSituation): Promise<HomePla
   const { entry, gatewayHome, own = {}, signInFolder } = situation;
   const isOperators = (folder = "") => folder === gatewayHome || Object.values(own).includes(folder);
   const plan = planHome(situation);
-  // Only the operator writes to the gateway's home, whose files are often links to a repository of settings.
+  // Only the operator writes to the gateway's home, whose files are often symlinks to a repository of settings.
   const resolved = async <File extends Pick<SignInFields, "source">>(file: File) =>
     file.source !== undefined && isOperators(file.source.folder) ? { ...file, source: await followLinks(file.source) } : file;
   const signIns: HomeFile[] = [];
@@ -41,7 +41,7 @@ export async function formerAgentFolders(gatewayHome: string, hidden: readonly s
     .filter(isFree);
 }
 
-/** Returns the files that exist, without their links. No session may be able to write to their folders. */
+/** Returns the files that exist, without their symlinks. No session may be able to write to their folders. */
 export async function existingFiles(files: readonly HomeFile[]): Promise<HomeFile[]> {
   const found = (await withMatches(files)).map(async ({ path, source }) => {
     const facts = await stat(join(source.folder, source.path)).catch(() => null);
@@ -50,7 +50,7 @@ export async function existingFiles(files: readonly HomeFile[]): Promise<HomeFil
   return (await Promise.all(found)).flat();
 }
 
-/** Returns the paths of all entries below a subfolder that are no folders, relative to the outer folder. */
+/** Returns the paths of all entries below a subfolder that are not folders, relative to the outer folder. */
 export async function filesBelow(folder: string, path: string): Promise<string[]> {
   const entries = await readdir(join(folder, path), { recursive: true, withFileTypes: true }).catch(() => []);
   return entries.flatMap((entry) => (entry.isDirectory() ? [] : relative(folder, join(entry.parentPath, entry.name)))).sort();

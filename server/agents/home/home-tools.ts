@@ -25,7 +25,7 @@ const TOOL_SETTINGS = [
   ...[".docker", ".config/containers", ".local/share/containers", ".kube", ".aws", ".azure", ".config/gcloud"],
 ];
 
-/** Link to the home in a sandbox of bubblewrap. npm masks the session's ID in the paths that it prints, as in `npm root -g`. */
+/** Symlink to the home in a sandbox of bubblewrap. npm masks the session's ID in the paths that it prints, as in `npm root -g`. */
 export const HOME_LINK = "/.diminuendo/home";
 
 const DEFAULT_AUTHOR = { name: "Diminuendo", email: "agent@diminuendo.invalid" };
@@ -46,7 +46,7 @@ export async function linkTools(
 ): Promise<void> {
   const searched = gateway["PATH"]?.split(delimiter) ?? [];
   const readable = [...searched, ...searched.flatMap(toolchainsOf), ...(isolation?.read ?? [])];
-  // Programs install into a `bin` or `lib`, which a link to a read-only folder would prevent.
+  // Programs install into a `bin` or `lib`, which a symlink to a read-only folder would prevent.
   const isVisible = (path: string) => !/\/(bin|lib)$/.test(path) && readable.some((one) => isWithin(join(gatewayHome, path), one));
   const wanted = isolation === undefined ? [...INSTALLATIONS, ...TOOL_SETTINGS] : INSTALLATIONS.filter(isVisible);
   for (const path of wanted) if (existsSync(join(gatewayHome, path))) await linkInHome(home, path, join(gatewayHome, path));
@@ -55,14 +55,14 @@ export async function linkTools(
   await writeHomeFile(home, ".gitconfig", settings);
 }
 
-/** Removes the links of `linkTools`, and the use of `HOME_LINK`. */
+/** Removes the symlinks of `linkTools`, and the use of `HOME_LINK`. */
 export async function unlinkTools(home: string): Promise<void> {
   for (const path of [...INSTALLATIONS, ...TOOL_SETTINGS]) await removeFromWorkspace(home, path, "link", "none").catch(nullIfOutside);
   const npmrc = await readHomeFile(home, ".npmrc");
   if (npmrc?.includes(HOME_LINK)) await writeHomeFile(home, ".npmrc", npmrc.replaceAll(HOME_LINK, "~"));
 }
 
-/** Creates a link in a home, unless the path exists. */
+/** Creates a symlink in a home, unless the path exists. */
 export async function linkInHome(home: string, path: string, target: string): Promise<void> {
   await withEntry(home, path, { follows: "none", createsFolders: true }, async ({ location, facts }) => {
     if (facts === null) await symlink(target, location);

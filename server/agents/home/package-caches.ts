@@ -11,7 +11,7 @@ import type { Environment } from "../process/process-environment.ts";
 import { setInHomeFile } from "./home-files.ts";
 import { linkInHome } from "./home-tools.ts";
 
-/** Downloads to which the `.cache` of a home has links. */
+/** Downloads to which the `.cache` of a home has symlinks. */
 const LINKED = ["npm/_cacache", "pip/http", "pip/http-v2"];
 /** Folders that sessions share. Their package managers compare each file with its hash before they use it. */
 export const SHARED_PARTS: readonly string[] = [...LINKED, "pnpm"];
@@ -146,17 +146,17 @@ export function workspaceCacheEnvironment(workspace: string): Environment {
   return { UV_CACHE_DIR: join(workspace, WORKSPACE_CACHE, "uv"), BUN_INSTALL_CACHE_DIR: join(workspace, WORKSPACE_CACHE, "bun") };
 }
 
-/** Creates the folders to which homes have links. Package managers fail at a link without a target. */
+/** Creates the folders to which homes have symlinks. Package managers fail at a symlink without a target. */
 export async function createLinkedParts(cache: string): Promise<void> {
   for (const path of LINKED) await withFolder(cache, path, { createsFolders: true }, async () => undefined);
 }
 
-/** Gives a home its links to a cache. */
+/** Gives a home its symlinks to a cache. */
 export async function linkCache(home: string, cache: string): Promise<void> {
   if (cache !== resolve(home, ".cache")) for (const path of LINKED) await linkInHome(home, `.cache/${path}`, join(cache, path));
 }
 
-/** Removes the links of `linkCache`, and those by which earlier versions have shared Cargo's sources. */
+/** Removes the symlinks of `linkCache`, and those by which earlier versions have shared Cargo's sources. */
 export async function unlinkCache(home: string): Promise<void> {
   const paths = [".cargo/registry", ".cargo/.package-cache", ".cargo/.package-cache-mutate", ...LINKED.map((path) => `.cache/${path}`)];
   for (const path of paths) await removeFromWorkspace(home, path, "link", "none").catch(nullIfOutside);

@@ -112,7 +112,7 @@ export async function findPackageMirrors(
   return { files, environment: Object.fromEntries(variables), secrets, readable, notices };
 }
 
-/** Reports the mirrors on the machine's loopback that `hosts` do not relay. No proxy sees them fail, and pip only says that it finds no version. */
+/** Reports the loopback mirrors that `hosts` do not relay. No proxy sees them fail, and pip only reports that it finds no version. */
 function localMirrors(settings: string, hosts: readonly string[]): AgentEvent[] {
   const relayed = hosts.flatMap((entry) => parseEndpoint(entry) ?? []).filter(({ host }) => isLoopbackHost(host));
   const urls = (settings.replace(COMMENT, "").match(SERVER) ?? []).flatMap((url) => URL.parse(url) ?? []);

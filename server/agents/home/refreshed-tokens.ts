@@ -4,7 +4,7 @@ import { isRecord } from "../../core/util/objects.ts";
 
 /** Names of the fields that a refresh changes. */
 const TOKEN_FIELD = /token|access|refresh|expir/i;
-/** Names among them of fields that say where tokens come from. */
+/** Names among them of fields that specify where tokens come from. */
 const NO_TOKEN_FIELD = /ur[il]|endpoint|host|server|command|helper|path|file/i;
 /** A token or a time: one word without quotes or the syntax of a shell. */
 const TOKEN = /^[\w.~+/:=-]+$/;

@@ -10,7 +10,7 @@ import { HOME_LINK, linkInHome } from "./home-tools.ts";
 import { WRAPPERS, workspaceCacheEnvironment } from "./package-caches.ts";
 import { withVirtualEnvironment } from "./virtual-environment.ts";
 
-/** Folders of the home that installers use, by variable. uv's usual one can be a link to the read-only one of the gateway's user. */
+/** Folders of the home that installers use, by variable. uv's usual one can be a symlink to the read-only one of the gateway's user. */
 const INSTALL_FOLDERS = { PNPM_HOME: ".local/share/pnpm", BUN_INSTALL: ".bun", GEM_HOME: ".gem", UV_TOOL_DIR: ".local/share/uv-tools" };
 /** Folders of the home in which installers put commands. */
 const COMMAND_FOLDERS = ".local/bin .cargo/bin go/bin .bun/bin .yarn/bin .gem/bin .local/share/pnpm .local/share/pnpm/bin".split(" ");
@@ -43,7 +43,7 @@ export async function withSessionTools(env: Environment, workspace: string, sett
 
 /** @param searchPath null if the sandbox has the programs of an image */
 async function setPrefixes(home: string, searchPath: string | null): Promise<void> {
-  // Yarn 1 would use npm's prefix, and fail because that leads through a link.
+  // Yarn 1 would use npm's prefix, and fail because that leads through a symlink.
   const yarnrc = (await readHomeFile(home, ".yarnrc")) ?? "";
   if (!/^prefix /m.test(yarnrc)) await writeHomeFile(home, ".yarnrc", `${yarnrc}\nprefix "~/.local"\n`);
   // nvm stops working if a variable has the prefix, or if a line starts with it.

@@ -20,7 +20,7 @@ const latest = new Map<string, SignInCopies>();
 /**
  * Copies of sign-in files in a private home, while its programs run. They follow their originals, because a provider accepts each refresh
  * token only once. The session refreshes its own sign-in, and the gateway a shared one, to which nothing of a copy may go back: it could
- * have the tokens of another account. A mount or a link would not do: agents replace the file by a rename.
+ * have the tokens of another account. A mount or a symlink would not do: agents replace the file by a rename.
  */
 export class SignInCopies {
   readonly #home: string;

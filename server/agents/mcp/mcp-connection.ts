@@ -28,7 +28,7 @@ import { MessageLimit, withMessageLimit } from "./message-limit.ts";
 
 /** Maximum time in ms until a server is ready. `npx` may have to download it first. */
 const START_MS = 60_000;
-/** Maximum time in ms without an answer or a report of progress during a call. */
+/** Maximum time in ms without a response or a report of progress during a call. */
 const CALL_MS = 10 * 60_000;
 /** Maximum time in ms for a server to leave its connection. */
 const CLOSE_MS = 3_000;
@@ -136,7 +136,7 @@ export class McpConnection {
     return this.#isOpen;
   }
 
-  /** @throws Error if the server does not answer, or rejects the call */
+  /** @throws Error if the server does not respond, or rejects the call */
   call(name: string, input: Record<string, unknown>, signal: AbortSignal): Promise<CallToolResult> {
     return this.#client
       .callTool({ name, arguments: input }, { signal, timeout: CALL_MS, resetTimeoutOnProgress: true, onprogress: () => undefined })
@@ -188,12 +188,12 @@ function valuesByName(list: readonly { readonly name: string; readonly value: st
   return Object.fromEntries(list.map(({ name, value }) => [name, value]));
 }
 
-/** Fails a request whose stream ends without an answer and cannot be resumed. The client would wait for its timeout. */
+/** Fails a request whose stream ends without a response and cannot be resumed. The client would wait for its timeout. */
 class HttpTransport extends StreamableHTTPClientTransport {
   override send(...[message, options]: Parameters<StreamableHTTPClientTransport["send"]>): Promise<void> {
     if (!("method" in message && "id" in message)) return super.send(message, options);
     const error = { code: INTERNAL_ERROR, message: "The connection was lost before the answer. The request may have taken effect." };
-    // The client ignores a second answer.
+    // The client ignores a second response.
     return super.send(message, { ...options, onRequestStreamEnd: () => this.onmessage?.({ jsonrpc: "2.0", id: message.id, error }) });
   }
 }
@@ -220,7 +220,7 @@ class ProcessTransport implements Transport {
     this.#command = command;
   }
 
-  /** Message about a program that has exited by itself, with the line of its standard error that most likely says why; otherwise null. */
+  /** Message about a program that has exited by itself, with the line of its stderr that most likely explains why; otherwise null. */
   get exit(): string | null {
     if (!this.#hasExited) return null;
     const { text, truncated } = this.#stderr.read();

@@ -69,7 +69,7 @@ async function instructionsIn(path: string, { files, contextTokens, signal }: In
   } catch (error) {
     if (error instanceof GatewayError && error.code === "FILE_TOO_LARGE")
       return `${path} is very large. Read its beginning with a command.`;
-    // The file is binary or a link out of the workspace, or the editor cannot read it.
+    // The file is binary or a symlink out of the workspace, or the editor cannot read it.
     if (signal.aborted || error instanceof ToolFailure || error instanceof GatewayError || error instanceof AgentError) return "";
     throw error;
   }

@@ -166,7 +166,7 @@ export class InstanceRecords {
     this.#timer = setTimeout(() => this.#deleteReleased(), this.#backoff.next()).unref();
   }
 
-  /** Podium chooses the IDs, so they are no safe file names. */
+  /** Podium chooses the IDs, so they are not safe file names. */
   #fileOf(instanceId: string): string {
     return join(this.#options.folder, `${hash("sha256", instanceId).slice(0, 32)}.json`);
   }

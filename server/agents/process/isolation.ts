@@ -65,7 +65,7 @@ export interface Isolation {
 export interface HomeFile {
   /** Path in the home. */
   readonly path: string;
-  /** The original, as a path in a folder that no link may leave. It need not exist. */
+  /** The original, as a path in a folder that no symlink may leave. It need not exist. */
   readonly source: { readonly folder: string; readonly path: string };
 }
 
@@ -99,7 +99,7 @@ export interface PrivateHome {
   readonly path: string;
   /** Files and folders outside of it that its programs need in a sandbox, such as the cache for packages. */
   readonly mounts: readonly Mount[];
-  /** Paths of the user's set-up, to which its links and settings lead. A sandbox shows them like those of `Isolation.read`. */
+  /** Paths of the user's set-up, to which its symlinks and settings lead. A sandbox shows them like those of `Isolation.read`. */
   readonly readable?: readonly string[];
   /** The agent starts only if its sandbox meets the needs of its hooks. */
   readonly hookNeeds?: readonly HookNeed[];

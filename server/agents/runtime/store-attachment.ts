@@ -61,7 +61,7 @@ async function freePath(root: string, name: string): Promise<string> {
   }
 }
 
-/** Returns the folder for attachments. It has a number if the workspace has a file or link of its name. */
+/** Returns the folder for attachments. It has a number if the workspace has a file or symlink of its name. */
 async function usableFolder(root: string): Promise<string> {
   for (let number = 1; ; number++) {
     const folder = numbered(ATTACHMENTS_FOLDER, number);

@@ -9,7 +9,7 @@ import type { ConfigAnswer, ReadConfig } from "../runtime/agent-runtime.ts";
 import { OpenConnections } from "./network/connections.ts";
 import type { OpenSandbox, SandboxPart } from "./sandbox-part.ts";
 
-/** Maximum number of requests that wait for the store, or whose answer the program has not taken. */
+/** Maximum number of requests that wait for the store, or whose response the program has not taken. */
 const MAX_REQUESTS = 64;
 const UNAVAILABLE: ConfigAnswer = { code: "CONFIG_UNAVAILABLE", message: "The configuration is unavailable. Try again later." };
 

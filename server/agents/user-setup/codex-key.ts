@@ -10,7 +10,7 @@ const DEFAULT_URL = "https://api.openai.com/v1";
 
 /**
  * Returns the request that gives Codex its key for one process. The method `api-key` of its adapter would store the key as the user's
- * sign-in, while `gateway` keeps it in memory. Returns undefined if Codex would reject `api-key`: it then stores nothing, and says why.
+ * sign-in, while `gateway` keeps it in memory. Returns undefined if Codex would reject `api-key`: it then stores nothing, and explains why.
  *
  * @param env the agent's environment
  */

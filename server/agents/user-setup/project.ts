@@ -38,7 +38,7 @@ type UserFolders = Omit<Project, "folder" | "workspace" | "sessionFolder">;
 
 /** Finds the files of one agent, by their usual path in the home. */
 export class ProjectPlaces {
-  /** Whether no sandbox can write to the user's files, so that their links may be followed. */
+  /** Whether no sandbox can write to the user's files, so that their symlinks may be followed. */
   readonly isTrusted: boolean;
   readonly #project: UserFolders;
   readonly #facts: HomeFacts;
@@ -55,7 +55,7 @@ export class ProjectPlaces {
     return join(source.folder, source.path);
   }
 
-  /** Returns the user's file, without the links that may be followed. */
+  /** Returns the user's file, without the symlinks that may be followed. */
   ofUser(path: string): HomeFile["source"] {
     const real = this.isTrusted ? resolvePath(this.pathOf(path))?.real : undefined;
     return real === undefined ? this.#original(path) : { folder: dirname(real), path: basename(real) };

@@ -49,7 +49,7 @@ interface MappedPath {
 export class SetupBuilder {
   /** Paths of the machine that the sandbox shows. */
   readonly readable = new Set<string>();
-  /** Targets of links, by their path in the home. */
+  /** Targets of symlinks, by their path in the home. */
   readonly links = new Map<string, string>();
   /** Originals of the folders of the set-up, by their path in the home. */
   readonly folders = new Map<string, string>();
@@ -60,7 +60,7 @@ export class SetupBuilder {
   readonly #examined = new Set<string>();
   /** Real paths of the folders that are readable as a whole. */
   readonly #whole: string[] = [];
-  /** Links of the machine that lead to readable paths. */
+  /** Symlinks of the machine that lead to readable paths. */
   readonly #passed = new Set<string>();
   readonly #imported = new Set<string>();
 
@@ -277,13 +277,13 @@ export class SetupBuilder {
     if (seen !== home && seen !== original && isWithin(home, seen) && isAbsolute(original)) this.links.set(relative(home, seen), original);
   }
 
-  /** Conversations are not shared, so their folders get no link. */
+  /** Conversations are not shared, so their folders get no symlink. */
   #linkIfReadable(place: MappedPath, { real, stats }: ResolvedPath): void {
     const isState = stats.isDirectory() && this.#around.data.some((folder) => isWithin(folder, place.seen));
     if (!isState && (this.#around.isReadable(place.original) || this.#isInWhole(real))) this.#link(place);
   }
 
-  /** Entries often lead to a repository of settings. A skill may be a stranger's, so its own links show only texts and scripts. */
+  /** Entries often lead to a repository of settings. A skill may be a stranger's, so its own symlinks show only texts and scripts. */
   #showLinks(folder: string): void {
     for (const entry of namesIn(folder).map((name) => join(folder, name))) {
       this.show(entry);

@@ -20,7 +20,7 @@ const TOKEN =
 const VARIABLE = /\$\{(\w+)(?::?-([^{}]*))?\}|\$(\w+)/g;
 /** Words that precede a program: keywords, wrappers with their options, and assignments. */
 const PREFIX = /^(if|then|elif|else|do|while|until|!|exec|env|nohup|time|timeout|command|-.*|\d+[sm]?|\w+=.*)$/s;
-/** Keywords and commands of Bash that are no programs, and that `sh` may lack. */
+/** Keywords and commands of Bash that are not programs, and that `sh` may lack. */
 const BUILTIN = /^(\[\[|fi|done|esac|for|case|function|source|local|declare|typeset|let|shopt|mapfile|readarray|pushd|popd|disown)$/;
 /** Commands whose arguments are texts, unless they follow an option like `-f`. */
 const WITH_TEXTS = /^(\[\[?|test|case|for|echo|printf|[ef]?grep|rg|sed|awk|jq|mkdir|touch|tee|rm)$/;
@@ -29,7 +29,7 @@ const FILTER = /^([ef]?grep|rg|sed|awk|[jy]q)$/;
 /** A call of Python, JavaScript or Ruby that reads a file by a literal path. */
 const READ_CALL =
   /\b(?:open|read|readlines|readFile|readFileSync)\(\s*(?:[\w.]+\()?["'](~?\/[^"'\n]*)["'](?!\)?\s*(?:\+|,\s*(?:mode=)?["'][wax]))/g;
-/** Longer values of variables are no paths, and could grow with each assignment. */
+/** Longer values of variables are not paths, and could grow with each assignment. */
 const MAX_VALUE_LENGTH = 256;
 
 /**

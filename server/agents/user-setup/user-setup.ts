@@ -18,7 +18,7 @@ import { HostRejectedError } from "../sandbox/network/rejected-host.ts";
 import { type Hook, HookFinder, type HookPlaces, namesIn } from "./find-hooks.ts";
 import { SetupBuilder } from "./setup-builder.ts";
 
-/** Entries that hooks write beside their scripts, and the skills that Codex installs by itself. A link would make them read-only. */
+/** Entries that hooks write beside their scripts, and the skills that Codex installs by itself. A symlink would make them read-only. */
 const WRITTEN_PATH = /\.(log|jsonl)$|\/hooks\/logs?$|\/skills\/\.system$/;
 
 export interface SetupSituation extends Pick<HookPlaces, "personal"> {
@@ -44,11 +44,11 @@ export interface SetupSituation extends Pick<HookPlaces, "personal"> {
 export interface UserSetup {
   /** See `PrivateHome.readable`. */
   readonly readable: readonly string[];
-  /** Originals of folders, by their path in the home. It has a link to each of their entries. */
+  /** Originals of folders, by their path in the home. It has a symlink to each of their entries. */
   readonly folders: ReadonlyMap<string, string>;
   /** Folders of the home to which hooks write. */
   readonly outputs: readonly string[];
-  /** Targets of further links, by their path in the home. */
+  /** Targets of further symlinks, by their path in the home. */
   readonly links: ReadonlyMap<string, string>;
   /** Texts to replace in the copy of a settings file, by its path. */
   readonly replacements: ReadonlyMap<string, readonly (readonly [from: string, to: string])[]>;
@@ -150,7 +150,7 @@ function pathInSession({ environment, home }: SetupSituation, facts: HomeFacts, 
   return sourcePath(operatorFile(facts, path, environment, home) ?? { folder: home, path });
 }
 
-/** Returns the replacements for the keys of trusted hooks, which start with the path of their file. A named folder is there without links. */
+/** Returns replacements for the keys of trusted hooks, which start with the path of their file. A named folder has its real path. */
 function movedPaths({ environment, home }: SetupSituation, { variable }: HomeFacts, original: string, copy: string): [string, string][] {
   const moved = variable in environment && isWithin(home, copy) ? join(realpathSync(home), relative(home, copy)) : copy;
   const originals = [original, ...resolveAll([original]).map(({ real }) => real)];
@@ -193,7 +193,7 @@ async function unreachableHosts(hooks: readonly Hook[], isolation: Isolation, { 
 }
 
 /**
- * Creates the folders and links of a set-up in a home, and returns the paths of the links. What the session has created stays, except for
+ * Creates a set-up's folders and symlinks in a home, and returns the symlinks' paths. What the session has created stays, except for
  * a file in place of an entry of the set-up's folders.
  *
  * @param copies paths of the home that have their own copy

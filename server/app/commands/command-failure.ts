@@ -1,4 +1,4 @@
-/** A command cannot be carried out. The message says why, and what to do. */
+/** A command cannot be carried out. The message explains why, and what to do. */
 export class CommandFailure extends Error {
   override readonly name = "CommandFailure";
 }

@@ -1,8 +1,8 @@
 import type { Server, Socket } from "node:net";
 
-/** Link in the data folder to the Unix socket of the holder, whose own path has to be short. */
+/** Symlink in the data folder to the Unix socket of the holder, whose own path has to be short. */
 export const HOLDER_LINK = "handover";
-/** Argument and output of `check-config`, by which the running and the installed version say that they hand sockets over. */
+/** Argument and output of `check-config`, by which the running and the installed version report that they hand sockets over. */
 export const HANDS_OVER = "hands-over";
 /** Requests to the holder: send the sockets, or close them. */
 export const TAKE = "t";

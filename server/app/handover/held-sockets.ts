@@ -10,7 +10,7 @@ export async function findHeldSockets({ dataDir, host, port }: Pick<Config, "dat
   const link = `${dataDir}/${HOLDER_LINK}`;
   if (!existsSync(link)) return null;
   const path = readlinkSync(link);
-  // A stale link may lead into the folder for temporary files.
+  // A stale symlink may lead into the folder for temporary files.
   if (lstatSync(path, { throwIfNoEntry: false })?.uid !== process.getuid?.()) return null;
   const holder = process.getBuiltinModule("node:net").connect(path);
   const closed = new Promise<null>((resolve) => holder.on("error", () => undefined).on("close", () => resolve(null)));

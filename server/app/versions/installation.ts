@@ -4,7 +4,7 @@ const { fileURLToPath } = process.getBuiltinModule("node:url");
 
 /*
  * An installation is the checkout or package that the operator has installed. `diminuendo upgrade` adds later versions to its folder
- * `versions`, and turns its entry files into links to `versions/current`. No other file moves, because running processes load them by
+ * `versions`, and turns its entry files into symlinks to `versions/current`. No other file moves, because running processes load them by
  * their paths. A version is named by its root: the folder with `clients/cli/diminuendo.js`.
  */
 
@@ -28,7 +28,7 @@ export function folderOf(root: string): string | null {
   return ADDED.exec(root)?.[1] ?? null;
 }
 
-/** Returns the root to which a link leads; null if there is none. `fallback` exists only while an upgrade is unfinished. */
+/** Returns the root to which a symlink leads; null if there is none. `fallback` exists only while an upgrade is unfinished. */
 export function linkedVersion(installation: string, name: "current" | "fallback"): string | null {
   const link = join(installation, "versions", name);
   return existsSync(link) ? realpathSync.native(link) : null;
@@ -43,7 +43,7 @@ export function entriesOf(root: string): { command: string; check: string; gatew
   };
 }
 
-/** Returns the path at which an entry file is kept while a link replaces it. */
+/** Returns the path at which an entry file is kept while a symlink replaces it. */
 export function originalOf(entry: string): string {
   return entry.replace(/\.\w+$/, ".original$&");
 }

@@ -27,7 +27,7 @@ export type ToOwner =
 /** The line of `message` and `answer` is followed by the message for the client. */
 export type FromOwner =
   | { readonly type: "message"; readonly method: string; readonly sessionId: string | null }
-  /** `isOpen` says whether the client has the session of the request open afterwards. */
+  /** `isOpen` indicates whether the client has the session of the request open afterwards. */
   | { readonly type: "answer"; readonly number: number; readonly isOpen: boolean }
   /** The request had no effect, because the gateway is not the owner or shuts down. */
   | { readonly type: "declined"; readonly number: number }

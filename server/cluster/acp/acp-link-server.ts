@@ -97,7 +97,7 @@ class RelayedAcpClient implements AcpChannel, AcpRouting {
   readonly #connection: AcpConnection;
   readonly #order = new ArrivalOrder();
   readonly #numbers = new WeakMap<RpcRequest, number>();
-  /** Resolves each probe that waits for its answer, the oldest first. */
+  /** Resolves each probe that waits for its response, the oldest first. */
   readonly #probes: (() => void)[] = [];
   #isClosing = false;
 
@@ -123,7 +123,7 @@ class RelayedAcpClient implements AcpChannel, AcpRouting {
     void this.#order.start(null, () => this.#options.gateway.disconnected(this.#connection));
   }
 
-  /** Closes the link if the client has a session open, after the answer to a prompt that has just ended. */
+  /** Closes the link if the client has a session open, after the response to a prompt that has just ended. */
   async closeIfOpen(sessionId: string): Promise<void> {
     if (!this.#connection.sessions.has(sessionId)) return;
     this.#isClosing = true;

@@ -22,7 +22,7 @@ export interface AcpOwnerLinkOptions {
   readonly owner: Peer;
   readonly client: AcpConnection;
   readonly peers: PeerAccess;
-  /** Beginning of the IDs of the owner's requests to the client. */
+  /** Prefix of the IDs of the owner's requests to the client. */
   readonly idPrefix: string;
   /** Time in which the owner has to accept the link, in ms. */
   readonly timeoutMs: number;
@@ -30,7 +30,7 @@ export interface AcpOwnerLinkOptions {
   readonly onEnd: () => void;
 }
 
-/** A request that waits for the owner's answer. */
+/** A request that waits for the owner's response. */
 interface OpenCall {
   readonly request: RpcRequest;
   readonly sessionId: string;
@@ -87,7 +87,7 @@ export class AcpOwnerLink {
   }
 
   /**
-   * Passes a request on. Resolves when its answer was sent to the client.
+   * Passes a request on. Resolves when its response was sent to the client.
    *
    * @throws Unreachable if it may be repeated
    * @throws GatewayError OUTCOME_UNKNOWN; INVALID_STATE if the client leaves first

@@ -19,7 +19,7 @@ export interface AcpRequestHead {
   readonly caller: { readonly membership: RelayedCaller; readonly expiresAt: number | null } | null;
 }
 
-/** Returns the beginning of the IDs of a gateway's connections. */
+/** Returns the prefix of the IDs of a gateway's connections. */
 export function connectionPrefix(gatewayId: string): string {
   return `${gatewayId}${SEPARATOR}`;
 }

@@ -19,7 +19,7 @@ interface Follower {
   readonly ending: PromiseWithResolvers<void>;
 }
 
-/** Maximum time between two reads, in ms. News make most reads earlier, but a gateway may end between a write and its news. */
+/** Maximum time between two reads, in ms. Notifications trigger most reads, but a gateway may exit before it sends one. */
 const POLL_MS = 1000;
 
 /** Feeds all watches of a gateway from the history, with one statement at a time, and lets entries expire. */

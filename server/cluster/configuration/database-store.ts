@@ -18,7 +18,7 @@ export interface DatabaseStoreOptions extends Pick<ModuleContext, "gateways" | "
   readonly timeoutMs?: () => number;
 }
 
-/** News that the configuration has changed. */
+/** Notification that the configuration has changed. */
 const CHANGED = "configuration/changed";
 const BOUNDS: HistoryBounds = { changes: STORE.changeLogChanges, bytes: STORE.changeLogValueBytes };
 /** Time after which the connection of a statement is given up, in ms. The call has failed before, unless this process was paused. */

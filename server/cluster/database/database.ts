@@ -24,7 +24,7 @@ export interface DatabaseOptions {
   readonly connections: number;
   /** Time limit for opening a connection, and for the wait of a statement while no other one succeeds, in ms. By default `CONNECT_MS`. */
   readonly connectMs?: number;
-  /** Called with the first failure of a statement that is repeated, and with null when PostgreSQL answers again. */
+  /** Called with the first failure of a statement that is repeated, and with null when PostgreSQL responds again. */
   readonly onAway?: (error: unknown) => void;
 }
 
@@ -34,7 +34,7 @@ export const CONNECTIONS = { statements: 8, heartbeats: 3, notifications: 1, ind
 /** Time limit of a statement that deletes the data of a tenant, in ms. */
 export const DELETE_MS = 3_600_000;
 
-/** Time after which an answer counts as lost, in ms. It doubles with each attempt, so that a slow statement succeeds eventually. */
+/** Time after which a response counts as lost, in ms. It doubles with each attempt, so that a slow statement succeeds eventually. */
 const ANSWER_MS = 5000;
 const MAX_ANSWER_MS = 600_000;
 const CONNECT_MS = 5000;
@@ -92,7 +92,7 @@ export class Database {
     return this.#isAway;
   }
 
-  /** Runs a statement, and repeats it for as long as PostgreSQL is away. It must have the same effect if it runs twice. */
+  /** Runs a statement, and repeats it for as long as PostgreSQL is unreachable. It must have the same effect if it runs twice. */
   readonly query: Query = (sql, params) => this.persist((query) => query(sql, params));
 
   /** Runs a statement once. If it fails with an error that `isTransient`, it may have taken effect. */
@@ -199,7 +199,7 @@ export class Database {
     };
     void (async () => {
       while (!signal.aborted && !isPooled) {
-        // Other statements report that PostgreSQL is away.
+        // Other statements report that PostgreSQL is unreachable.
         await connect().catch(() => undefined);
         await sleep(BACKOFF.maxMs, undefined, { ref: false });
       }

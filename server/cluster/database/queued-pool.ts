@@ -18,7 +18,7 @@ export interface QueuedLease extends Lease {
   replaceAll(): void;
 }
 
-/** A pool whose callers wait in order for as long as PostgreSQL answers. The driver's pool limits that wait like an attempt to connect. */
+/** A pool whose callers wait in order for as long as PostgreSQL responds. The driver's pool limits that wait like an attempt to connect. */
 export class QueuedPool {
   readonly #options: PoolOptions;
   readonly #waiters = new Set<Waiter>();

@@ -11,7 +11,7 @@ import { type Deadline, deadlineAt, type FromGuard, type GuardSettings, hasPasse
 import { GuardedProcesses, MARKER } from "./guarded-processes.ts";
 
 const PROGRAM = fileURLToPath(new URL("./guard-entry.js", import.meta.url));
-/** Time in which a new guard process has to answer, in ms. */
+/** Time in which a new guard process has to respond, in ms. */
 const START_MS = 30_000;
 const MAX_CHECK_MS = 100;
 
@@ -41,7 +41,7 @@ export class AgentGuard implements WorkGuard {
   /** Whether the current guard process has answered. */
   #isGuarded = false;
   #isEnded = false;
-  /** Cancels the timeout for the answer of the guard process; null if no answer is due. */
+  /** Cancels the timeout for the response of the guard process; null if no response is due. */
   #stopWaiting: (() => void) | null = null;
 
   constructor({ id: marker, takeoverMs, killAfterMs = 100 * takeoverMs, logger }: AgentGuardOptions) {
@@ -121,7 +121,7 @@ export class AgentGuard implements WorkGuard {
     return child;
   }
 
-  /** Sends the deadline. Kills a guard process that does not answer, so that it is replaced. */
+  /** Sends the deadline. Kills a guard process that does not respond, so that it is replaced. */
   #sendPermit(child: ChildProcess): void {
     if (this.#isEnded) return;
     send(child, { type: "permit", until: this.#until });

@@ -14,7 +14,7 @@ import type { Statement } from "../../core/storage/requests.ts";
 export interface TallyStart {
   readonly sessionId: string;
   readonly agentType: string;
-  /** Number of events at the beginning of the log that are copies. */
+  /** Number of events at the start of the log that are copies. */
   readonly copiedSeq: number;
   readonly totals: SessionTotals;
   readonly queuedTurnIds: readonly string[];

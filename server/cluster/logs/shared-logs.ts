@@ -41,7 +41,7 @@ interface Copy {
   usedAt: number;
 }
 
-/** Topic of the news that a session was deleted. */
+/** Topic of the notification that a session was deleted. */
 const DELETED = "session deleted";
 
 /** Stores the logs of sessions and rooms in PostgreSQL, and keeps local copies of those that this gateway uses. */

@@ -19,7 +19,7 @@ export function askOthersWhileSilent(cluster: Cluster): void {
     try {
       if (await cluster.callWithin<boolean>(other, IS_GONE, id, ASK_MS)) fence.close();
     } catch (error) {
-      // PostgreSQL may be away for all.
+      // PostgreSQL may be unreachable for all.
       if (!(error instanceof Unreachable)) throw error;
     }
   });

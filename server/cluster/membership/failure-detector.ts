@@ -16,13 +16,13 @@ export interface Heartbeat {
 
 /** Knowledge of a gateway about the heartbeats of the others. */
 export interface DetectorState {
-  /** Time of the last answer of the database. */
+  /** Time of the last response of the database. */
   readonly answeredAt: number;
   /** By gateway: its last heartbeat, and the time since which no newer one was seen. */
   readonly seen: ReadonlyMap<string, { readonly count: number; readonly since: number }>;
 }
 
-/** The answer to a heartbeat of this gateway. */
+/** The response to a heartbeat of this gateway. */
 export interface HeartbeatResult {
   readonly sentAt: number;
   readonly receivedAt: number;
@@ -34,7 +34,7 @@ export interface DetectorStep {
   readonly watch: DetectorState;
   /** Gateways to declare gone, unless they have a newer heartbeat by then. */
   readonly accused: readonly Heartbeat[];
-  /** Gateways that have become gone since the last answer. */
+  /** Gateways that have become gone since the last response. */
   readonly gone: readonly string[];
 }
 
@@ -50,7 +50,7 @@ export function worksUntil(sentAt: number, takeoverMs: number): number {
   return sentAt + (takeoverMs * 2) / 3;
 }
 
-/** Returns the time after which the answer to a heartbeat counts as lost. */
+/** Returns the time after which the response to a heartbeat counts as lost. */
 export function answerTime(takeoverMs: number): number {
   return takeoverMs / 3;
 }
@@ -69,7 +69,7 @@ export function startDetector(now: number): DetectorState {
   return { answeredAt: now, seen: new Map() };
 }
 
-/** Returns the knowledge after an answer, and what follows from it. */
+/** Returns the knowledge after a response, and what follows from it. */
 export function answered(watch: DetectorState, { sentAt, receivedAt, heartbeats }: HeartbeatResult): DetectorStep {
   const seen = new Map<string, { count: number; since: number }>();
   const accused: Heartbeat[] = [];

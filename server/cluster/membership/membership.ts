@@ -92,7 +92,7 @@ export class Membership {
     gone: [] as ((id: string) => void)[],
   };
   #isAccusing = false;
-  /** Gateways that have announced themselves and were not in an answer yet, with the time of their announcement. */
+  /** Gateways that have announced themselves and were not in a response yet, with the time of their announcement. */
   readonly #announced = new Map<Member, number>();
   #members: readonly Member[];
   #watch = startDetector(performance.now());
@@ -183,7 +183,7 @@ export class Membership {
     await this.refresh();
   }
 
-  /** Declares this gateway gone, so that others need not wait. If PostgreSQL is away, they find out by themselves. */
+  /** Declares this gateway gone, so that others need not wait. If PostgreSQL is unreachable, they find out by themselves. */
   async leave(): Promise<void> {
     const { self, logger } = this.#options;
     if (this.#isStopped) return;
@@ -241,7 +241,7 @@ export class Membership {
     for (const heartbeat of accused) void this.#accuse(heartbeat);
   }
 
-  /** Forgets the announcements that an answer has overtaken. Returns the gateways that were gone before any answer showed them. */
+  /** Forgets the announcements that a response has overtaken. Returns the gateways that were gone before any response showed them. */
   #settleAnnounced(sentAt: number): string[] {
     const vanished: string[] = [];
     for (const [member, at] of this.#announced) {

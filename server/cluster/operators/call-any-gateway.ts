@@ -6,14 +6,14 @@ import { PeerCalls } from "../peers/peer-calls.ts";
 import { KEY_HEADER } from "../peers/peer-server.ts";
 import { RUNNING_TURNS } from "./cluster-register.ts";
 
-/** Time limits for a gateway to show that it answers, and for the call, in ms. */
+/** Time limits for a gateway to show that it responds, and for the call, in ms. */
 const PROBE_MS = 5000;
 const CALL_MS = 60_000;
 
 const LIKELY_RUNNING = "SELECT id, address FROM beats JOIN gateways ON id = gateway ORDER BY draining, at DESC LIMIT 3";
 
 /**
- * Calls a function of one running gateway, from a process that is no gateway. The call is sent at most once.
+ * Calls a function of one running gateway, from a process that is not a gateway. The call is sent at most once.
  *
  * @throws Unreachable with a message for the operator; GatewayError
  */

@@ -16,7 +16,7 @@ export interface PeerCallsOptions extends Pick<ModuleContext, "logger"> {
   readonly sync: () => Promise<void>;
 }
 
-/** Body of the answer to a call. */
+/** Body of the response to a call. */
 type Outcome =
   | { result: unknown }
   | { elsewhere: { key: string; owner: Peer } }
@@ -51,7 +51,7 @@ export class PeerCalls {
     this.#answers.set(name, answer);
   }
 
-  /** See `Gateways.call`. Waits until the other gateway answers or is gone. */
+  /** See `Gateways.call`. Waits until the other gateway responds or is gone. */
   async call<Result>(peer: Peer, name: string, request: unknown, signal?: AbortSignal): Promise<Result> {
     if (this.#gone.includes(peer.id)) throw new Unreachable(`The gateway ${peer.id} is gone.`);
     const gone = new AbortController();

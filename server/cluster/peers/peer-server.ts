@@ -9,7 +9,7 @@ import { isKnownHost } from "../../transports/http/known-host.ts";
 
 /** Header with `PEER_KEY`. */
 export const KEY_HEADER = "diminuendo-peer-key";
-/** Beginning of the paths of calls. */
+/** Prefix of the paths of calls. */
 export const CALLS = "/peer/calls/";
 
 /** Receives the requests of other gateways, after their key was checked. */
@@ -30,7 +30,7 @@ export class PeerServer {
   readonly #server: Server;
   readonly #key: string;
   readonly #sockets = new Set<Socket>();
-  /** Handlers by the beginning of their paths. */
+  /** Handlers by the prefix of their paths. */
   readonly #relays = new Map<string, Partial<PeerHandlers>>();
 
   private constructor(server: Server, { peerKey, peerUrl }: ClusterConfig) {

@@ -227,7 +227,7 @@ export class ClusterPlacement implements Placement {
   }
 
   /**
-   * Ties a session to the disk that has its overdue changes, because another worker would discard them. That ends if the disk stays away
+   * Ties a session to the disk that has its overdue changes, since another worker would discard them. That ends if the disk stays offline
    * while the bucket can be read.
    */
   async #withDisk(sessionId: string, demand: Demand): Promise<Demand> {

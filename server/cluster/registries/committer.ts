@@ -30,7 +30,7 @@ export interface CommitterOptions {
   readonly disk: Pick<LocalDisk, "check">;
 }
 
-/** The answer of `commit_changes`. */
+/** The response of `commit_changes`. */
 interface CommitResult {
   /** Number of the row in `changes`; null if no entry was added. */
   readonly number: number | null;
@@ -51,7 +51,7 @@ const COMMIT: Prepared = {
   text: `WITH ${WRITER} SELECT commit_changes($1, 'transactions', $2, $3, $4) AS result FROM writer`,
 };
 
-/** Commits the transactions and entries of this gateway: fenced, in their order, and once, however often an answer is lost. */
+/** Commits the transactions and entries of this gateway: fenced, in their order, and once, however often a response is lost. */
 export class Committer {
   readonly #options: CommitterOptions;
   readonly #sending = new CoalescedTask(async () => {
@@ -73,7 +73,7 @@ export class Committer {
 
   /**
    * Commits a part together with the others of this event-loop tick. If it has an entry, this gateway has then applied that and all earlier
-   * ones. Waits for as long as PostgreSQL is away.
+   * ones. Waits for as long as PostgreSQL is unreachable.
    */
   commit(part: CommitPart): Promise<StatementResult[]> {
     if (this.#isClosed) return Promise.reject(leftCluster());

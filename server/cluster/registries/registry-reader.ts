@@ -29,7 +29,7 @@ export class RegistryReader {
     this.#database = database;
   }
 
-  /** @throws StorageError, `away` if PostgreSQL does not answer in time */
+  /** @throws StorageError, `away` if PostgreSQL does not respond in time */
   read<Row>(scope: string, statement: Statement): Promise<Row[]> {
     const read = { scope, statement, ...Promise.withResolvers() };
     if (this.#pending.push(read) === 1) process.nextTick(() => this.#sendPending());

@@ -19,7 +19,7 @@ export interface StatementCall {
 /** The rows of a statement, or the number of changed rows if it returns none. */
 export type StatementResult = Record<string, SqlValue>[] | number;
 
-/** The answer of `run_statements`. */
+/** The response of `run_statements`. */
 export type StoredOutcome = StatementResult[] | TransferredError;
 
 interface NamedStatement extends Translation {

@@ -136,7 +136,7 @@ export class ClusterSessions implements RemoteSessions {
     return cluster.database.query<Peer>(OWNERS, [tenantId, cluster.id]);
   }
 
-  /** Calls several gateways. Returns null for each one that does not answer. */
+  /** Calls several gateways. Returns null for each one that does not respond. */
   #ask<Item>(owners: readonly Peer[], name: string, request: object, timeoutMs: number): Promise<(Item[] | null)[]> {
     const { gateways, search } = this.#options.peers;
     const ask = (owner: Peer) =>

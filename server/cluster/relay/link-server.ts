@@ -155,7 +155,7 @@ function close(connection: RelayedConnection): void {
 class RelayedConnection extends ClientConnection {
   /** Number of sessions that the client has joined on other gateways. */
   joinedElsewhere = 0;
-  /** Resolves each probe that waits for its answer, the oldest first. */
+  /** Resolves each probe that waits for its response, the oldest first. */
   readonly #probes: (() => void)[] = [];
 
   constructor({ clientId, address }: LinkQuery, webSocket: WebSocket, socket: Socket) {

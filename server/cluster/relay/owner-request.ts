@@ -41,7 +41,7 @@ export class OwnerRequest {
     outgoing.write(encodeHead(head));
   }
 
-  /** Returns the answer of the owner. @throws Error if the connection fails before */
+  /** Returns the response of the owner. @throws Error if the connection fails before */
   async response(): Promise<{ head: ResponseHead; rest: AsyncGenerator<Buffer> }> {
     const [incoming] = (await once(this.#outgoing, "response")) as [IncomingMessage];
     if (incoming.statusCode !== 200) throw new Error(`The peer port answered with the status ${incoming.statusCode}.`);

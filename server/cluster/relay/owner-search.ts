@@ -3,9 +3,9 @@ import { followOwner, isMoving } from "../../core/request/follow-owner.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { type Gateways, type Peer, Unreachable } from "../../core/util/gateways.ts";
 
-/** Minimum time that a request waits for an owner that answers, in ms. It applies with the default `TAKEOVER_TIME`. */
+/** Minimum time that a request waits for an owner that responds, in ms. It applies with the default `TAKEOVER_TIME`. */
 export const MIN_TIMEOUT_MS = 10_000;
-/** Time after a takeover in which the next owner answers, in ms. */
+/** Time after a takeover in which the next owner responds, in ms. */
 const ADOPTION_MS = 4000;
 /** Below the 30 s after which the SDKs give up, so that their users learn that nothing was changed. */
 const MAX_TIMEOUT_MS = 25_000;
@@ -23,11 +23,11 @@ export function outcomeUnknown(): GatewayError {
   return new GatewayError("OUTCOME_UNKNOWN", message);
 }
 
-/** Takes requests to the gateway that owns their subject, and waits for the next owner if that one does not answer. */
+/** Takes requests to the gateway that owns their subject, and waits for the next owner if that one does not respond. */
 export class OwnerSearch {
   /** Listeners by the ID of the gateway whose end they wait for. */
   readonly #listeners = new Map<string, Set<() => void>>();
-  /** Maximum time that a request waits for an owner that answers, in ms. */
+  /** Maximum time that a request waits for an owner that responds, in ms. */
   readonly timeoutMs: number;
 
   constructor(gateways: Pick<Gateways, "onGone">, takeoverMs: number) {
@@ -41,7 +41,7 @@ export class OwnerSearch {
    * Runs a request here, or at its owner. See `followOwner`.
    *
    * @param here throws `OwnedElsewhereError` if another gateway is the owner
-   * @param there throws `OwnedElsewhereError` or `Unreachable` only if the request may be repeated. `timeoutMs` is the time left for a first answer
+   * @param there throws `OwnedElsewhereError` or `Unreachable` only if the request may be repeated. `timeoutMs` limits the first response
    * @throws GatewayError OWNER_UNAVAILABLE, and the other errors of `here` and `there`
    */
   follow<Result>(here: () => Promise<Result>, there: (owner: Peer, timeoutMs: number) => Promise<Result>): Promise<Result> {

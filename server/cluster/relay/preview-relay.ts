@@ -36,7 +36,7 @@ interface Exchange {
   readonly client: ServerResponse | Duplex;
   /** Returns false if the host is not one of previews. */
   readonly serve: () => boolean;
-  /** Resolves when the answer has begun. */
+  /** Resolves when the response has begun. */
   readonly pass: (begin: (options?: RequestOptions) => ClientRequest) => Promise<void>;
 }
 
@@ -111,7 +111,7 @@ export class PreviewRelay implements Previews {
       let connection: { destroy(): unknown } = outgoing;
       outgoing.once("upgrade", (_answer, socket) => (connection = socket));
       const end = () => void connection.destroy();
-      // Only connecting has a time limit: a server may take long to answer.
+      // Only connecting has a time limit: a server may take long to respond.
       const stopWaiting = startTimeout(search.timeoutMs, () => outgoing.socket?.connecting && end());
       for (const undo of [end, stopWaiting, search.whenGone(owner.id, end)]) closed.addEventListener("abort", () => undo());
       return outgoing;
@@ -122,7 +122,7 @@ export class PreviewRelay implements Previews {
 function requestExchange(local: Previews, request: IncomingMessage, response: ServerResponse): Exchange {
   const pass: Exchange["pass"] = async (begin) => {
     const outgoing = begin();
-    // The owner may answer without reading the body.
+    // The owner may respond without reading the body.
     request.pipe(outgoing).once("close", () => request.unpipe(outgoing).resume());
     const answer = await new Promise<IncomingMessage>((resolve, reject) => outgoing.once("response", resolve).on("error", reject));
     const { "transfer-encoding": _framing, ...headers } = endToEndHeaders(answer.headers);

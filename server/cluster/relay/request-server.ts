@@ -92,13 +92,13 @@ async function toAnswer(reply: HttpReply, method: string): Promise<Answer> {
   return { head, stream: { [Symbol.asyncIterator]: () => resumed } };
 }
 
-/** An answer for the gateway of the client. */
+/** A response for the gateway of the client. */
 export interface Answer {
   readonly head: ResponseHead;
   readonly stream?: ByteStream;
 }
 
-/** Reads a relayed request, and writes its answer. Never rejects. */
+/** Reads a relayed request, and writes its response. Never rejects. */
 export async function serveRequest<Head>(
   request: IncomingMessage,
   response: ServerResponse,
@@ -130,7 +130,7 @@ async function* whenAsked(rest: AsyncGenerator<Buffer>, response: ServerResponse
   yield* rest;
 }
 
-/** Whether an error says that the other gateway has closed the connection, as it does when its client has left. */
+/** Whether an error indicates that the other gateway has closed the connection, as it does when its client has left. */
 function isDisconnect(error: unknown): boolean {
   const { code } = error as NodeJS.ErrnoException;
   return code === "ECONNRESET" || code === "ERR_STREAM_PREMATURE_CLOSE" || code === "ERR_STREAM_UNABLE_TO_PIPE";

@@ -8,7 +8,7 @@ import { RegistryReader } from "../registries/registry-reader.ts";
 /** Arguments of the advisory lock that a transaction takes before it changes the index of its tenant. */
 export const INDEX_LOCK = `'search_progress'::regclass::oid::integer, hashtext(${SCOPE})`;
 
-/** Time for which a transaction is repeated while PostgreSQL is away, in ms. */
+/** Time for which a transaction is repeated while PostgreSQL is unreachable, in ms. */
 const REPEAT_MS = 3000;
 /** Statistics lag far behind while an index is built, so the planner must not take tables for small. */
 const ENTER = `

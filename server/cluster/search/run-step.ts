@@ -21,7 +21,7 @@ interface Progress extends LastIds {
   readonly isReserved: boolean;
 }
 
-/** Time after a step for which other gateways leave the next one to its writer, in ms. It saves repeated work; safety rests on the lock. */
+/** Time for which the next step is reserved for the last writer, in ms. It saves repeated work; safety depends on the lock. */
 const RESERVED_MS = 10_000;
 
 const CREATE = "INSERT INTO search_progress (format) SELECT $2 FROM registries WHERE tenant_id = $1 AND NOT is_purged RETURNING *";

@@ -22,7 +22,7 @@ export interface SessionMoverOptions extends Pick<ModuleContext, "logger"> {
 }
 
 interface Handover extends SessionKey {
-  /** The gateway that is drained; null for other moves, which are no takeovers. */
+  /** The gateway that is drained; null for other moves, which are not takeovers. */
   readonly from: string | null;
   readonly mcpServers?: readonly McpServer[];
 }

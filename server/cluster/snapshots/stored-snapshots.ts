@@ -48,7 +48,7 @@ export function changedTenantId({ database }: Change): string {
   return "tenantId" in database ? database.tenantId : "";
 }
 
-/** Removes a tenant from both tables, within a transaction. The platform and all news are removed too, because they name its members. */
+/** Removes a tenant from both tables, within a transaction. Also removes the platform and all notifications, which name its members. */
 export async function removeFromSnapshots(query: Query, tenantId: string): Promise<void> {
   const removed = [tenantId, ""];
   if (await hasTable(query, "snapshots")) await query("DELETE FROM snapshots WHERE tenant_id = ANY ($1)", [removed]);

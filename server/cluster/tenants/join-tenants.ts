@@ -36,7 +36,7 @@ const TENANT_STATES: Readonly<Record<string, TenantState>> = {
  */
 export async function joinTenants(cluster: Cluster, parts: Omit<AccessFollowerOptions & PlatformFollowerOptions, "read">): Promise<void> {
   const { changes, storage } = cluster;
-  // A follower that fails ends the gateway, so it waits for as long as PostgreSQL is away.
+  // A follower that fails ends the gateway, so it waits for as long as PostgreSQL is unreachable.
   const read: Registries["read"] = (...query) =>
     storage.tables.read<never>(...query).catch((error: unknown) => {
       if (error instanceof LeftClusterError || toStorageError(error).failure !== "away") throw error;

@@ -21,7 +21,7 @@ export class TenantRemains implements PurgeStep {
       await cluster.storage.files.sessions.removeCopiesOf(tenantId);
       await removeTenantFolders(cluster, tenantId);
     });
-    // A gateway removes its copies when it syncs for the call. The news replaces the stored result of its last commit.
+    // A gateway removes its copies when it syncs for the call. The notification replaces the stored result of its last commit.
     this.#cleanAllGateways = onAllGateways(cluster, "purge.copies", () => cluster.publish("purged", null));
   }
 

@@ -2,7 +2,7 @@ import { isIP } from "node:net";
 import { AddressRanges, isAddressRange } from "../../../packages/network/address-ranges.ts";
 import { canonicalHost, splitPort } from "../../../packages/network/endpoint.ts";
 
-/** Entries that say everything, so that no other can accompany them. */
+/** Entries that cannot be combined with any other. */
 const EXCLUSIVE = ["host", "none"];
 const LOOPBACK = ["127.0.0.0/8", "::1"];
 

@@ -17,7 +17,7 @@ export interface IdentityConfig extends AuthenticationConfig {
   mail: EmailConfig | null;
 }
 
-/** Reads `AUTH_*`, `JWKS_URL`, `AUTO_JOIN_ROLE`, the mail server, and the settings of the gateway's own identity provider. */
+/** Reads `AUTH_*`, `JWKS_URL`, `AUTO_JOIN_ROLE`, the SMTP server, and the settings of the gateway's own identity provider. */
 export function readIdentity(env: Variables, devMode: boolean, problems: string[]): IdentityConfig {
   const authentication = readAuthentication(env, problems);
   const mail = readEmailConfig(env, problems);
@@ -42,7 +42,7 @@ function autoJoinRole(env: Variables, problems: string[]): string | null {
 export interface BuiltinIdentityConfig {
   /** URL at which people reach the gateway, without a trailing slash. */
   readonly publicUrl: string;
-  /** Mail server; null to send no email. */
+  /** SMTP server; null to send no email. */
   readonly smtpUrl: string | null;
   /** Sender of email. */
   readonly mailFrom: string;
@@ -61,7 +61,7 @@ interface BuiltinIdentityContext {
   readonly mail: EmailConfig | null;
 }
 
-/** Reads `IDENTITY`, `SIGN_UP` and `SIGN_IN_…`. Returns null if the gateway is no identity provider. */
+/** Reads `IDENTITY`, `SIGN_UP` and `SIGN_IN_…`. Returns null if the gateway is not an identity provider. */
 function readBuiltinIdentity(
   env: Variables,
   { devMode, authUrl, mail }: BuiltinIdentityContext,
@@ -91,7 +91,7 @@ function readBuiltinIdentity(
   return { publicUrl, smtpUrl: mail?.smtpUrl ?? null, mailFrom: mail?.from ?? "", isOpen, providerNetworks, socialClients };
 }
 
-/** The mail server by which the gateway sends email. */
+/** The SMTP server by which the gateway sends email. */
 interface EmailConfig {
   readonly smtpUrl: string;
   /** Sender. */

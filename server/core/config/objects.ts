@@ -5,7 +5,7 @@ import { type Variables, valueOrDefault } from "./variables.ts";
 /** The S3 bucket with the content of uploaded files. */
 export interface BucketConfig {
   readonly name: string;
-  /** Beginning of all keys: empty, or ending with a slash. */
+  /** Prefix of all keys: empty, or ending with a slash. */
   readonly prefix: string;
   /** URL of a store other than Amazon's; null for Amazon's. */
   readonly endpoint: string | null;

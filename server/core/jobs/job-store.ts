@@ -122,7 +122,7 @@ export const RUNNERS = `SELECT DISTINCT ${RUNNER} AS runner FROM jobs WHERE ende
 /** Finds the jobs that wait for a time. One that waits for its lane follows one of these, or a running one. */
 export const PLANNED = "SELECT 1 FROM jobs WHERE run_at IS NOT NULL UNION ALL SELECT 1 FROM jobs WHERE revive_at IS NOT NULL";
 
-/** Time after which the end of the process is no fault of a job, in ms. */
+/** Time after which an exit of the process is not blamed on a job, in ms. */
 const SUSPICIOUS_MS = 60_000;
 const free = (operator: "=" | "<>") => `
   UPDATE jobs SET state = 'queued', owner = NULL, attempt = attempt - CAST(started_at < ? AS INTEGER),

@@ -40,7 +40,7 @@ export interface JobDefinition<Input> {
   readonly needsWorker?: boolean;
   /** Whether a job is removed as soon as it is done, because there are many, and something else records them. */
   readonly removeWhenDone?: boolean;
-  /** Set if people cannot cancel the job, for example because it adds the next one: the message that says what to do instead. */
+  /** Set if people cannot cancel the job, for example because it adds the next one: the message that explains what to do instead. */
   readonly cancelHint?: string;
   /**
    * Does the work of a job. An attempt that was interrupted is repeated, so effects outside of the registry may happen again.

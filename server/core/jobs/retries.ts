@@ -11,7 +11,7 @@ export const REVIVE_AFTER_MS: readonly number[] = [60_000, 10 * 60_000, 60 * 60_
 
 const FIRST_DELAY_MS = 5000;
 const DELAY_FACTOR = 3.2;
-/** Share of a wait that chance may take away, so that jobs that failed together are not repeated together. */
+/** Jitter: maximum share by which a wait is shortened, so that jobs that failed together are not repeated together. */
 const JITTER = 0.2;
 
 /** Statuses of errors that depend on what the job asks for, and not on the moment. */

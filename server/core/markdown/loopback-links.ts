@@ -1,7 +1,7 @@
 import { isLoopbackHost } from "../../../packages/network/public-address.ts";
 
 const ADDRESS = String.raw`https?://[^\s<>()"'\x60]{1,2000}`;
-/** Code, which is no link; an inline link or image; the definition of a reference; or an address by itself. */
+/** Code, which is not a link; an inline link or image; the definition of a reference; or an address by itself. */
 const PLACES = new RegExp(
   [
     String.raw`^ {0,3}\x60{3}[^]*?(?:\n {0,3}\x60{3}|(?![^]))|\x60[^\x60\n]{1,2000}\x60`,

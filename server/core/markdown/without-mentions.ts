@@ -5,7 +5,7 @@ const CODE = new MarkdownPool<string>(new URL("./code.worker.ts", import.meta.ur
 /** Invisible, and ends a word in every chat. */
 const BREAK = "\u200b";
 
-/** Beginning of a mention. After a match, `BREAK` keeps it from being one. */
+/** Start of a mention. After a match, `BREAK` keeps it from being one. */
 const MENTION = new RegExp(
   [
     // Mattermost, Rocket.Chat, Zulip, Matrix and Linear. Within a word, as in an email address, it is none.

@@ -1,7 +1,7 @@
 import type { NewIntegration, Integration as VisibleIntegration } from "../../../generated/gateway/types.ts";
 import type { Membership } from "../request/membership.ts";
 
-/** Name of a field of `NewIntegration` that is a secret: it is not part of any answer. */
+/** Name of a field of `NewIntegration` that is a secret: it is not part of any response. */
 export type SecretName = Exclude<keyof NewIntegration, keyof VisibleIntegration>;
 
 /** Fields of `NewIntegration` that people see. */
@@ -20,7 +20,7 @@ export interface ReceivedRequest {
   readonly body: Buffer;
 }
 
-/** Answer to the request of a service. */
+/** Response to the request of a service. */
 export interface HookAnswer {
   readonly status: number;
   readonly body?: string;

@@ -44,7 +44,7 @@ export async function tenantsOfOperator(database: PlatformDatabase, userId: stri
   return (invited.length > 0 ? invited : await all()).map((row) => row.tenant_id);
 }
 
-/** Whether a user has become an owner of a tenant by the link for an operator, even if they are no operator any more. */
+/** Whether a user has become an owner of a tenant by the link for an operator, even if they are no longer an operator. */
 export async function hasJoinedAsOperator(database: PlatformDatabase, userId: string, tenantId: string): Promise<boolean> {
   return (await invitationsOf(database, userId)).some((row) => row.tenant_id === tenantId);
 }

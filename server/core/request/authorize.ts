@@ -73,7 +73,7 @@ export function requireRecentSignIn({ key, signIn }: Membership, now: number): v
 /**
  * Checks that a caller has a permission.
  *
- * @param reason sentence before the message that says why the permission is required
+ * @param reason sentence before the message that explains why the permission is required
  * @throws GatewayError FORBIDDEN
  */
 export function requirePermission(membership: Membership, permission: Permission, reason = ""): void {

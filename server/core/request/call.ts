@@ -44,7 +44,7 @@ export interface HttpContext {
 
 /** A request with an `Idempotency-Key`. */
 export interface IdempotentCall {
-  /** Returns the answer as it is stored with the change that the request makes. @param sent see `keepAnswer` */
+  /** Returns the response as it is stored with the change that the request makes. @param sent see `keepAnswer` */
   keep: (answer: OperationResult, sent?: OperationResult) => KeptAnswer;
   /** Returns the ID of the resource that the request creates, which a repeated request gets again. */
   resourceId: () => Promise<string>;
@@ -121,10 +121,10 @@ export class Call<Session = SessionRef, Connection = unknown> {
   }
 
   /**
-   * Returns the statements that store the answer of a request with an `Idempotency-Key`; none for other calls. Execute them in the
-   * transaction of the change, so that a gateway that is killed before it answers does not make the change again.
+   * Returns the statements that store the response of a request with an `Idempotency-Key`; none for other calls. Execute them in the
+   * transaction of the change, so that a gateway that is killed before it responds does not make the change again.
    *
-   * @param sent the answer that the client gets, if it has secrets that must not be stored
+   * @param sent the response that the client gets, if it has secrets that must not be stored
    */
   keepAnswer(answer: OperationResult, sent?: OperationResult): Statement[] {
     const kept = this.keptAnswer(answer, sent);
@@ -138,7 +138,7 @@ export class Call<Session = SessionRef, Connection = unknown> {
 
   /**
    * Returns an ID for a new resource that is stored elsewhere than in the registry. A repeated request gets the same one, if the gateway was
-   * killed before it stored the answer: the resource may exist already.
+   * killed before it stored the response: the resource may exist already.
    */
   resourceId(): Promise<string> {
     return this.#context.idempotent?.resourceId() ?? Promise.resolve(randomUUID());

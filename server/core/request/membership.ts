@@ -6,7 +6,7 @@ export interface Claims extends Partial<SignIn> {
   userId: string;
   /** Empty if the token has no email claim. */
   email: string;
-  /** Whether the issuer says that it has not verified the address, which may belong to somebody else. */
+  /** Whether the issuer reports that it has not verified the address, which may belong to somebody else. */
   hasUnverifiedEmail?: true;
   tenantId: string;
   /** Unix milliseconds; null if the token does not expire. */

@@ -51,7 +51,7 @@ export function onWorker<Request, Result>(
     );
 }
 
-/** Like `onWorker`, for a fact that a list shows. The result is undefined if no worker answers soon. */
+/** Like `onWorker`, for a fact that a list shows. The result is undefined if no worker responds soon. */
 export function askWorker<Request, Result>(
   gateways: Pick<Gateways, "workerFor" | "serve" | "call">,
   name: string,

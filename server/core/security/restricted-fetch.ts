@@ -100,7 +100,7 @@ export function permittedRoute(
 }
 
 /**
- * Returns a function that says whether the host of a URL may be contacted, as far as that is known without a look-up: names may be, except
+ * Returns a function that checks whether a URL's host may be contacted, as far as that is known without a look-up: names may be, except
  * `localhost`. It serves to reject a URL early, and does not replace `restrictedRequest`.
  *
  * @param networks see `restrictedFetch`
@@ -114,7 +114,7 @@ export function permittedHost(networks: readonly string[]): (url: URL) => boolea
   };
 }
 
-/** Returns a function that says whether a canonical address is public, or in one of the networks. */
+/** Returns a function that checks whether a canonical address is public, or in one of the networks. */
 function permittedIn(networks: readonly string[]): (address: string) => boolean {
   const permitted = new AddressRanges(networks);
   return (address) => isPublicAddress(address) || permitted.includes(address);

@@ -3,9 +3,9 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 const REDACTED = "[redacted]";
 /** Default minimum length of a value that is removed. Shorter ones occur in ordinary text. */
 const MIN_LENGTH = 8;
-/** Minimum length of a beginning of a value that is treated as one. Shorter ones occur in ordinary text, and reveal nothing. */
+/** Minimum length of a prefix of a value that is treated as one. Shorter ones occur in ordinary text, and reveal nothing. */
 const MIN_PREFIX = 4;
-/** Length from which the beginning of a value is secret in any case. */
+/** Length from which the prefix of a value is secret in any case. */
 const LONG_PREFIX = 8;
 
 /** Removes known secrets from texts and JSON values. Finds them as they are, line by line, and as JSON and URLs contain them. */
@@ -64,7 +64,7 @@ class SecretStream {
   readonly #forms: readonly string[];
   /** End of the text that was passed on, as far as a secret may begin with it. */
   #passed = "";
-  /** Text after it that is held back, because it is probably the beginning of a secret. */
+  /** Text after it that is held back, because it is probably the prefix of a secret. */
   #held = "";
 
   constructor(forms: readonly string[]) {
@@ -117,7 +117,7 @@ class SecretStream {
     return { clean, end };
   }
 
-  /** Returns the start of the longest beginning of a secret at the end of a text; its length if there is none. */
+  /** Returns the start of the longest prefix of a secret at the end of a text; its length if there is none. */
   #prefixAt(text: string, from: number): number {
     let first = text.length;
     for (const form of this.#forms) {
@@ -129,7 +129,7 @@ class SecretStream {
     return first;
   }
 
-  /** Whether the beginning of a secret is long enough to be secret itself. */
+  /** Whether the prefix of a secret is long enough to be secret itself. */
   #reveals(prefix: string): boolean {
     if (prefix.length < MIN_PREFIX) return false;
     return this.#forms.some((form) => form.startsWith(prefix) && (prefix.length >= LONG_PREFIX || prefix.length * 2 >= form.length));

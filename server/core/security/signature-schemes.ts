@@ -28,7 +28,7 @@ interface Scheme {
   readonly key: (secret: string) => string | Buffer;
   /** ID that a delivery keeps when the service sends it again, from the signed parts of the request; null if there is none. */
   readonly deliveryId: (header: (name: string) => string, body: () => Record<string, unknown>) => unknown;
-  /** Answer to a request by which the service tests the URL; undefined for all other requests. */
+  /** Response to a request by which the service tests the URL; undefined for all other requests. */
   readonly answerToTest?: (header: (name: string) => string, body: () => Record<string, unknown>) => unknown;
 }
 
@@ -83,7 +83,7 @@ export type SignatureCheck =
       readonly isValid: true;
       /** Hash that is equal for all requests of one delivery, by which a repeated one is recognized; null if the request is not signed. */
       readonly delivery: string | null;
-      /** Text to answer with if the service only tests the URL; null for a delivery. */
+      /** Text to respond with if the service only tests the URL; null for a delivery. */
       readonly testAnswer: string | null;
     }
   | {

@@ -28,7 +28,7 @@ export function flag(column: string): Conversion<boolean> {
   return { read: (row) => valueIn(row, column) === 1, write: (value) => [[column, Number(value)]] };
 }
 
-/** Stores the fields of an object in columns of their own. The object is null if its first field is. */
+/** Stores the fields of an object in separate columns. The object is null if its first field is. */
 export function group<Value extends object | null>(columns: NoInfer<Columns<NonNullable<Value>>>): Conversion<Value> {
   const nulls = Object.fromEntries(Object.keys(columns).map((field) => [field, null]));
   return {

@@ -1,6 +1,6 @@
 import type { Statement } from "./requests.ts";
 
-/** The answer to a request with an `Idempotency-Key`, which is stored with the change that the request makes. */
+/** The response to a request with an `Idempotency-Key`, which is stored with the change that the request makes. */
 export interface KeptAnswer {
   readonly userId: string;
   readonly key: string;
@@ -11,29 +11,29 @@ export interface KeptAnswer {
   readonly body: string;
 }
 
-/** Stored header of the answer to a change of a session's files: the sequence number of that change. Clients do not get it. */
+/** Stored header of the response to a change of a session's files: the sequence number of that change. Clients do not get it. */
 export const CHANGE_SEQ = "change-seq";
 
 const STORE = "UPDATE idempotent_requests SET status = ?, headers = ?, body = ? WHERE user_id = ? AND key = ? AND created_at = ?";
 const STORE_FIRST = `${STORE} AND status IS NULL`;
 
-/** Returns the statement that stores an answer in the registry of the tenant, in place of an earlier one. */
+/** Returns the statement that stores a response in the registry of the tenant, in place of an earlier one. */
 export function storeAnswer({ userId, key, begunAt, status, headers, body }: KeptAnswer): Statement {
   return { sql: STORE, params: [status, JSON.stringify(headers), body, userId, key, begunAt] };
 }
 
-/** Like `storeAnswer`, for an answer from the write-ahead log, which the registry may have already. */
+/** Like `storeAnswer`, for a response from the write-ahead log, which the registry may have already. */
 export function storeLoggedAnswer(answer: KeptAnswer): Statement {
   return { ...storeAnswer(answer), sql: STORE_FIRST };
 }
 
-/** Returns the answer to store for the result of a request; null if the request has no key. */
+/** Returns the response to store for the result of a request; null if the request has no key. */
 export type KeepAnswer<Result> = (result: Result) => KeptAnswer | null;
 
 /** For requests without a key. */
 export const keepNothing = (): null => null;
 
-/** Returns the statement that removes the stored answers with a tenant's name and note. That of its purge has neither, and stays. */
+/** Returns the statement that removes the stored responses with a tenant's name and note. That of its purge has neither, and stays. */
 export function deleteAnswersAbout(tenantId: string): Statement {
   return { sql: "DELETE FROM idempotent_requests WHERE status IN (200, 201) AND body ->> 'id' = ?", params: [tenantId] };
 }

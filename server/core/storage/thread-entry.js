@@ -1,4 +1,4 @@
-// The entry of every storage thread. It is no TypeScript: a thread whose modules are in the compile cache then starts without
+// The entry of every storage thread. It is not TypeScript: a thread whose modules are in the compile cache then starts without
 // loading what strips types.
 const { enableCompileCache } = process.getBuiltinModule("node:module");
 const { workerData } = process.getBuiltinModule("node:worker_threads");

@@ -1,4 +1,4 @@
-/** Beginning of a formula. In many countries, spreadsheets also begin a new cell at each semicolon. */
+/** Start of a formula. In many countries, spreadsheets also begin a new cell at each semicolon. */
 const CSV_FORMULA = /[=+\-@＝＋－＠](?<=(?:^|[;\t\r\n])\s*.)/g;
 
 /** Returns text as HTML that shows it, in elements and in quoted attributes. */

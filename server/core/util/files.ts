@@ -35,7 +35,7 @@ export async function syncPath(path: string | Buffer): Promise<void> {
   }
 }
 
-/** Syncs a folder with all its files and folders, one by one. Follows no link. */
+/** Syncs a folder with all its files and folders, one by one. Follows no symlink. */
 export async function syncTree(folder: Buffer): Promise<void> {
   for (const entry of (await readdir(folder, { withFileTypes: true, encoding: "buffer" }).catch(throwIfSyncFailed)) ?? []) {
     const path = Buffer.concat([folder, Buffer.from(sep), entry.name]);

@@ -2,9 +2,9 @@ import { hash } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import { type Queue, SerialQueue } from "./queues.ts";
 
-/** Delay before a gateway that did not answer is called again, in ms. */
+/** Delay before a gateway that did not respond is called again, in ms. */
 const CALL_RETRY_MS = 250;
-/** Number of calls to a gateway that neither answers nor is gone. Together they take longer than a takeover. */
+/** Number of calls to a gateway that neither responds nor is gone. Together they take longer than a takeover. */
 const MAX_CALL_ATTEMPTS = 80;
 
 /** A gateway of a cluster. Each process has a new ID. */
@@ -62,14 +62,14 @@ export interface Gateways {
   readonly isCluster: boolean;
   /** The other gateways that are not known to be gone. */
   readonly others: readonly Peer[];
-  /** Whether one of them has version 0.2, which may take any resting session. */
+  /** Whether one of them has version 0.2, which may take any idle session. */
   readonly hasLegacyPeer: boolean;
 
-  /** Resolves when this gateway has all changes and news that were committed before the call, and has called their listeners. */
+  /** Resolves when this gateway has all changes and notifications that were committed before the call, and has called their listeners. */
   sync(): Promise<void>;
-  /** Sends news to the other gateways, in order with the changes of databases. Resolves when it is committed; never rejects. */
+  /** Sends a notification to the other gateways, in order with the changes of databases. Resolves when it is committed; never rejects. */
   publish(topic: string, data: unknown): Promise<void>;
-  /** Calls a listener with the news of other gateways. `sync` does not wait for a promise that it returns. */
+  /** Calls a listener with the notifications of other gateways. `sync` does not wait for a promise that it returns. */
   subscribe<Data>(topic: string, listener: (data: Data, from: string) => void): void;
 
   /**
@@ -83,7 +83,7 @@ export interface Gateways {
   adopt(kind: string, resume: (claim: Claim) => Promise<void>): void;
   /** Returns a queue whose functions with the same key run one after the other on all gateways. Each sees the changes of the one before. */
   queue(name: string): Queue;
-  /** Adds to a count of all gateways. Returns null if this gateway is alone or PostgreSQL does not answer: use a count of your own then. */
+  /** Adds to a count of all gateways. Returns null if this gateway is alone or PostgreSQL does not respond: count locally then. */
   count(counting: CounterIncrement): Promise<WindowCount | null>;
 
   /** Whether a gateway has ended, or can no longer write. True for an unknown ID. */
@@ -110,7 +110,7 @@ export interface Gateways {
   call<Result>(peer: Peer, name: string, request: unknown, signal?: AbortSignal): Promise<Result>;
 }
 
-/** Another gateway did not answer. It may have received the call. */
+/** Another gateway did not respond. It may have received the call. */
 export class Unreachable extends Error {
   override readonly name = "Unreachable";
 }

@@ -20,7 +20,7 @@ export function codePointCount(text: string): number {
 }
 
 /**
- * Shortens data for an agent to a number of code points. Keeps the beginning and the end, where logs have their errors, and marks the gap.
+ * Shortens data for an agent to a number of code points. Keeps the start and the end, where logs have their errors, and marks the gap.
  *
  * @param length that of the text, if it is known
  */

@@ -13,7 +13,7 @@ export type Message =
   | { id: string; role: "assistant"; toolCalls: [{ id: string; type: "function"; function: { name: string; arguments: string } }] }
   | { id: string; role: "tool"; toolCallId: string; content: string; metadata?: { failed: true } };
 
-/** Beginning of the IDs of messages that no client has named. */
+/** Prefix of the IDs of messages that no client has named. */
 export const LOG_ID_PREFIX = "log-";
 
 /** Returns the ID of a tool call in a thread. In the log, it is unique only within its turn. */

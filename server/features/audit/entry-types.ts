@@ -2,7 +2,7 @@ import { ENTRY_TYPES } from "../../../generated/gateway/entry-types.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
 
 /**
- * Checks beginnings of types of entries, so that a typing error is reported at once, and not by entries that never come.
+ * Checks prefixes of types of entries, so that a typing error is reported at once, and not by entries that never come.
  *
  * @param path JSON Pointer to the list in the request
  * @throws GatewayError INVALID_MESSAGE

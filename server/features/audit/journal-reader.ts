@@ -23,7 +23,7 @@ export interface JournalRow extends StoredEntry {
 
 /** Conditions that entries have to meet. */
 export interface EntryFilter {
-  /** Beginnings of types, separated by commas. */
+  /** Prefixes of types, separated by commas. */
   type?: string;
   subject?: string;
   actor?: string;

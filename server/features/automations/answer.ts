@@ -3,7 +3,7 @@ import type { AutomationReport, GithubResults } from "../../../generated/gateway
 import { githubRule } from "./posts/github-answer.ts";
 import { renderTemplate, type TemplateData } from "./template.ts";
 
-/** Answer by which agents say that there is nothing to report. */
+/** Answer by which agents report that there is nothing to report. */
 export const NOTHING = "NOTHING_TO_REPORT";
 const RULE = `If there is nothing that somebody has to know, answer only with ${NOTHING}.`;
 

@@ -110,7 +110,7 @@ export interface StoredRun {
   /** In credits; null if it is not known. */
   readonly cost: string | null;
   readonly error: { readonly code: ErrorCode; readonly message: string } | null;
-  /** Beginning of what the agent has answered; null if there is no answer. */
+  /** First part of the agent's answer; null if there is no answer. */
   readonly answer: string | null;
   /** The result at GitHub; null unless the run has succeeded and its automation posts there. */
   readonly github: StoredPost | null;

@@ -22,7 +22,7 @@ export type TakeoverPosition = readonly [endedAt: number, gatewayId: string];
 export interface GatewayRegister {
   /** Lists the running gateways, in any order. */
   gateways(): Promise<RegisteredGateway[]>;
-  /** Returns the number of turns that a gateway runs; null if it does not answer. */
+  /** Returns the number of turns that a gateway runs; null if it does not respond. */
   runningTurns(gateway: RegisteredGateway): Promise<number | null>;
   /** Begins the drain of a gateway. See `Drain.begin`. @throws Unreachable */
   drain(gateway: RegisteredGateway, acceptsLoss: boolean): Promise<void>;

@@ -26,7 +26,7 @@ interface Needs {
   readonly inCluster: ((context: ModuleContext, parts: SessionParts, name: string) => GatewaySetup) | null;
 }
 
-/** Time in which the answer to the request for a drain is sent, in ms. */
+/** Time in which the response to the request for a drain is sent, in ms. */
 export const ANSWER_MS = 100;
 
 export function gatewaysModule(context: ModuleContext, { parts, jobs, port, inCluster }: Needs) {

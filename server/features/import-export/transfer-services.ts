@@ -25,7 +25,7 @@ import type { SessionStore } from "./session-store.ts";
 
 /** State of the repository of a session when it is exported. */
 export interface ExportedState {
-  /** ID of the checkpoint; null if the workspace is no repository. */
+  /** ID of the checkpoint; null if the workspace is not a repository. */
   readonly current: string | null;
   /** Branches and stash of the workspace with commits that HEAD lacks. */
   readonly otherRefs: string[];

@@ -25,7 +25,7 @@ type PassedRequest = ConnectionKey & Pick<ReceivedRequest, "headers"> & { readon
 
 /** Kind of the claims. */
 const KIND = "integration";
-/** Topic of the news that a connection needs another gateway. */
+/** Topic of the notification that a connection needs another gateway. */
 const RELEASED = "integration.released";
 const RECEIVE = "integration.receive";
 const UPDATE = "integration.update";

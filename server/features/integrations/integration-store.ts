@@ -132,7 +132,7 @@ export class IntegrationStore {
   }
 }
 
-/** Returns the statements after which a connection rejects people who are no members. */
+/** Returns the statements after which a connection rejects people who are not members. */
 export function rejectStrangers({ name, account, settings }: StoredConnection, actor: Actor): Statement[] {
   const sql = "UPDATE integrations SET settings = json_remove(settings, '$.strangers'), version = version + 1 WHERE name = ?";
   const { strangers: _strangers, ...after } = settings;

@@ -63,7 +63,7 @@ const LOAD_MS = 2000;
 export class RoomDirectory {
   readonly #options: RoomDirectoryOptions;
   readonly #loaded = new Map<string, Loaded>();
-  /** Loads and unloads a tenant in turn, so that a late release cannot give away a new claim. */
+  /** Loads and unloads a tenant in turn, so that a late release cannot drop a new claim. */
   readonly #moves = new SerialQueue();
   readonly #listeners: OpenListener[] = [];
   #checks: NodeJS.Timeout | undefined;

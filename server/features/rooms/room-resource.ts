@@ -19,7 +19,7 @@ export interface RecordedDefinition extends RoomDefinition {
   readonly version: number;
 }
 
-/** Returns the definition of a room that is no inbox. */
+/** Returns the definition of a room that is not an inbox. */
 export function definitionOf({ definition }: LiveRoom): RecordedDefinition {
   return definition as RecordedDefinition;
 }

@@ -91,7 +91,7 @@ export class TenantRooms {
     return Client.connect(this.rooms, transport, user);
   }
 
-  /** Returns the definition of a room that is no inbox, as REST shows it. */
+  /** Returns the definition of a room that is not an inbox, as REST shows it. */
   resourceOf(room: LiveRoom): Room {
     return toResource(definitionOf(room));
   }

@@ -15,7 +15,7 @@ export interface SearchServiceOptions extends Omit<SourcesOptions, "storage">, P
   readonly indexes: Indexes;
 }
 
-/** The answer of an index. */
+/** The response of an index. */
 export interface Answer<Result> {
   /** Null if the index is not built yet. */
   readonly result: Result | null;

@@ -70,7 +70,7 @@ export class Sources {
     return restrictedAudience([...readers].map(ownerAudience));
   }
 
-  /** Returns the beginning of a file's text; empty if it has none. */
+  /** Returns the first part of a file's text; empty if it has none. */
   async #textOf(tenantId: string, file: UploadedFile): Promise<string> {
     const { uploads, logger } = this.#options;
     if (file.size === 0 || file.mimeType.startsWith("image/")) return "";

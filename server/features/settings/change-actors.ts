@@ -5,7 +5,7 @@ import type { Gateways } from "../../core/util/gateways.ts";
 import type { StoredChange } from "./store-connection.ts";
 
 const ACTOR_CALL = "configuration/origin";
-/** Time that another gateway has for its answer, in ms. */
+/** Timeout for the response of another gateway, in ms. */
 const ANSWER_MS = 6000;
 
 /** Entry that is written. */
@@ -24,7 +24,7 @@ const KEPT_CHANGES = 2000;
 export class ChangeActors {
   /** By namespace, key and version. */
   readonly #known = new BoundedMap<string, Actor>(KEPT_CHANGES);
-  /** Writes in progress. The store may report a change before it answers. */
+  /** Writes in progress. The store may report a change before it responds. */
   readonly #running = new Map<string, Promise<unknown>>();
 
   /**

@@ -81,7 +81,7 @@ export async function removeRecord(
   const record = { op: "delete", namespace, key } as const;
   await tenant.batch([cas === undefined ? record : { ...record, cas }, { op: "delete", namespace: index, key: id }], actor);
   try {
-    // What was written beside it until then. A record that has come back meanwhile keeps its own.
+    // What was written beside it until then. A record that has reappeared meanwhile keeps its own.
     await tenant.clear(namespace, actor, { except: key, guard: { op: "check", namespace: index, key: id, cas: 0 } });
   } catch (error) {
     if (!isWriteConflict(error)) throw error;

@@ -19,7 +19,7 @@ const IDLE_MS = 5 * 60_000;
 const LOOK_MS = 60_000;
 /** Time that the gateway that has made a change has to record it, before the other gateways try to, in ms. */
 const RECORD_MS = 1000;
-/** News that a tenant is being purged. */
+/** Notification that a tenant is being purged. */
 const PURGED = "configuration/purged";
 
 /** Connected configuration store: one client that all tenants share. */

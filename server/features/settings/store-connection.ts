@@ -25,7 +25,7 @@ export interface StoreHistory {
   /**
    * Reads the next page after a revision that the store has passed.
    *
-   * @throws CompactedError; ConnectionError if there is no answer within `configTimeout`, or the connection is closed
+   * @throws CompactedError; ConnectionError if there is no response within `configTimeout`, or the connection is closed
    */
   read(namespace: string, since: number): Promise<Changes>;
 }

@@ -265,7 +265,7 @@ export class ManagedPrograms {
     return last?.view.state === "running" ? last : undefined;
   }
 
-  /** A gateway that does not answer has none. */
+  /** A gateway that does not respond has none. */
   #viewsOfOthers(): Promise<(Record<string, ProgramInstallation> | undefined)[]> {
     const { gateways } = this.#options;
     const asked = gateways.others.map((peer) =>

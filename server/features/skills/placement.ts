@@ -23,7 +23,7 @@ export interface PlacementOptions extends Pick<ModuleContext, "logger"> {
  * Makes a workspace contain exactly the given skills, beside those of its repository and of its users, which stay unchanged. A placed
  * skill belongs to the session as soon as somebody changes its `SKILL.md`.
  *
- * A list outside of the workspace says what was placed. It is written before the files, so that a killed gateway leaves none behind.
+ * A list outside of the workspace records what was placed. It is written before the files, so that a killed gateway leaves none behind.
  */
 export async function placeSkills(skills: readonly SkillRecord[], options: PlacementOptions): Promise<void> {
   const { layout, sessionId, logger } = options;
@@ -98,7 +98,7 @@ function withParents(folder: string): string[] {
   return names.map((_, index) => names.slice(0, index + 1).join("/"));
 }
 
-/** Returns the path of a folder with all links resolved, relative to the workspace. Creates it if necessary. */
+/** Returns the path of a folder with all symlinks resolved, relative to the workspace. Creates it if necessary. */
 async function realFolder(workspace: string, folder: string): Promise<string> {
   const real = await withFolder(workspace, folder, { createsFolders: true }, async (_folder, path) => path);
   if (real === null) throw new Error("The folder for skills was removed while it was created.");

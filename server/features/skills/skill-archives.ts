@@ -22,7 +22,7 @@ export interface SkillArchivesOptions extends Pick<ModuleContext, "gateways" | "
 const MARK = ".changing";
 /** Folder of the archives in a bucket. */
 export const ARCHIVES = "skills";
-/** Topic of the news that an archive has left the bucket. */
+/** Topic of the notification that an archive has left the bucket. */
 const REMOVED = "skills.removed";
 
 /**

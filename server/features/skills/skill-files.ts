@@ -49,7 +49,7 @@ export function skillFiles(given: readonly RawFile[]): SkillFiles {
     files: files.map((file) => ({
       ...file,
       content: file === skillFile ? Buffer.from(text) : file.content,
-      // Windows and browsers do not say which files can be run.
+      // Windows and browsers do not report which files can be run.
       isExecutable: file.isExecutable || file.content.subarray(0, SCRIPT.length).equals(SCRIPT),
     })),
   };

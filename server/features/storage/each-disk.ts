@@ -1,6 +1,6 @@
 import type { ModuleContext } from "../../core/modules/module.ts";
 
-/** Time for which a gateway has to answer, in ms. */
+/** Time for which a gateway has to respond, in ms. */
 const ANSWER_MS = 5000;
 
 /** Defines a question about `Layout.files`. Its function returns an answer for each such folder; null for a gateway that gives none. */

@@ -70,7 +70,7 @@ export class TenantSizes {
       await yieldIfBusy();
       if (closed.aborted) return;
       const [known, at, isReduced] = [this.#sessions.get(id), now(), workspaces.isReduced(id)];
-      // Terminals and editors write without events, so a size lasts only as long as its session had rested before.
+      // Terminals and editors write without events, so a size lasts only as long as its session was idle before.
       if (known?.isReduced === isReduced && at - known.at < Math.min(known.at - updatedAt, MAX_AGE_MS)) continue;
       const bytes = await threads.session(tenantId, id).catch((error: unknown) => warn({ tenantId, sessionId: id, error }));
       if (this.#sessions.get(id) === known) this.#sessions.set(id, { bytes: bytes ?? known?.bytes ?? EMPTY, at, isReduced });

@@ -28,7 +28,7 @@ const SHUTDOWN_MS = 2000;
 const PURGE = "purge";
 
 /**
- * Purges tenants in the background, one after the other. A purge is no job, because jobs are kept in the registry that it removes. One
+ * Purges tenants in the background, one after the other. A purge is not a job, because jobs are kept in the registry that it removes. One
  * gateway claims and runs it.
  */
 export class Purges {

@@ -64,7 +64,7 @@ export class TenantData {
     for (const sessionId of deleted) await removeTree(layout.trashed(tenantId, sessionId));
   }
 
-  /** Returns the present and former members of a tenant who belong to no other one, and are no operators. */
+  /** Returns the present and former members of a tenant who belong to no other one, and are not operators. */
   async exclusiveMembers(tenantId: string, operators: readonly string[]): Promise<string[]> {
     const { platform, index, sessions, members } = this.#options;
     const isMember = async (other: string, userId: string) =>

@@ -7,11 +7,11 @@ import { safeMessage } from "../../core/security/error-message.ts";
 import { HostNotPermittedError } from "../../core/security/restricted-fetch.ts";
 import { retryTime } from "../../core/util/http-headers.ts";
 
-/** Time in which an endpoint has to answer, in ms. */
+/** Time in which an endpoint has to respond, in ms. */
 export const ANSWER_MS = 15_000;
-/** Time for which the body of an answer is read, in ms. */
+/** Time for which the body of a response is read, in ms. */
 const BODY_MS = 1000;
-/** Maximum length of the stored beginning of a body, in code units. */
+/** Maximum length of the stored first part of a body, in code units. */
 const BODY_LENGTH = 1000;
 /** Bytes after which reading ends: the longest encoding of `BODY_LENGTH`. */
 const BODY_BYTES = 4 * BODY_LENGTH;
@@ -24,7 +24,7 @@ export interface EndpointAnswer {
   readonly status: number | null;
   /** Description of the failure; null if the endpoint has accepted the request. */
   readonly error: string | null;
-  /** Beginning of the body. */
+  /** First part of the body. */
   readonly response: string;
   /** Earliest time for another request, as the endpoint asks for it; null if it does not. */
   readonly retryAt: number | null;
@@ -78,7 +78,7 @@ export class EndpointClient {
       const request = await this.#options.open(new URL(url), { method: "POST", headers, signal });
       request.end(body);
       const [message] = (await once(request, "response")) as [IncomingMessage];
-      // The answer may end with an error while nobody reads it.
+      // The response may end with an error while nobody reads it.
       request.on("error", () => undefined);
       return message;
     };
@@ -87,7 +87,7 @@ export class EndpointClient {
   }
 }
 
-/** Reads the beginning of a body, and closes the connection: some endpoints never end their answer. */
+/** Reads the first part of a body, and closes the connection: some endpoints never end their response. */
 async function bodyPrefix(message: IncomingMessage): Promise<string> {
   const chunks: Buffer[] = [];
   let size = 0;

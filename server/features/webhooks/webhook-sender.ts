@@ -50,7 +50,7 @@ export class WebhookSender {
   readonly #requests = new SerialQueue();
   /** Failures by webhook, so that each counts. */
   readonly #failures: Queue;
-  /** Requests to endpoints that have rested, by webhook. */
+  /** Requests to endpoints after their cooldown, by webhook. */
   readonly #probes: Queue;
   readonly #gateways: Gateways;
   #jobs = 0;

@@ -9,7 +9,7 @@ import type { DisabledReason, EndpointHealth } from "./endpoint-health.ts";
 /** Fields of a webhook that people choose. */
 export interface WebhookSettings {
   readonly url: string;
-  /** Beginnings of the types of entries. */
+  /** Prefixes of the types of entries. */
   readonly types: readonly string[];
   readonly description: string | null;
   readonly isEnabled: boolean;

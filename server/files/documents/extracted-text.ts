@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { toCpuMs } from "../../core/threads/task-protocol.ts";
 
-/** Readers stop before the deadline of their thread, so that a slow document still yields its beginning. */
+/** Readers stop before the deadline of their thread, so that a slow document still yields its first part. */
 const MAX_CPU_MS = LIMITS.documentTime * 0.7;
 /** The same for elapsed time, which ends first on a busy machine. */
 const MAX_ELAPSED_MS = 55_000;

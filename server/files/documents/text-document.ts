@@ -56,7 +56,7 @@ export function toDocument(decoded: string, encoding: string): TextDocument {
   return { text: hasMark ? decoded.slice(MARK.length) : decoded, format: { encoding, hasMark } };
 }
 
-/** Whether a file certainly is no text, judged by its start. Pure. */
+/** Whether a file is certainly not text, judged by its start. Pure. */
 export function isBinary(bytes: Buffer): boolean {
   const encoding = unicodeEncodingOf(bytes);
   // Without a byte order mark, only valid UTF-16 counts as text.
@@ -65,7 +65,7 @@ export function isBinary(bytes: Buffer): boolean {
   return BINARY.test(head) || (encoding !== "utf-8" && !isMarked && head.includes("\ufffd"));
 }
 
-/** Removes the last character from the beginning of a file, because it may be incomplete. Pure. */
+/** Removes the last character from the first part of a file, because it may be incomplete. Pure. */
 export function withoutLastCharacter(bytes: Buffer): Buffer {
   const encoding = unicodeEncodingOf(bytes);
   if (encoding !== "utf-8") {

@@ -18,7 +18,7 @@ export interface Part {
  * Returns the boundary between the parts of a form.
  *
  * @param contentType the header of the request
- * @throws GatewayError INVALID_MESSAGE if it is no `multipart/form-data`, or has no valid boundary
+ * @throws GatewayError INVALID_MESSAGE if it is not `multipart/form-data`, or has no valid boundary
  */
 export function boundaryOf(contentType: string | undefined): string {
   const [, quoted, plain] =

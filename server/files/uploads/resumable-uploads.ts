@@ -37,7 +37,7 @@ interface UploadRow {
   is_finished: number;
 }
 
-/** Topic of the news that a request for an upload has arrived. */
+/** Topic of the notification that a request for an upload has arrived. */
 const TAKEN_OVER = "uploads.taken-over";
 
 /**
@@ -231,7 +231,7 @@ export class ResumableUploads {
     this.#interrupt(key);
     this.#receiving.set(key, latest);
     try {
-      // News that came after the answer would interrupt the next request.
+      // A notification that arrived after the response would interrupt the next request.
       if (this.#gateways.isCluster) await this.#gateways.publish(TAKEN_OVER, key);
       return await this.#changes.run(key, () => change({ tenantId, id: uploadId }, latest.signal));
     } catch (error) {

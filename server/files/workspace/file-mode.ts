@@ -5,12 +5,12 @@ const EXECUTABLE = 0o100;
 const READ_BY_OWNER = 0o400;
 const READ_BY_OTHERS = 0o004;
 
-/** Whether an entry is of a kind that has versions: a regular file or a link. */
+/** Whether an entry is of a kind that has versions: a regular file or a symlink. */
 export function isVersioned(facts: Stats | null | undefined): facts is Stats {
   return facts !== null && facts !== undefined && (facts.isFile() || facts.isSymbolicLink());
 }
 
-/** Returns the mode of a regular file or link. */
+/** Returns the mode of a regular file or symlink. */
 export function modeOf(facts: Stats): FileMode {
   if (facts.isSymbolicLink()) return "link";
   return (facts.mode & EXECUTABLE) === 0 ? "file" : "executable";

@@ -104,7 +104,7 @@ export class FilesService implements FilesHandlers<Call> {
     const path = normalizePath(given);
     const rows = await this.#versions(session, path);
     if (rows.length === 0) {
-      // Reject links that lead out of the workspace, as everywhere. Stored versions are not read through links.
+      // Reject symlinks that lead out of the workspace, as everywhere. Stored versions are not read through symlinks.
       await resolveInside(await this.#workspace(session), path);
       throw fileNotFound();
     }

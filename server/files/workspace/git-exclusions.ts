@@ -6,7 +6,7 @@ const EXCLUDE = ".git/info/exclude";
 const BEGIN = "# Skills that Diminuendo has placed here";
 const END = "# End of the skills";
 
-/** Hides the folders of skills from git. Replaces the list of an earlier call. No-op if the workspace is no repository. */
+/** Hides the folders of skills from git. Replaces the list of an earlier call. No-op if the workspace is not a repository. */
 export function excludeSkills(workspace: string, folders: readonly string[]): Promise<void> {
   return changeExclusions(workspace, (text) => {
     const lines = text.split("\n");
@@ -17,7 +17,7 @@ export function excludeSkills(workspace: string, folders: readonly string[]): Pr
   });
 }
 
-/** Hides files that the gateway has placed from git. No-op if the workspace is no repository. */
+/** Hides files that the gateway has placed from git. No-op if the workspace is not a repository. */
 export function excludeFiles(workspace: string, paths: readonly string[]): Promise<void> {
   return changeExclusions(workspace, (text) => {
     const present = new Set(text.split("\n"));
@@ -26,7 +26,7 @@ export function excludeFiles(workspace: string, paths: readonly string[]): Promi
   });
 }
 
-/** Adds the rules of some files, with lower precedence than the present ones. No-op if the workspace is no repository. */
+/** Adds the rules of some files, with lower precedence than the present ones. No-op if the workspace is not a repository. */
 export function prependExclusions(workspace: string, files: readonly Buffer[]): Promise<void> {
   const lines = files.flatMap((file) =>
     file

@@ -71,7 +71,7 @@ export class IgnoredFolders {
   }
 }
 
-/** Reads a `.gitignore` of a workspace; null if it is missing or unreadable, or links out of the workspace. */
+/** Reads a `.gitignore` of a workspace; null if it is missing or unreadable, or a symlink out of the workspace. */
 export async function readRules(workspace: string, path: string): Promise<Buffer | null> {
   const file = await openInside(workspace, path).catch(() => null);
   return file?.read(RULES_BYTES) ?? null;

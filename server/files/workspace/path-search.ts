@@ -144,9 +144,9 @@ function fold(text: string): string {
 
 /**
  * Lists the paths in a workspace, shallow ones first, without ignored folders. Paths of folders end with `/`. Reads no metadata, follows no
- * links, and stops once there are more than `searchedPaths`.
+ * symlinks, and stops once there are more than `searchedPaths`.
  *
- * @throws GatewayError PATH_OUTSIDE_WORKSPACE if the workspace was replaced by a link
+ * @throws GatewayError PATH_OUTSIDE_WORKSPACE if the workspace was replaced by a symlink
  */
 export async function listPaths(workspace: string): Promise<string[]> {
   const ignored = new IgnoredFolders(workspace, []);

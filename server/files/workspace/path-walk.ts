@@ -4,9 +4,9 @@ import { isAbsolute, join, sep } from "node:path";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { notFolder, OpenFolder } from "../../core/util/open-folder.ts";
 
-/** Maximum number of links in one path, as on Linux. */
+/** Maximum number of symlinks in one path, as on Linux. */
 const MAX_LINKS = 40;
-/** Maximum number of folders that are opened for one path, including those in the targets of its links. */
+/** Maximum number of folders that are opened for one path, including those in the targets of its symlinks. */
 const MAX_STEPS = 4096;
 /** Maximum number of attempts to open a folder that another process keeps replacing. */
 const MAX_ATTEMPTS = 4;
@@ -18,23 +18,23 @@ export interface WorkspaceEntry {
   readonly name: string;
   /** Path for system calls. See `OpenFolder.entry`. */
   readonly location: string;
-  /** Path relative to the workspace, without links in its folders. */
+  /** Path relative to the workspace, without symlinks in its folders. */
   readonly path: string;
   /** Result of `lstat`; null if nothing has this name. */
   readonly facts: Stats | null;
 }
 
 /**
- * A position below a root folder that moves one name at a time, from one open folder to the next. It reads links and follows them itself.
- * The kernel would look at whatever they name: the result would reveal which paths exist outside, and a link into `/proc` can lead to a
+ * A position below a root folder that moves one name at a time, from one open folder to the next. It resolves symlinks itself.
+ * The kernel would look at whatever they name: the result would reveal which paths exist outside, and a symlink into `/proc` can lead to a
  * folder of another mount namespace that has the same path as one inside.
  */
 export class PathWalk {
-  /** Path of the root as given. Links above it are the operator's, and absolute links may contain them. */
+  /** Path of the root as given. Symlinks above it are the operator's, and absolute symlinks may contain them. */
   readonly #given: string;
   readonly #root: OpenFolder;
   #folder: OpenFolder;
-  /** Names that lead back to the root while a link passes through the folders above it, which are never opened. */
+  /** Names that lead back to the root while a symlink passes through the folders above it, which are never opened. */
   #wayBack: string[] = [];
   #links = 0;
   #steps = 0;
@@ -49,7 +49,7 @@ export class PathWalk {
    * Begins at a root. The caller closes the result.
    *
    * @returns null if the root does not exist
-   * @throws GatewayError PATH_OUTSIDE_WORKSPACE if it is a link
+   * @throws GatewayError PATH_OUTSIDE_WORKSPACE if it is a symlink
    */
   static async begin(root: string, creates: boolean): Promise<PathWalk | null> {
     const folder = await OpenFolder.openUnlessLink(root).catch(nullIfMissing);
@@ -77,10 +77,10 @@ export class PathWalk {
   }
 
   /**
-   * Looks up a name in the present folder. Following a link moves to the folder of its target.
+   * Looks up a name in the present folder. Following a symlink moves to the folder of its target.
    *
    * @returns null if the name leads to the present folder itself
-   * @throws GatewayError PATH_OUTSIDE_WORKSPACE if a link leads out of the root, or to nothing
+   * @throws GatewayError PATH_OUTSIDE_WORKSPACE if a symlink leads out of the root, or to nothing
    */
   async entry(name: string, follows: boolean): Promise<WorkspaceEntry | null> {
     if (await this.#pass(name)) return null;
@@ -89,7 +89,7 @@ export class PathWalk {
     const facts = await lstat(location).catch(nullIfMissing);
     if (!follows || !facts?.isSymbolicLink()) return { folder, name, location, path: this.#relative(join(folder.path, name)), facts };
     if (++this.#links > MAX_LINKS) throw outside();
-    // If it is no longer a link, look at it again.
+    // If it is no longer a symlink, look at it again.
     const target = await readlink(location).catch((error: NodeJS.ErrnoException) =>
       error.code === "EINVAL" ? null : nullIfMissing(error),
     );

@@ -9,7 +9,7 @@ import { nullIfMissing } from "./workspace-path.ts";
 export interface PlacedSkill {
   readonly name: string;
   readonly description: string;
-  /** Path relative to the workspace, without links. */
+  /** Path relative to the workspace, without symlinks. */
   readonly folder: string;
   /** Hash of the skill. */
   readonly hash: string;

@@ -7,7 +7,7 @@ export type ProjectRef = Pick<SessionRef["record"], "inPlaceFolder" | "isProject
 
 /**
  * Returns the user's folder in which a session works; null if the session has its own workspace. Call it for each use, because an agent in
- * an outer folder can replace a part of the path by a link.
+ * an outer folder can replace a part of the path by a symlink.
  *
  * @throws GatewayError FORBIDDEN
  */

@@ -15,7 +15,7 @@ export const READ_ENTRY: number = constants.O_RDONLY | constants.O_NOFOLLOW | co
 
 /** Parameters of `withEntry`. */
 export interface EntryOptions {
-  /** Links to follow: all (the default), only those that lead to the entry's folder, or none. */
+  /** Symlinks to follow: all (the default), only those that lead to the entry's folder, or none. */
   readonly follows?: "all" | "folders" | "none";
   /** Whether missing folders are created. */
   readonly createsFolders?: boolean;
@@ -45,11 +45,11 @@ export function relativeToWorkspace(workspace: string, path: string): string {
 
 /**
  * Opens the folder of a path, and calls a function with the entry in it. Every operation on a workspace goes through this function or
- * `withFolder`: a command may replace any part of a path by a link at any time, so each folder is opened from its open parent.
+ * `withFolder`: a command may replace any part of a path by a symlink at any time, so each folder is opened from its open parent.
  *
  * @param path a normalized path
- * @returns null if the folder does not exist, or lies behind a link that is not followed
- * @throws GatewayError PATH_OUTSIDE_WORKSPACE if a link leads out of the workspace, or to nothing
+ * @returns null if the folder does not exist, or lies behind a symlink that is not followed
+ * @throws GatewayError PATH_OUTSIDE_WORKSPACE if a symlink leads out of the workspace, or to nothing
  */
 export async function withEntry<Result>(
   workspace: string,
@@ -64,7 +64,7 @@ export async function withEntry<Result>(
     if (walk === null || name === undefined || !(await walk.enter(names, follows !== "none", createsFolders))) return null;
     const entry = await walk.entry(name, follows === "all");
     if (entry !== null) return await use(entry);
-    // Rejects a link to a folder above the workspace.
+    // Rejects a symlink to a folder above the workspace.
     walk.position();
     return null;
   } finally {
@@ -73,7 +73,7 @@ export async function withEntry<Result>(
 }
 
 /**
- * Opens a folder of a workspace, and calls a function with it and its path without links. Otherwise like `withEntry`.
+ * Opens a folder of a workspace, and calls a function with it and its path without symlinks. Otherwise like `withEntry`.
  *
  * @returns null if the folder does not exist
  */
@@ -134,7 +134,7 @@ export async function readInside(workspace: string, path: string, maxBytes: numb
 }
 
 /**
- * Resolves all links of a path in the workspace. The result can be outdated at once: never read or write by it.
+ * Resolves all symlinks of a path in the workspace. The result can be outdated at once: never read or write by it.
  *
  * @returns the absolute path; null if it does not exist
  * @throws GatewayError PATH_OUTSIDE_WORKSPACE

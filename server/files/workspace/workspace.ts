@@ -28,7 +28,7 @@ export async function createWorkspace(layout: Layout, sessionId: string): Promis
 }
 
 /**
- * Lists a folder of a workspace, sorted by path. Does not follow links.
+ * Lists a folder of a workspace, sorted by path. Does not follow symlinks.
  *
  * @param limit maximum number of entries
  * @param opens whether to list the contents of a folder; its path is relative to the workspace
@@ -73,7 +73,7 @@ async function walk(
   }
 }
 
-/** Returns the metadata of an entry of a workspace; null if it does not exist, or lies behind a link. */
+/** Returns the metadata of an entry of a workspace; null if it does not exist, or lies behind a symlink. */
 export function statWorkspaceEntry(workspace: string, path: string): Promise<Stats | null> {
   return withEntry(workspace, path, { follows: "none" }, async ({ facts }) => facts).catch(nullIfOutside);
 }
@@ -130,7 +130,7 @@ export function copyToWorkspace(workspace: string, given: string, source: string
   return replaceFile(workspace, given, async (temporary, mode = newMode) => {
     await copyFile(source, temporary, constants.COPYFILE_EXCL | constants.COPYFILE_FICLONE);
     if (mode === undefined) return;
-    // `chmod` would follow a link that has taken the place of the file.
+    // `chmod` would follow a symlink that has taken the place of the file.
     const file = await open(temporary, READ_ENTRY);
     await file.chmod(mode).finally(() => file.close());
   });
@@ -152,7 +152,7 @@ export async function moveToWorkspace(workspace: string, given: string, source: 
 const NOT_REMOVED: ReadonlySet<string> = new Set(["ENOTEMPTY", "EEXIST", "ENOENT", "ENOTDIR", "EISDIR"]);
 
 /**
- * Removes a file, a link or an empty folder. Returns false if the path has nothing of this kind.
+ * Removes a file, a symlink or an empty folder. Returns false if the path has nothing of this kind.
  *
  * @throws GatewayError PATH_OUTSIDE_WORKSPACE
  */
@@ -178,9 +178,9 @@ export async function removeFromWorkspace(
 }
 
 /**
- * Removes a file, a link, or a folder with its content. No-op if the path does not exist.
+ * Removes a file, a symlink, or a folder with its content. No-op if the path does not exist.
  *
- * @throws GatewayError PATH_OUTSIDE_WORKSPACE if a link to its folder leads out of the workspace
+ * @throws GatewayError PATH_OUTSIDE_WORKSPACE if a symlink to its folder leads out of the workspace
  */
 export async function removeTreeInside(workspace: string, given: string): Promise<void> {
   await whenNotHeld();

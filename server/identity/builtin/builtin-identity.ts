@@ -39,7 +39,7 @@ export interface IdentityAddress {
 const RETRY_MS = 2000;
 /** Average minimum time between searches for unknown keys, in ms. They cost little, as the process is on the same machine. */
 const SEARCH_PAUSE_MS = 500;
-/** News of sessions that have ended. */
+/** Notification of sessions that have ended. */
 const ENDED = "identity/ended";
 
 /** The gateway as the issuer of its own tokens. Verifies them, and knows where the identity process is. */

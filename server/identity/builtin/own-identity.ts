@@ -98,17 +98,17 @@ export class OwnIdentity {
     this.#call("companiesChanged").catch(() => undefined);
   }
 
-  /** Returns the name of an account; null if there is none, or the process does not answer in time. */
+  /** Returns the name of an account; null if there is none, or the process does not respond in time. */
   nameOf(userId: string): Promise<string | null> {
     return orNull(this.#call("nameOf", userId));
   }
 
-  /** See `IdentityCalls.applicationsOf`. Returns null if it fails, or the process does not answer in time. */
+  /** See `IdentityCalls.applicationsOf`. Returns null if it fails, or the process does not respond in time. */
   applicationsOf(tenantId: string, userId: string): Promise<{ id: string; name: string }[] | null> {
     return orNull(this.#call("applicationsOf", tenantId, userId));
   }
 
-  /** Runs a command for a directory. Returns null if it fails, or the process does not answer in time. */
+  /** Runs a command for a directory. Returns null if it fails, or the process does not respond in time. */
   command(command: AccountCommand): Promise<boolean | null> {
     return orNull(this.#call("command", command));
   }

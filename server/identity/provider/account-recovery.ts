@@ -3,7 +3,7 @@ import { SOCIAL_LINK, UNLINKED } from "./account-links.ts";
 import { placeholderAddress } from "./protocol.ts";
 import { type Accounts, type Statement, statement } from "./store/account-store.ts";
 
-/** Beginning of the tokens by which operators let people back into their accounts. The library's own tokens contain no dot. */
+/** Prefix of the tokens by which operators let people back into their accounts. The library's own tokens contain no dot. */
 const PREFIX = "recovery.";
 /** Time for which such a token works, in ms. */
 const LIFETIME_MS = 86_400_000;

@@ -10,7 +10,7 @@ interface Newcomer {
   readonly email: string;
   /** Account to which they are signed in. */
   readonly signedInAs: unknown;
-  /** Account of which they have said that it is not theirs. */
+  /** Account that they have reported as not theirs. */
   readonly disclaimed: unknown;
 }
 

@@ -254,7 +254,7 @@ async function sessionTokenOf({ context, getSignedCookie }: GenericEndpointConte
   return (await getSignedCookie(context.authCookies.sessionToken.name, context.secret)) || "";
 }
 
-/** Sends email without waiting for its delivery: the time of an answer must not reveal who has an account. */
+/** Sends email without waiting for its delivery: the time of a response must not reveal who has an account. */
 function inBackground(send: SendEmail, onProblem: AuthOptions["onProblem"]): (mail: Email) => void {
   return (mail) => {
     send(mail).catch((error: Error) => onProblem("error", `An email could not be sent: ${error.message}`));

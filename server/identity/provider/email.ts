@@ -15,7 +15,7 @@ export type SendEmail = (mail: Email) => Promise<void>;
 /** Time limits of a delivery, in ms. */
 const TIMEOUTS = { connectionTimeout: 10_000, greetingTimeout: 10_000, socketTimeout: 20_000 };
 
-/** Returns a function that sends email by a mail server. */
+/** Returns a function that sends email by an SMTP server. */
 export function emailSender(smtpUrl: string, from: string): SendEmail {
   const transport = createTransport({ url: smtpUrl, ...TIMEOUTS });
   return async ({ to, ...mail }) => {

@@ -218,7 +218,7 @@ export async function freeInvitedAddress(
   await askGateway(() => freeAddress(accounts, gateway, { email, invitation, signedInAs, disclaimed }));
 }
 
-/** Returns the ID of the account of which the person has said that it is not theirs; null if there is none. */
+/** Returns the ID of the account that the person has reported as not theirs; null if there is none. */
 export async function disclaimedAccount(context: GenericEndpointContext): Promise<string | null> {
   const { name } = context.context.createAuthCookie(DISCLAIMED_COOKIE);
   return (await context.getSignedCookie(name, context.context.secret)) || null;
@@ -269,7 +269,7 @@ async function invitationOf(context: GenericEndpointContext): Promise<string | n
   return (await context.getSignedCookie(name, context.context.secret)) || null;
 }
 
-/** Asks the gateway. @throws APIError 503 if it does not answer */
+/** Asks the gateway. @throws APIError 503 if it does not respond */
 export async function askGateway<Answer>(ask: () => Promise<Answer>): Promise<Answer> {
   try {
     return await ask();

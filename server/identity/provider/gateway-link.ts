@@ -3,12 +3,12 @@ import { startTimeout } from "../../../packages/async/timeout.ts";
 import type { FromIdentity, IdentityCalls, IdentityQuestions, ToIdentity } from "./protocol.ts";
 
 /**
- * Time that the gateway has for an answer while somebody waits for it, in ms. An answer may create a tenant or need the database of a
+ * Timeout of a call to the gateway while somebody waits for it, in ms. A call may create a tenant or need the database of a
  * cluster, and a busy machine must only delay a sign-in. It is below the 30 s for which the gateway waits for this process.
  */
 const ANSWER_MS = 20_000;
 
-/** The gateway gave no answer in time. */
+/** The gateway did not respond in time. */
 export class NoAnswerError extends Error {
   override readonly name = "NoAnswerError";
 }

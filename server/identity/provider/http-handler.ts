@@ -36,7 +36,7 @@ export function httpHandler({ publicUrl, proxyKey, handle, onHandled, onError }:
   };
 }
 
-/** Answer to a request that has failed for a reason of the process, such as a full disk. The log has the reason. */
+/** Response to a request that has failed for a reason of the process, such as a full disk. The log has the reason. */
 const FAILED = { code: "INTERNAL", message: "This is not possible now. Retry later." };
 
 async function toRequest(request: IncomingMessage, publicUrl: string): Promise<Request> {

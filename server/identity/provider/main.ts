@@ -186,7 +186,7 @@ async function repeat(task: () => Promise<void>, pauseMs: number): Promise<void>
   }
 }
 
-/** Takes the folder away from other users, for instance after it was copied from a backup. */
+/** Makes the folder inaccessible to other users, for instance after it was copied from a backup. */
 function closeToOthers(folder: string): void {
   try {
     chmodSync(folder, 0o700);

@@ -8,7 +8,7 @@ export const MIN_PASSWORD_LENGTH = 15;
 export const MAX_PASSWORD_LENGTH = 128;
 /** Minimum number of different characters. Rejects `aaaaaaaaaaaaaaa` and `121212121212121`. */
 const MIN_DIFFERENT_CHARACTERS = 6;
-/** Beginnings of the passwords that are tried first; lists of leaked ones contain few others of this length. */
+/** Prefixes of the passwords that are tried first; lists of leaked ones contain few others of this length. */
 const COMMON = ["password", "qwertyuiop", "1234567890", "0123456789", "abcdefghij", "iloveyou", "letmein", "welcome", "diminuendo"];
 
 const MAX_WRONG_PASSWORDS = 10_000;
@@ -52,7 +52,7 @@ async function loadBreached(): Promise<ReadonlySet<string>> {
 }
 
 /**
- * Remembers wrong passwords, so that a repeated one does not count towards the lock of its account: it is no further guess, and a program
+ * Remembers wrong passwords, so that a repeated one does not count towards the lock of its account: it is not a new guess, and a program
  * with an old password would keep its owner locked out. They are in memory only, as hashes with a key of this process.
  */
 export class WrongPasswords {

@@ -8,7 +8,7 @@ import type { CounterIncrement, WindowCount } from "../../core/util/gateways.ts"
  * gateway what they may do.
  */
 
-/** Answers of a gateway that has invited everybody by address, for programs that run the process alone. */
+/** Responses of a gateway that has invited everybody by address, for programs that run the process alone. */
 export const WITHOUT_CLAIMS: ClaimAnswers = {
   confirmed: async () => true,
   unconfirmed: async () => true,
@@ -22,7 +22,7 @@ export const LOGOUT_PATH = "/sso/logout";
 
 export const SSO_REQUIRED = { code: "SSO_REQUIRED", message: "This tenant requires single sign-on. Sign in with your company." } as const;
 
-/** Answers of a gateway whose tenants have no directories, for programs that run the process alone. */
+/** Responses of a gateway whose tenants have no directories, for programs that run the process alone. */
 export const WITHOUT_DIRECTORIES: DirectoryAnswers = {
   "admit-arrival": async () => ({ rejection: null, userId: null }),
   arrived: async () => true,
@@ -103,7 +103,7 @@ export interface IdentityQuestions extends DirectoryQuestions, ClaimQuestions {
   readonly record: { readonly question: { readonly event: SignInEvent }; readonly answer: true };
   /** Notifies the other gateways of a cluster that sessions have ended. Once it is answered, none of them accepts their tokens. */
   readonly announce: { readonly question: { readonly sessionIds: readonly string[] }; readonly answer: true };
-  /** Adds to the count of a rate limit for all gateways of a cluster. The answer is null if PostgreSQL does not answer. */
+  /** Adds to the count of a rate limit for all gateways of a cluster. The result is null if PostgreSQL does not respond. */
   readonly count: { readonly question: CounterIncrement; readonly answer: WindowCount | null };
   /** The text of the file with the secrets; null if there is none. */
   readonly secrets: { readonly question: { readonly mayCreate: boolean }; readonly answer: string | null };
@@ -184,7 +184,7 @@ export type ToIdentity =
   | IdentitySettings
   | { readonly type: "call"; readonly id: number; readonly name: keyof IdentityCalls; readonly parameters: readonly unknown[] }
   | { readonly type: "answer"; readonly id: number; readonly answer: unknown }
-  /** The gateway could not answer. */
+  /** The gateway could not respond. */
   | { readonly type: "no-answer"; readonly id: number };
 
 export const PROXY_KEY_HEADER = "x-diminuendo-proxy";

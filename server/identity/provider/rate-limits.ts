@@ -193,7 +193,7 @@ interface Quota {
 /**
  * Way of counting the requests to an endpoint.
  *
- * - `password`, `proof`: the request has a credential that cannot be guessed, or whose account has a lock of its own. It is always checked,
+ * - `password`, `proof`: the request has a credential that cannot be guessed, or whose account has its own lock. It is always checked,
  *   and only failures count, per address. A `password` takes long to check.
  * - `sign-up`: like `password`, but each new account also counts per address, because it is stored and gets an email.
  * - `guess`: it tries a code or password for an account that is known already. Failures count for that account, and block further ones.
@@ -214,7 +214,7 @@ async function isFailure(response: Response): Promise<boolean> {
   return !DEVICE_STATES.includes((await jsonFields(response))["error"]);
 }
 
-/** Returns the fields of a JSON body, and leaves it unread. None if it is no object. */
+/** Returns the fields of a JSON body, and leaves it unread. None if it is not an object. */
 async function jsonFields(message: Request | Response): Promise<Readonly<Record<string, unknown>>> {
   const value: unknown = await message
     .clone()

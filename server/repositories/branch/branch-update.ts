@@ -32,7 +32,7 @@ export interface UpdateSituation {
   readonly isRestricted: ((path: string) => boolean) | null;
 }
 
-/** The answer to a request, and the fields of its event if it has changed something. */
+/** The response to a request, and the fields of its event if it has changed something. */
 export interface UpdateResult extends BranchUpdateReceipt {
   readonly event?: Pick<BranchUpdated, "how" | "branch">;
 }

@@ -9,7 +9,7 @@ import { abbreviatedPaths } from "../git-commands.ts";
 
 /**
  * Copies the ignored files of a folder that some patterns name, and hides them from git in the clone. Keeps the files that the clone has. A
- * link within the folder is copied as the file that it leads to.
+ * symlink within the folder is copied as the file that it leads to.
  *
  * @param standIn folder of the clone that gets a second copy
  * @returns sentences about what was not copied

@@ -24,7 +24,7 @@ export interface ConventionsTarget {
 
 /** Files of hook managers that people keep out of their repository. */
 const MANAGER_FILES = /^(\.pre-commit-config\.yaml$|\.?lefthook(\.|-local))/;
-/** Maximum depth of folders among hooks. A link can lead to a folder above it. */
+/** Maximum depth of folders among hooks. A symlink can lead to a folder above it. */
 const MAX_DEPTH = 3;
 /** File of a clone with the paths of the hooks that its folder had when they were last copied. */
 const COPIED = `${CONVENTIONS}/copied-hooks`;
@@ -62,7 +62,7 @@ export async function copyHooks(
 async function removeFormerHooks(root: string, found: ReadonlySet<string>): Promise<void> {
   const former = splitRecords((await readInside(root, COPIED, LIMITS.fileBytes).catch(nullIfOutside)) ?? Buffer.alloc(0));
   if (String(former) === String([...found])) return;
-  // Below a link are working files.
+  // Everything below a symlink counts as working files.
   for (const path of former.filter((each) => each.startsWith(".git/") && !found.has(each) && !isBelow(found, each))) {
     await removeTreeInside(root, path).catch(nullIfFailed);
   }
@@ -81,7 +81,7 @@ export async function lendHooks(target: ConventionsTarget): Promise<{ hooksPath:
   const [scope, origin = "", configured = ""] = splitRecords((await userGit(folder, []).run(args, { signal })).output);
   const source = configured === "" ? null : await realpath(resolve(folder, configured)).catch(nullIfFailed);
   if (source === null || isWithin(folder, source) || !(await stat(source)).isDirectory()) return { hooksPath: source, omitted: [] };
-  // The agent could have written a setting or a link in the folder, and so name any of the user's files.
+  // The agent could have written a setting or a symlink in the folder, and so name any of the user's files.
   const named = [origin.replace(/^file:/, ""), configured].map((path) => resolve(folder, path));
   if (!["global", "system"].includes(scope ?? "") || named.some((path) => isWithin(folder, path)))
     return { hooksPath: source, omitted: [source] };
@@ -90,10 +90,10 @@ export async function lendHooks(target: ConventionsTarget): Promise<{ hooksPath:
   return { hooksPath: join(root, "hooks"), omitted: copy.omitted.map((path) => join(source, relative("hooks", path))) };
 }
 
-/** Copies hooks. Links among working files are never followed out of them, because an agent may have written those. */
+/** Copies hooks. Symlinks among working files are never followed out of them, because an agent may have written those. */
 class HooksCopy {
   readonly omitted: string[] = [];
-  /** Paths of the files and links that `add` has found. */
+  /** Paths of the files and symlinks that `add` has found. */
   readonly found = new Set<string>();
   readonly #target: ConventionsTarget;
   /** For each folder with working files, the paths in it that hooks need. */

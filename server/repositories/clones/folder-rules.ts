@@ -101,7 +101,7 @@ function usualFile(name: string): string {
   return join(process.env["XDG_CONFIG_HOME"] || join(homedir(), ".config"), "git", name);
 }
 
-/** Like git, skips a file that cannot be read. Follows no link out of the working files, because an agent may have written it. */
+/** Like git, skips a file that cannot be read. Follows no symlink out of the working files, because an agent may have written it. */
 async function readRules(folder: string, given: string | null): Promise<Buffer> {
   if (given === null) return Buffer.alloc(0);
   const [file, inside] = [resolve(folder, given), workingPath(folder, given)];

@@ -101,7 +101,7 @@ async function refOfFolder(
   throw invalidField("/source/ref", "must be the branch that is checked out", summary);
 }
 
-/** Returns null if the server has no such ref. If it does not answer, the clone reports that. */
+/** Returns null if the server has no such ref. If it does not respond, the clone reports that. */
 async function refOfServer(options: SourceFinderOptions, remote: Remote, wanted: string | undefined): Promise<string | null> {
   // The default branch is not taken from the mirror: the server may have another one by now.
   const isMirrored = wanted !== undefined && existsSync(join(remote.mirror, "objects"));
@@ -112,7 +112,7 @@ async function refOfServer(options: SourceFinderOptions, remote: Remote, wanted:
   return listed === null || hasAny(listed, names) ? wanted : null;
 }
 
-/** Finds `REMOTE/BRANCH` among the remotes of a folder, or else a branch of that name. @throws GitError if the named remote does not answer */
+/** Finds `REMOTE/BRANCH` among a folder's remotes, or else a branch of that name. @throws GitError if the named remote does not respond */
 async function findRemoteBranch(remote: Remote, wanted: string): Promise<{ remote: string; ref: string } | null> {
   const servers = await folderServers(remote);
   const named = servers.find(({ name }) => wanted.startsWith(`${name}/`));
@@ -130,7 +130,7 @@ async function findRemoteBranch(remote: Remote, wanted: string): Promise<{ remot
 }
 
 /**
- * Checks a pull request and the base that the request names. If its server does not answer, the clone reports that.
+ * Checks a pull request and the base that the request names. If its server does not respond, the clone reports that.
  *
  * @throws GatewayError NOT_FOUND, INVALID_MESSAGE
  */
@@ -162,7 +162,7 @@ function isPageOf(page: string, url: string): boolean {
   return own !== undefined && path !== undefined && `/${path}`.endsWith(`/${own}`);
 }
 
-/** Lists refs of a repository at a server; null if it does not answer. */
+/** Lists refs of a repository at a server; null if it does not respond. */
 export function listRefs(
   { gitAccess }: Pick<SourceFinderOptions, "gitAccess">,
   remote: Remote,

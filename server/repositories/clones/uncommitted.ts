@@ -33,7 +33,7 @@ const [STATE, PACK] = ["state.json", "objects.pack"];
 const OPTIONS = ["-c", "core.safecrlf=false"];
 
 /**
- * Stores the staged, unstaged and untracked files of a folder. Git writes only to a copy of the index and to an object directory of its own.
+ * Stores the staged, unstaged and untracked files of a folder. Git writes only to a copy of the index and to its own object directory.
  *
  * @param target folder that receives them
  * @throws GitError

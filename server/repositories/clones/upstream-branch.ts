@@ -55,7 +55,7 @@ export async function fetchUpstream(
   return server && compareBranch(remote, server, branch, await fetchBriefly(mirrors, remote, server));
 }
 
-/** Whether an upstream has another commit by now. False if its remote does not answer in time, because a new clone would gain nothing. */
+/** Whether an upstream has another commit by now. False if its remote does not respond in time, because a new clone would gain nothing. */
 export async function hasMoved(remote: Remote, { remote: name, branch, commit, message }: UpstreamBranch): Promise<boolean> {
   const server = (await folderServers(remote)).find((each) => each.name === name);
   if (server === undefined) return true;

@@ -8,7 +8,7 @@ import type { ComparisonParts } from "./comparison-parts.ts";
 import { presentComparison } from "./present-comparison.ts";
 import type { StoredAttempt, StoredComparison } from "./stored-comparison.ts";
 
-/** A comparison stays readable if the owner of an attempt does not answer within this time, in ms. */
+/** A comparison stays readable if the owner of an attempt does not respond within this time, in ms. */
 const OUTDATED_CHECK_MS = 2000;
 
 /** A comparison without the attempts that were deleted, or that a person cannot see. */

@@ -53,7 +53,7 @@ export interface Progress {
   /** The event at which all attempts are forked; null until the session has its clone. */
   seq: number | null;
   settings: TestSettings;
-  /** Null until the first attempt has begun, and if the workspace is no repository. */
+  /** Null until the first attempt has begun, and if the workspace is not a repository. */
   base: Snapshot | null;
   attempts: StoredAttempt[];
   runs: StoredRun[];

@@ -6,10 +6,10 @@ import { SUBMODULE, type TreeChange, type TreeFile } from "../../sessions/change
 import { decodePath } from "../../sessions/git/git.ts";
 import { toBytes, toText } from "../../sessions/git/work-tree.ts";
 
-/** A link is a `file`. `repository` is a folder with its own `.git`. */
+/** A symlink is a `file`. `repository` is a folder with its own `.git`. */
 type Kind = "absent" | "file" | "folder" | "repository";
 
-/** Looks at the files of a user's folder or a workspace without following links. Paths are bytes as Latin-1, because they need not be UTF-8. */
+/** Inspects a user's folder or a workspace without following symlinks. Paths are bytes as Latin-1, because they need not be UTF-8. */
 export class FolderFiles {
   readonly #root: Buffer;
   readonly #kinds = new Map<string, Promise<Kind>>();
@@ -26,12 +26,12 @@ export class FolderFiles {
     this.#variants = new Set([...groups.values()].filter((group) => group.length > 1).flat());
   }
 
-  /** Whether a path is a file or link that belongs to the folder's own repository. */
+  /** Whether a path is a file or symlink that belongs to the folder's own repository. */
   async hasFile(bytes: Buffer): Promise<boolean> {
     return (await this.kindAt(bytes.toString("latin1"))) === "file";
   }
 
-  /** Returns `absent` also for a path below a link or another repository. */
+  /** Returns `absent` also for a path below a symlink or another repository. */
   async kindAt(path: string): Promise<Kind> {
     const reached = await this.#reach(path);
     return reached.path === path && (await this.#stored(path)) === path ? reached.kind : "absent";
@@ -52,7 +52,7 @@ export class FolderFiles {
 
   /**
    * Returns what prevents changes from being written: files that would be lost although the changes do not replace them, including ignored
-   * ones, links and repositories on the way, and folders that are not writable.
+   * ones, symlinks and repositories on the way, and folders that are not writable.
    */
   async obstacles(changes: readonly TreeChange[]): Promise<string[]> {
     const replaced = new Set(changes.flatMap(({ bytes, before }) => (before === null ? [] : [bytes.toString("latin1")])));

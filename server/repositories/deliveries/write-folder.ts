@@ -46,7 +46,7 @@ export async function writeFolder({ folder, scratch }: Staging, { changes, write
   throw new GitError(gitFailure("The files cannot be written. Nothing was changed.", lines));
 }
 
-/** A file, link or folder as it was. */
+/** A file, symlink or folder as it was. */
 interface SavedEntry {
   readonly stats: Stats;
   /** Creates it again. */
@@ -76,7 +76,7 @@ export class FolderBackup {
     return new FolderBackup(folder, entries);
   }
 
-  /** Puts back what has changed, and follows no link. Returns the paths for which that has failed. */
+  /** Restores what has changed, and follows no symlink. Returns the paths for which that has failed. */
   async restore(): Promise<string[]> {
     const failed = new Set<string>();
     const changed = [...this.#entries.keys()].map((path) => ({ bytes: Buffer.from(path, "latin1") }));

@@ -20,7 +20,7 @@ const FILES = [
   "opencode.json",
   "opencode.jsonc",
 ];
-/** Entries of these folders that are no set-up. The first ones have keys, which stay outside of sandboxes. */
+/** Entries of these folders that are not part of the set-up. The first ones have keys, which stay outside of sandboxes. */
 const OMITTED = [
   ...[".env", ".env.*", ".credentials.json", "auth.json", "*creds.json", "*-credentials.json"],
   ...[".git", "worktrees", "node_modules", ".venv", "__pycache__", ".DS_Store", "*.log", "*.jsonl", "*.sqlite*"],
@@ -29,7 +29,7 @@ const OMITTED_NAME = new RegExp(`^(${OMITTED.join("|").replaceAll(".", "\\.").re
 
 /**
  * Copies the untracked and ignored files that agents read in a user's folder, and hides them from git in the clone. Keeps the files that
- * the clone has. A link is copied as what it leads to.
+ * the clone has. A symlink is copied as what it leads to.
  *
  * @returns sentences about what was not copied
  */
@@ -61,7 +61,7 @@ export async function findAgentFiles(folder: string, signal: AbortSignal, clone?
     signal.throwIfAborted();
     const [path, source] = [relative(folder, join(folder, listed)), join(folder, listed)];
     if (clone !== undefined && (await statWorkspaceEntry(clone, path))?.isDirectory() === false) continue;
-    // A skill may be a stranger's, so its own links lead only to texts.
+    // A skill may be a stranger's, so its own symlinks lead only to texts.
     const isFollowed = depthInSetup(path) <= 2 || (await realpath(source).catch(() => "")).endsWith(".md");
     const facts = await (isFollowed ? stat : lstat)(source).catch(() => null);
     if (index >= LIMITS.copiedFiles || bytes + (facts?.size ?? 0) > LIMITS.copiedBytes) failed.push(path);

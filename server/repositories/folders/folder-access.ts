@@ -10,7 +10,7 @@ export interface FolderAccessOptions extends Pick<Config, "devMode" | "repositor
   readonly isCluster: boolean;
 }
 
-/** Decides which folders of the machine a tenant may use. Resolves links at each call, so do not keep the results. */
+/** Decides which folders of the machine a tenant may use. Resolves symlinks at each call, so do not keep the results. */
 export class FolderAccess {
   readonly #options: FolderAccessOptions;
 
@@ -34,7 +34,7 @@ export class FolderAccess {
     const { devMode, dataFolders, isCluster } = this.#options;
     if (!isAbsolute(path) || path.includes("\0")) throw new GatewayError("NOT_FOUND", "The path of a folder must be absolute.");
     const real = await realpath(path).catch(() => null);
-    // The answer for a missing folder must not reveal what exists outside of the roots.
+    // The response for a missing folder must not reveal what exists outside of the roots.
     const nearest = real ?? (await nearestExisting(resolve(path)));
     if (!devMode && !(await this.roots(tenantId)).some((root) => isWithin(root, nearest))) {
       throw new GatewayError("FORBIDDEN", "The tenant may not use this folder. The operator can permit it with REPOSITORY_ROOTS.");

@@ -25,7 +25,7 @@ export async function checkRepositoryFolder(access: Pick<FolderAccess, "check">,
   const folder = await access.check(tenantId, given);
   if (folder.includes("\n")) throw unsuitable("The path of the folder contains a line break. Rename the folder.");
   const [gitDir, commonDir] = await gitFoldersOf(folder);
-  // A worktree, a link or borrowed objects must not lead to a repository that the tenant could not register.
+  // A worktree, a symlink or borrowed objects must not lead to a repository that the tenant could not register.
   const checkPart = (path: string) =>
     access.check(tenantId, path).catch((error: unknown) => {
       if (!(error instanceof GatewayError)) throw error;

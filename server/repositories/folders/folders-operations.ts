@@ -22,7 +22,7 @@ export class FoldersOperations implements rest.FoldersOperations<Call> {
     );
   }
 
-  /** Omits `.git`, and links that lead to no folder of the tenant. */
+  /** Omits `.git`, and symlinks that lead to no folder of the tenant. */
   async #foldersIn(tenantId: string, given: string): Promise<string[]> {
     const folder = await this.#access.checkVisible(tenantId, given);
     const entries = await readdir(folder, { withFileTypes: true }).catch(() => {

@@ -5,10 +5,10 @@ import { readInside } from "../../files/workspace/workspace-path.ts";
 /** Maximum size of a file that is read. */
 export const MAX_FILE_BYTES = 64 * 1024;
 
-/** Contents of files by path; null for a link, or a file that is too large. */
+/** Contents of files by path; null for a symlink, or a file that is too large. */
 export type FileContents = ReadonlyMap<string, Buffer | null>;
 
-/** Reads those of some files that a folder has. A link is not read, because it could lead to a secret. */
+/** Reads those of some files that a folder has. A symlink is not read, because it could lead to a secret. */
 export async function readFiles(folder: string, paths: readonly string[]): Promise<FileContents> {
   const contents = new Map<string, Buffer | null>();
   for (const path of paths) {

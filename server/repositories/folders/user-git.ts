@@ -140,7 +140,7 @@ export async function folderHooksPath(folder: string): Promise<string | null> {
   return path === null ? null : workingPath(folder, path);
 }
 
-/** Returns a path relative to a folder; null unless it is among its working files. Follows no link. Pure. */
+/** Returns a path relative to a folder; null unless it is among its working files. Follows no symlink. Pure. */
 export function workingPath(folder: string, given: string): string | null {
   const path = relative(folder, resolve(folder, given));
   return isAbsolute(path) || ["", "..", ".git"].includes(path.split(sep)[0] ?? "") ? null : path.split(sep).join("/");

@@ -9,7 +9,7 @@ import { HostRejection, MAX_PAGES } from "./code-host.ts";
 import { conditionalFetch } from "./conditional-fetch.ts";
 import { downloadEnd } from "./job-log.ts";
 
-/** Time for an answer in ms, and its maximum size in bytes. */
+/** Timeout for a response in ms, and its maximum size in bytes. */
 const BOUNDS = { timeoutMs: 15_000, maxBytes: 8 * 1024 * 1024 };
 /** Time to wait if a host limits requests without saying how long, and the maximum that it can ask for, in s. */
 const DEFAULT_WAIT_S = 60;
@@ -87,7 +87,7 @@ export class HostApi {
       this.#fetch(url, { method, headers: { ...headers, authorization }, body: body ? JSON.stringify(body) : null }),
     );
     const parsed = schema.safeParse(parsedJson(await response.text()));
-    // A proxy can answer with its sign-in page and the status 200.
+    // A proxy can respond with its sign-in page and the status 200.
     if (!parsed.success || response.headers.get("content-type")?.startsWith("text/html"))
       throw unavailable(`The answer is not that of ${service}. Check the kind and the URL of the repository.`);
     return { answer: parsed.data, headers: response.headers };

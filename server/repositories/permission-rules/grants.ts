@@ -7,7 +7,7 @@ import { isRecord } from "../../core/util/objects.ts";
  * a grant exceeds the very request only as far as a label of a known form says. All functions are pure.
  */
 
-/** The part of a permission rule that says what it allows. */
+/** The part of a permission rule that specifies what it allows. */
 export interface Grant {
   readonly scope: "command" | "prefix" | "tool" | "call";
   readonly pattern: string;

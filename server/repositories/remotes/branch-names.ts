@@ -68,7 +68,7 @@ export class BranchNames implements rest.SessionBranchNamesOperations<SessionCal
   follow(tenantId: string, session: CheckpointedSession): Promise<string> {
     const { record } = session;
     return this.#queue.run(record.id, async () => {
-      // It fails if a link leads out of `.git`.
+      // It fails if a symlink leads out of `.git`.
       const branch = await this.#givenName(record).catch(orElse(null));
       if (branch !== null && isRegistered(record.source) && session.deletion === null) {
         await this.#options.git.setFields(tenantId, record.id, { source: { ...record.source, branch, isRenamed: true } });

@@ -51,7 +51,7 @@ interface Entry {
 
 /** Maximum number of mirrors of a tenant that are created at a time. */
 const CREATIONS_AT_ONCE = 4;
-/** Time for which a request waits for a mirror before it answers with what is known, in ms. */
+/** Time for which a request waits for a mirror before it responds with what is known, in ms. */
 export const WAIT_MS = 5000;
 /** Age up to which the mirror of a server counts as current, in ms. */
 const FRESH_MS = 1000;
@@ -86,7 +86,7 @@ export class Mirrors {
   /** Refreshes a mirror, and gives it the branches and tags of a remote of its folder, a pull request, or both. @throws GitError */
   async fetch(remote: Remote, { server, pullRequest }: FetchedRefs): Promise<void> {
     const { gitAccess, maxBytes = LIMITS.cloneBytes } = this.#options;
-    // What the folder knows comes first, so that it does not replace the answer of the server.
+    // What the folder knows comes first, so that it does not replace the response of the server.
     await this.refresh(remote);
     const { mirror } = remote;
     const { signal } = this.#entryOf(remote).stop;
@@ -132,7 +132,7 @@ export class Mirrors {
     throw new GatewayError("INVALID_STATE", `The repository is not mirrored yet. ${message}`);
   }
 
-  /** Returns the state of a mirror. `message` of one that is ready says why it could not be refreshed. */
+  /** Returns the state of a mirror. `message` of one that is ready explains why it could not be refreshed. */
   async status(remote: Remote): Promise<MirrorStatus> {
     const defaultBranch =
       (await this.#options.files.defaultBranch(remote.tenantId, basename(remote.mirror))) ?? (await headOf(remote.mirror));

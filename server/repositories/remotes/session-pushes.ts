@@ -61,7 +61,7 @@ export class FailedPushes {
   }
 
   /**
-   * Counts a push as failed until its outcome is set, unless the server has the workspace's HEAD. Git itself rejects a push that is no
+   * Counts a push as failed until its outcome is set, unless the server has the workspace's HEAD. Git itself rejects a push that is not a
    * fast-forward, and then sends no further request.
    *
    * @param listing the refs that the server has listed for the push

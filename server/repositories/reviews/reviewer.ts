@@ -149,7 +149,7 @@ async function withTests(
 ): Promise<StoredFinding[]> {
   const { id } = reviewer.record;
   const workspace = layout.workspace(id);
-  // Agents often name files by their absolute paths, which may lead through a link.
+  // Agents often name files by their absolute paths, which may lead through a symlink.
   const relativePath = (path: string) => posix.normalize(path.split(workspace.slice(workspace.indexOf(id)).concat("/")).at(-1) ?? path);
   const paths = answer.findings.map(({ testPath }) => testPath && relativePath(testPath));
   const checkpoint = (await checkpoints.ofTurn(reviewer, turnId))?.after ?? work.checkpoint;

@@ -9,7 +9,7 @@ import { linesOf, readFiles, textOf } from "../folders/read-files.ts";
 
 /* Recognizes the files of a repository by which agents start programs, skip questions or use another model. In doubt, a file does. */
 
-/** Entries of Cursor, which is no known agent. */
+/** Entries of Cursor, which is not a known agent. */
 const OTHER_ENTRIES = ["/.cursor/hooks.json", "/.cursor/mcp.json"];
 /** See `SetupFacts.projectEntries`. */
 export const ALL_ENTRIES: readonly string[] = [...KNOWN_HOMES.flatMap(({ setup }) => setup.projectEntries), ...OTHER_ENTRIES];
@@ -32,7 +32,7 @@ const LAUNCHERS: readonly (readonly [command: RegExp, files: RegExp])[] = [
 ];
 /** A setting that may be a command, and one that only accompanies a hook's command. */
 const [COMMAND, HOOK_DETAIL] = [/command|args|helper|[$`|;&]/i, /^([+-] )?hooks\.[\w.]+\.(type: command|timeout: \d+)$/];
-/** Limits of a `TrustRequest`. The files that are no settings share as many lines as one with settings has. */
+/** Limits of a `TrustRequest`. The files that are not settings share as many lines as one with settings has. */
 const SHOWN = { files: 50, others: 8, lines: 30, lineLength: 300 };
 
 /** Returns the entries of a project that the program of an agent reads. Pure. */

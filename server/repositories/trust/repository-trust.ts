@@ -81,13 +81,13 @@ export class RepositoryTrust {
     return (path) => isAmong(standing.entries, path) || patterns?.has(`!${exactPattern(path)}`) === true;
   }
 
-  /** Withholds what lacks consent before an agent starts, and says so. Follows the clone, and precedes all that reads the workspace. */
+  /** Withholds what lacks consent before an agent starts, and reports that. Runs after cloning, before anything reads the workspace. */
   readonly provide: LaunchSettingsSource = async (starting, earlier) => {
     const { awaitsConsent, ...said } = await this.#provide(starting, earlier);
     return { awaitsConsent, ...(!runsForkCode(starting, awaitsConsent) && said) };
   };
 
-  /** Repeats that for a fork's pull request, whose set-up command can write settings, and says the result. Follows that command. */
+  /** Repeats that for a fork's pull request, whose set-up command can write settings, and reports the result. Follows that command. */
   readonly afterSetup: LaunchSettingsSource = async (starting, earlier) =>
     runsForkCode(starting, earlier.awaitsConsent) ? this.#provide(starting, earlier) : {};
 

@@ -70,7 +70,7 @@ export async function reviewWorkspace(place: GitPlace, rules: ReviewRules, signa
     const [added, removed] = [new Set(lines).difference(new Set(before)), new Set(before).difference(new Set(lines))];
     const changes = [...[...added].map((line) => `+ ${line}`), ...[...removed].map((line) => `- ${line}`)];
     differing.set(path, pullRequest === undefined ? (lines ?? []) : changes);
-    // Settings that were not read can say anything, and so can a link or a submodule in the place of their folder.
+    // Settings that were not read can contain anything, and so can a symlink or a submodule in the place of their folder.
     const isUnknown = content === null && (isSettings(path) || !isAmong(entries, posix.dirname(path))) && isAmong(entries, path);
     if (pullRequest !== undefined && (isUnknown || redirectsKey(path, [...added]))) redirecting.push(path);
     identity.push(JSON.stringify([path, entry, content && hash("sha256", content)]));
@@ -79,7 +79,7 @@ export async function reviewWorkspace(place: GitPlace, rules: ReviewRules, signa
   const version = hash("sha256", identity.join());
   const isAccepted = pullRequest?.acceptedVersions.includes(version) === true;
   const withheld = new Map<string, Substitute | null>();
-  // The base's files come back with the folder that a link has replaced.
+  // The base's files are restored with the folder that a symlink has replaced.
   const isKept = (path: string) => redirecting.some((one) => `${path}/`.startsWith(`${one}/`));
   for (const path of differing.keys().filter((one) => !isAccepted || isKept(one))) withheld.set(path, await substituteOf(path, rules));
   // The author of a fork can push further commits, and agents load changed settings while they run.

@@ -11,7 +11,7 @@ import { LINK_MODE } from "./withheld-files.ts";
 
 /** The settings for agents in the base of a pull request. */
 export interface TrustedBase {
-  /** Whether a file belongs to the settings: an agent reads it, a link among those leads to it, or for a fork, they run it. */
+  /** Whether a file belongs to the settings: an agent reads it, a symlink among those leads to it, or for a fork, they run it. */
   readonly concerns: (path: string) => boolean;
   readonly files: ReadonlyMap<string, TreeFile>;
 }

@@ -53,7 +53,7 @@ export class WithheldFiles {
   /** By path. An entry with a conflict has no ID. */
   readonly index = new Map<string, Entry>();
   readonly #marked = new Set<string>();
-  /** Paths that are no UTF-8, which only git could remove. */
+  /** Paths that are not UTF-8, which only git could remove. */
   readonly #undecodable = new Set<string>();
   readonly #place: GitPlace;
   readonly #git: Git;
@@ -118,7 +118,7 @@ export class WithheldFiles {
     const entries: string[] = [];
     for (const path of [...marked, ...added.filter((one) => !this.index.has(one))]) {
       if (await isEdited(path)) continue;
-      // A path behind a link is another file.
+      // A path behind a symlink is another file.
       if ((await statWorkspaceEntry(workspace, path)) !== null) await removeTreeInside(workspace, path);
       const entry = this.index.get(path);
       if (entry !== undefined) entries.push(`${entry.mode} ${entry.id}\t${toBytes(path)}`);

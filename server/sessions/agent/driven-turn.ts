@@ -19,7 +19,7 @@ const UNCOMMITTED_EVENTS = 512;
 /** Output that an agent may produce before its rate is limited, in UTF-16 units. */
 const BURST_UNITS = 4 * 1024 * 1024;
 
-/** The part of a session's log that limits how much an agent may say. */
+/** The part of a session's log that limits how much an agent may send. */
 export type OutputLog = Pick<SessionLog, "size" | "lastSeq" | "committedSeq" | "whenCommitted">;
 
 export interface DrivenTurnOptions {

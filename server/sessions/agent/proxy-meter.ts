@@ -94,7 +94,7 @@ export class ProxyMeter implements RequestMeter {
     return this.#running.size - this.#late.size + this.#waiting === 0;
   }
 
-  /** Whether the agent has sent a request of its own through the proxy since the last turn ended. */
+  /** Whether the agent itself has sent a request through the proxy since the last turn ended. */
   get hasAgentRequests(): boolean {
     return this.#hasAgentRequests;
   }
@@ -200,7 +200,7 @@ export class ProxyMeter implements RequestMeter {
       if (account === null) await changed;
       else if (need.total <= account.covered) return this.#start(request);
       else if (account.covering !== null) {
-        // The gateway is away.
+        // The gateway is unreachable.
         if (need.least <= account.covered) return this.#start(request);
         await Promise.race([account.covering, changed]);
       } else {

@@ -50,7 +50,7 @@ export class ConversationsService implements ConversationsHandlers<SessionCall> 
   }
 
   /**
-   * @param keep returns the answer to store with the change; null if the request has no key
+   * @param keep returns the response to store with the change; null if the request has no key
    * @param takesOver the reason of the pause, if the agent takes over a paused session with its queued turns
    * @throws GatewayError SESSION_ARCHIVED, TURN_IN_PROGRESS; as `#admitAgent`
    */

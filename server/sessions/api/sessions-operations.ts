@@ -175,7 +175,7 @@ function accepted<Body>(body: Body) {
   return { status: 202, body } as const;
 }
 
-/** Stores the answer of a request that changes a session with the change. */
+/** Stores the response of a request that changes a session with the change. */
 function keepVersioned(call: SessionCall) {
   return (record: SessionRecord) => call.keepAnswer(versioned(record.version, toSession(record)));
 }

@@ -14,7 +14,7 @@ export interface SessionKey {
 /**
  * Runs on the gateway that owns a session.
  *
- * @throws GatewayError SESSION_NOT_FOUND; OWNER_UNAVAILABLE if the owner does not answer, and no other gateway takes over in time
+ * @throws GatewayError SESSION_NOT_FOUND; OWNER_UNAVAILABLE if the owner does not respond, and no other gateway takes over in time
  * @throws the reason of the signal
  */
 export type SessionOperation<Request, Result> = (request: SessionKey & Request, signal?: AbortSignal) => Promise<Result>;
@@ -47,7 +47,7 @@ export class OwnerCalls {
   }
 
   /**
-   * Returns a function that runs an operation wherever its session is. Request and result must be JSON. It runs again if the answer of the owner
+   * Returns a function that runs an operation at the owner of its session. Request and result must be JSON. It is retried if the response
    * was lost.
    */
   define<Request, Result>(

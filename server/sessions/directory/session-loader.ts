@@ -79,7 +79,7 @@ export class SessionLoader {
       hosts.discard(sessionId);
     }
     const former = hosts.take(sessionId, entry, sandboxPolicy.isolationOf(record.agentType, record.restrictions?.hosts, tenantId));
-    // In a cluster, an agent on another machine may have received the prompt, unless the log says that the turn waits.
+    // In a cluster, an agent on another machine may have received the prompt, unless the log records that the turn waits.
     const waits = owners !== undefined && open !== null && status === "activating" && (await isTurnWaiting(query));
     if (former !== null || waits || (owners === undefined && canContinue && status === "activating")) {
       if (former !== null && needsSlot(entry)) runtime.slot.adopt();

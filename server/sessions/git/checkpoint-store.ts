@@ -128,7 +128,7 @@ export class CheckpointStore {
 
 /**
  * Returns the content of `objects/info/alternates` by which a repository borrows. It is relative, so that the data folder can move, unless
- * a link lies between the two: git resolves it from the real folder, which is another one in a sandbox.
+ * a symlink lies between the two: git resolves it from the real folder, which is another one in a sandbox.
  */
 export function alternatesLine(gitFolder: string, mirror: string): string {
   const isDirect = relative(realPathOf(gitFolder), realPathOf(mirror)) === relative(gitFolder, mirror);
@@ -142,7 +142,7 @@ async function makeFolder(path: string): Promise<void> {
   });
 }
 
-/** Resolves the links in the part of a path that exists. */
+/** Resolves the symlinks in the part of a path that exists. */
 function realPathOf(path: string): string {
   try {
     return realpathSync.native(path);

@@ -104,7 +104,7 @@ export class Checkpoints {
    * Takes a checkpoint outside of the start and end of a turn. Appends `checkpoint.created` unless it equals the newest one.
    *
    * @param checkout the state of the workspace, if the caller has just created it
-   * @returns null if the workspace is no repository
+   * @returns null if the workspace is not a repository
    * @throws GitError
    */
   async take(
@@ -351,7 +351,7 @@ export class Checkpoints {
   }
 }
 
-/** Runs work within `checkpointTimeout`. @throws GitError if it is stopped, too slow, or meets a link out of the workspace */
+/** Runs work within `checkpointTimeout`. @throws GitError if it is stopped, too slow, or meets a symlink out of the workspace */
 async function limited<Result>(
   name: string,
   stops: readonly (AbortSignal | undefined)[],

@@ -37,7 +37,7 @@ const CONFIG = `[core]
 const written = new WeakMap<GitPlace, string>();
 
 /**
- * Returns git on the files and objects of a workspace, with a git directory of its own. The workspace's configuration and hooks do not
+ * Returns git on the files and objects of a workspace, with a separate git directory. The workspace's configuration and hooks do not
  * count, and new objects go to the scratch folder. Only use commands that do not run git in nested repositories, as `add` does.
  */
 export async function openWorkTree(place: GitPlace): Promise<Git> {
@@ -113,7 +113,7 @@ export async function forgetOutdatedStats(git: Git, signal: AbortSignal): Promis
 }
 
 /**
- * Returns a value that each change of a file or link alters. Unlike git, it counts fractions of a second. Null for other entries, and while
+ * Returns a value that changes with a file or symlink. Unlike git, it counts fractions of a second. Null for other entries, and while
  * a further change could get the same time.
  */
 export function stampOf(stats: Stats | null | undefined): string | null {
@@ -132,7 +132,7 @@ export async function classifyFiles(
   workspace: string,
   paths: readonly string[],
 ): Promise<{ stored: Map<string, string | null>; special: string[]; skipped: SkippedPath[] }> {
-  // A link in the place of a folder can only lead to a wrong size: git reads the files, in the sandbox.
+  // A symlink in the place of a folder can only lead to a wrong size: git reads the files, in the sandbox.
   const facts = await Promise.all(paths.map((path) => readableStats(workspace, path)));
   const sorted = { stored: new Map<string, string | null>(), special: [] as string[], skipped: [] as SkippedPath[] };
   for (const [index, path] of paths.entries()) {

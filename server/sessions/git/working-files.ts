@@ -129,7 +129,7 @@ export async function undoRemoval(workspace: string, store: Git, checkpoint: str
   await writeSmall();
 }
 
-/** Opens each folder once. Skips what lies behind a link, or cannot be read or changed. */
+/** Opens each folder once. Skips what lies behind a symlink, or cannot be read or changed. */
 async function forEachFile<Entry extends TreeEntry>(
   workspace: string,
   entries: readonly Entry[],

@@ -14,7 +14,7 @@ import { parsedRecord } from "../../core/util/json.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import { MemoryFile } from "../agent/agent-files.ts";
 
-/** Raise it when existing homes need other links. */
+/** Raise it when existing homes need other symlinks. */
 const LINKS_VERSION = 2;
 
 export interface HomePreparation {
@@ -32,7 +32,7 @@ export interface HomePreparation {
   readonly warn: (error: unknown) => void;
 }
 
-/** Brings a private home up to date before its agent starts: links to tools and the cache, settings, the set-up, and the conversation of a fork. */
+/** Updates a private home before its agent starts: symlinks to tools and the cache, settings, the set-up, and a fork's conversation. */
 export async function prepareHome(preparation: HomePreparation): Promise<void> {
   const { layout, sessionId, plan, setup, cache, warn } = preparation;
   const home = layout.home(sessionId);
@@ -65,7 +65,7 @@ export async function prepareHome(preparation: HomePreparation): Promise<void> {
   if (!isDeepStrictEqual(before, after)) await writeHomeRecord(layout, sessionId, after);
 }
 
-/** Gives a new home its links and the settings of the plan. One that an agent has used keeps its settings, because the agent may be running. */
+/** Gives a new home its symlinks and the settings of the plan. A used home keeps its settings, because its agent may be running. */
 export async function prepareHomeForTerminal({ plan, ...preparation }: HomePreparation): Promise<void> {
   const { layout, sessionId, cache, warn } = preparation;
   const before = await readHomeRecord(layout, sessionId);
@@ -93,9 +93,9 @@ async function updateLinks(preparation: HomePreparation, before: HomeRecord | nu
 
 /** State of a private home. It is stored beside the home, where the session's programs cannot change it. */
 interface HomeRecord {
-  /** Identifies the situation for which the links in the home were made. */
+  /** Identifies the situation for which the symlinks in the home were made. */
   readonly links: string;
-  /** Paths of the settings and sign-ins that were copied into it, and of the links to the user's set-up. */
+  /** Paths of the settings and sign-ins that were copied into it, and of the symlinks to the user's set-up. */
   readonly settings: readonly string[];
   /** Paths of the sign-ins among them. */
   readonly signIns?: readonly string[];

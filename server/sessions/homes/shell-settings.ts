@@ -59,7 +59,7 @@ export async function copyShellSettings(home: string, { userHome, zshFolder }: U
   }
   const copy = async (path: string) => {
     if (path.startsWith("..") || SECRET_FILE.test(path) || FOLDERS.some((folder) => path.startsWith(`${folder}/`))) return;
-    // Such files are often links to a repository of settings.
+    // Such files are often symlinks to a repository of settings.
     const real = await realpath(join(userHome, path)).catch(nullIfMissing);
     const text = real === null ? null : await readHomeFile(dirname(real), basename(real));
     if (text === null) return;

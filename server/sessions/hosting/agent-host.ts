@@ -110,7 +110,7 @@ export class AgentHost {
     this.#isOver = false;
     // The gateway is about to declare the former one gone, whose permit then protects nothing.
     this.#options.guard?.hold();
-    // Only the latest gateway counts: it has the lock of the data folder. It says which agents it takes over.
+    // Only the latest gateway counts: it has the lock of the data folder. It reports which agents it takes over.
     this.#gateway?.end();
     for (const session of this.#sessions.values()) session.detach();
     const gateway = new JsonChannel<FromHost, ToHost>(socket, (messages) => {

@@ -38,7 +38,7 @@ export interface FormerAgent {
 }
 
 /**
- * The processes that run agents outside of the gateway. A gateway starts one of its own with its first agent, so that new agents always
+ * The processes that run agents outside of the gateway. A gateway starts a new one with its first agent, so that new agents always
  * run its own version. Hosts of former gateways only end what they have begun, except for the agents that join their terminals.
  */
 export class AgentHosts {

@@ -2,7 +2,7 @@ import type { HostTaken } from "../../../generated/gateway/types.ts";
 import type { OutputLog } from "../agent/driven-turn.ts";
 import type { Input } from "../state/session-machine.ts";
 
-/** Number of bytes that agents may say while no gateway is there. Beyond it they wait. */
+/** Number of bytes that agents may send while no gateway is there. Beyond it they wait. */
 const HELD_BYTES = 16 * 1024 * 1024;
 
 /** Sends the JSON of an input to the gateway. */
@@ -16,7 +16,7 @@ interface HeldInput {
 }
 
 /**
- * Numbers what an agent says, and holds it until a gateway has committed it. For the agent it takes the place of the session's log: its
+ * Numbers what an agent sends, and holds it until a gateway has committed it. For the agent it takes the place of the session's log: its
  * output is throttled by what was committed.
  */
 export class HeldInputs implements OutputLog {
@@ -61,7 +61,7 @@ export class HeldInputs implements OutputLog {
     this.#isDiscarded = false;
   }
 
-  /** No gateway wants to know what the agent has said and will say. */
+  /** No gateway needs the agent's past or future output. */
   discard(): void {
     this.#isDiscarded = true;
     this.committed(this.#last);

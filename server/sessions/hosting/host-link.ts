@@ -8,7 +8,7 @@ import { ProcessLink, type ProcessMessage } from "./process-link.ts";
 /** Message of an agent host about one session. */
 export type HostMessage = Exclude<FromHost, { type: "hello" | "health" } | ProcessMessage>;
 
-/** Receives what an agent host says about one session. */
+/** Receives what an agent host sends about one session. */
 export interface HostListener {
   /** Whether the agent has no sandbox, or none yet. */
   readonly isUnisolated?: boolean;

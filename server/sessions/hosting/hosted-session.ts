@@ -113,7 +113,7 @@ export class HostedSession {
     return this.#living > 0;
   }
 
-  /** Whether an agent lives, or the gateway has not committed everything that one has said and asked for. */
+  /** Whether an agent is running, or the gateway has not yet committed all of an agent's output and requests. */
   get isInUse(): boolean {
     return this.#living > 0 || !this.#inputs.isEmpty || this.#calls.unanswered.length > 0;
   }

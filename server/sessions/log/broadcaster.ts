@@ -41,7 +41,7 @@ export interface Audience {
   readonly without?: readonly string[];
 }
 
-/** News that only some users can see a session from now on. */
+/** Notification that only some users can see a session from now on. */
 export interface Restriction {
   readonly tenantId: string;
   readonly sessionId: string;
@@ -134,7 +134,7 @@ export class Broadcaster extends LogBroadcaster<Subscriber> {
   /**
    * Sends a message to its recipients on this gateway, to each once.
    *
-   * @param except subscriber that gets the news in another way, usually as its reply
+   * @param except subscriber that gets the notification in another way, usually as its reply
    */
   announce(frame: Buffer, to: Audience, except: Subscriber | null): void {
     const recipients = this.#recipients(to);
@@ -188,7 +188,7 @@ export function subscriberUserId({ userId, membership }: Subscriber): string | u
   return userId ?? membership?.userId;
 }
 
-/** Returns the recipients of news about a session. */
+/** Returns the recipients of notifications about a session. */
 export function audienceOf(tenantId: string, session: SessionAccess): Audience {
   return { tenantId, only: readersOf(session) };
 }

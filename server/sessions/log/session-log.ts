@@ -62,14 +62,14 @@ export class SessionLog extends Log {
   }
 
   /**
-   * Stores the answer to a request together with the events that were appended since the last `await`, so that the gateway does not repeat
-   * them if it is killed before it answers.
+   * Stores the response to a request together with the events appended since the last `await`, so that the gateway does not repeat
+   * them if it is killed before it responds.
    */
   keepAnswer(answer: KeptAnswer | null): void {
     if (answer !== null) this.attach(SECTION.answer, JSON.stringify(answer));
   }
 
-  /** Like `keepAnswer`, for a change of the session's files. The answer holds only while these are not lost. */
+  /** Like `keepAnswer`, for a change of the session's files. The response holds only while these are not lost. */
   keepAnswerToChange(answer: KeptAnswer | null): void {
     this.keepAnswer(answer && { ...answer, headers: { ...answer.headers, [CHANGE_SEQ]: String(this.lastSeq) } });
   }

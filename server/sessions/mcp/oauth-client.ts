@@ -24,7 +24,7 @@ import { SecretValues } from "../../core/security/secret-values.ts";
 import { newToken } from "../../core/security/tokens.ts";
 import { bindingOf, type OAuthServer, type PendingSignIn, type Registration, type Tokens } from "./oauth-grant.ts";
 
-/** The time is generous, because an answer that is given up may contain the only valid refresh token. */
+/** The time is generous, because a response that is given up may contain the only valid refresh token. */
 const BOUNDS = { timeoutMs: 20_000, maxBytes: 128 * 1024 };
 const REVOKE_MS = 5_000;
 const SIGN_IN_MS = 15 * 60_000;

@@ -64,7 +64,7 @@ export interface OAuthSecrets {
   readonly grants: ServerSecrets<Grant>;
 }
 
-/** The grant of a removed member for the server `name`. Until it is revoked, it is stored under `holder`, which is no user's ID. */
+/** The grant of a removed member for the server `name`. Until it is revoked, it is stored under `holder`, which is not a user ID. */
 export interface EndedGrant {
   readonly userId: string;
   readonly holder: string;

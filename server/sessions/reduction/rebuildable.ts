@@ -67,7 +67,7 @@ export async function isAsBuilt(workspace: string, path: string, builtAt: number
 }
 
 /**
- * Returns the ignored folders of a workspace, and the files and links outside of them that were written since a time.
+ * Returns the ignored folders of a workspace, and the files and symlinks outside of them that were written since a time.
  *
  * @param opened ignored folders that count as ordinary ones
  */

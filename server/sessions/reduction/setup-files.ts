@@ -212,7 +212,7 @@ export class SetupFiles {
     return finished;
   }
 
-  /** Copies a file, which the command may read. Moves a folder or link, which did not exist at its first run either. */
+  /** Copies a file, which the command may read. Moves a folder or symlink, which did not exist at its first run either. */
   async #keep(path: string, place: string): Promise<void> {
     const facts = await statWorkspaceEntry(this.#workspace, path);
     const file = await openInside(this.#workspace, path, { follows: "none" }).catch(nullIfUnreadable);
@@ -240,7 +240,7 @@ export class SetupFiles {
     await removeTreeInside(this.#workspace, TRASH);
   }
 
-  /** Returns false if a link is in the way. */
+  /** Returns false if a symlink is in the way. */
   async #move(from: string, to: string): Promise<boolean> {
     await whenNotHeld();
     const moved = await withEntry(this.#workspace, from, { follows: "none" }, (source) =>

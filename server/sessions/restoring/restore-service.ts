@@ -47,7 +47,7 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
   /**
    * Restores a version of a file, and returns the number of the new version.
    *
-   * @param keep returns the answer to store with the change, by this number; null if the request has no key
+   * @param keep returns the response to store with the change, by this number; null if the request has no key
    * @throws GatewayError FILE_NOT_FOUND, ITERATION_NOT_FOUND, FILE_TOO_LARGE, PATH_OUTSIDE_WORKSPACE, TURN_IN_PROGRESS,
    * SESSION_ARCHIVED, CONFLICT
    */

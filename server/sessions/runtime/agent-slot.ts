@@ -96,7 +96,7 @@ export class AgentSlot implements Claimant {
     return this.hasWaitingTurn && this.#reported?.activations === this.#options.loop.state.activations;
   }
 
-  /** Starts the agent as soon as the session has a worker, and the limit permits. @param hasWaited whether the log says that it waits */
+  /** Starts the agent as soon as the session has a worker, and the limit permits. @param hasWaited whether the log records that it waits */
   async activate(hasWaited = false): Promise<void> {
     const { services, session, tenantId, record, loop } = this.#options;
     const { catalogues, agentLimit, placement, logger } = services;
@@ -169,7 +169,7 @@ export class AgentSlot implements Claimant {
     this.#begun = activations;
     if (this.#reported?.activations !== activations) return void driver().activate();
     loop.dispatch({ kind: "starting", elapsedMs: 0 });
-    // As long as the log says that the turn waits, the next owner would run it, too.
+    // As long as the log records that the turn waits, the next owner would run it, too.
     void session.log.whenCommitted(session.log.lastSeq).then(() => (this.#isCurrent(activations) ? driver().activate() : undefined));
   }
 

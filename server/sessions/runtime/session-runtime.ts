@@ -366,7 +366,7 @@ export class SessionRuntime {
    * Continues with the agent of a former gateway, and with the turn that it was running.
    *
    * @param former null if the gateway ended before it had started the agent
-   * @param hasWaited whether the log says that the turn waits
+   * @param hasWaited whether the log records that the turn waits
    */
   async continue(former: FormerAgent | null, turn: ContinuedTurn | null, hasWaited = false): Promise<void> {
     await this.lastSettings.load();

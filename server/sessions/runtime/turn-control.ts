@@ -36,7 +36,7 @@ export class TurnControl {
   /**
    * Stops the running turn.
    *
-   * @param keep returns the answer to store with the change; null if the request has no key
+   * @param keep returns the response to store with the change; null if the request has no key
    * @throws GatewayError NO_ACTIVE_TURN
    */
   async stop(userId: string, keep: KeepAnswer<string> = keepNothing): Promise<string> {

@@ -61,7 +61,7 @@ function knownPaths(entry: AgentConfig): string[] {
   return homeFactsOf(entry).flatMap(({ signIn, signInFields = {} }) => [...signIn, ...Object.keys(signInFields)]);
 }
 
-/** Lists the paths of the regular files in a folder, except those that hold no sign-in. Follows no link. @throws AgentError */
+/** Lists the paths of the regular files in a folder, except those that hold no sign-in. Follows no symlink. @throws AgentError */
 export async function listFiles(root: string): Promise<string[]> {
   const files: string[] = [];
   const folders = [""];

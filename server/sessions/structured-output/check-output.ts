@@ -89,7 +89,7 @@ function cut(problem: string): string {
   return (problem.length > MAX_PROBLEM_LENGTH ? `${problem.slice(0, MAX_PROBLEM_LENGTH)}…` : problem).toWellFormed();
 }
 
-/** Checks whether a number is a multiple of another one as both are written. In binary, 19.99 is no multiple of 0.01. */
+/** Checks whether a number is a multiple of another one as both are written. In binary, 19.99 is not a multiple of 0.01. */
 function isMultiple(value: number, step: number): boolean {
   const [dividend, divisor] = [decimal(value), decimal(step)];
   const smallest = Math.min(dividend.exponent, divisor.exponent);

@@ -10,7 +10,7 @@ export interface AcpRouting {
    * Handles a request.
    *
    * @param here handles it on this gateway; may throw `OwnedElsewhereError`
-   * @returns the result of `here`; null if another gateway answers
+   * @returns the result of `here`; null if another gateway responds
    */
   call(request: RpcRequest, here: () => Promise<string>): Promise<string | null>;
   /** Handles a notification or response. Never rejects. */

@@ -27,7 +27,7 @@ export class ReverseProxies {
   /** Path of the public URL, without a trailing slash. */
   readonly #publicPath: string;
   readonly publicUrl: string | null;
-  /** Whether the public path is also the beginning of one of the gateway's own paths, so that it cannot be removed safely. */
+  /** Whether the public path is also the prefix of one of the gateway's own paths, so that it cannot be removed safely. */
   readonly #isAmbiguous: boolean;
 
   constructor({ trustedProxies, publicUrl }: ReverseProxiesOptions) {

@@ -93,7 +93,7 @@ export class MessagePipeline<Connection extends MessageConnection> {
 
   #route(connection: Connection, rateLimit: RateLimitResult, frame: Buffer, decoded: DecodedMessage): Promise<string> {
     const { router } = this.#options;
-    // Pings must be answered while the database is away, and rejected messages must not load it.
+    // Pings must be answered while the database is unreachable, and rejected messages must not load it.
     if (router === undefined || decoded.row.type === "ping" || rateLimit.kind !== "admitted") {
       return this.#handle(connection, rateLimit, decoded);
     }

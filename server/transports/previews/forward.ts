@@ -30,7 +30,7 @@ export function forwardRequest(request: IncomingMessage, response: ServerRespons
       pipeStream(answer, response);
       resolve(true);
     });
-    // A server may answer without reading the body.
+    // A server may respond without reading the body.
     request.pipe(outgoing).once("close", () => request.unpipe(outgoing).resume());
   });
 }

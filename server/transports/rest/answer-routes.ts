@@ -14,7 +14,7 @@ interface AnswerRoute {
   Querystring: { choice?: string };
 }
 
-/** Serves the links by which people answer an agent without signing in. The token in the link says who they are. */
+/** Serves the links by which people answer an agent without signing in. The token in the link identifies them. */
 export function addAnswerRoutes(app: FastifyInstance, answers: RequestAnswers, proxies: ReverseProxies): void {
   app.removeAllContentTypeParsers();
   app.addContentTypeParser("application/x-www-form-urlencoded", { parseAs: "string", bodyLimit: FORM_BYTES }, (_request, body, done) =>

@@ -23,7 +23,7 @@ export interface IdempotentRequest {
   readonly key: string;
   /** Unix milliseconds. */
   begunAt: number;
-  /** Answer that the handler returns after it has stored it with its change, or what may be stored of it. */
+  /** Response that the handler returns after it has stored it with its change, or what may be stored of it. */
   kept: Answer | undefined;
   /** Whether the session of the request still has a change of its files. See `SessionWorkspace.confirmChange`. */
   readonly confirmChange: ((seq: number) => Promise<boolean>) | undefined;
@@ -32,9 +32,9 @@ export interface IdempotentRequest {
 interface StoredRow {
   fingerprint: string;
   status: number | null;
-  /** Headers of the answer. While there is none, the ID of the gateway that handles the request; null if it is alone. */
+  /** Headers of the response. While there is none, the ID of the gateway that handles the request; null if it is alone. */
   headers: string | null;
-  /** Body of the answer. While there is none, the ID of the resource that the request creates. */
+  /** Body of the response. While there is none, the ID of the resource that the request creates. */
   body: string | null;
   created_at: number;
 }
@@ -63,10 +63,10 @@ export class Idempotency {
   }
 
   /**
-   * Returns the answer of a request as it is stored. In the transaction of the change, it prevents that the change is made again if the
-   * gateway is killed before it answers.
+   * Returns the response of a request as it is stored. In the transaction of the change, it prevents that the change is made again if the
+   * gateway is killed before it responds.
    *
-   * @param sent the answer that the client gets, if it has secrets that must not be stored
+   * @param sent the response that the client gets, if it has secrets that must not be stored
    */
   keep(request: IdempotentRequest, answer: Answer, sent = answer): KeptAnswer {
     request.kept = sent;
@@ -145,7 +145,7 @@ export class Idempotency {
     if (isRunning) throw new StillRunningError();
     let row = await this.#read(membership, key);
     if (row?.status === null) {
-      // The answer may still be in the journal.
+      // The response may still be in the journal.
       await this.#storage.applyWal({ tenantId });
       row = await this.#read(membership, key);
     }

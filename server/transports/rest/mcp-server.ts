@@ -26,7 +26,7 @@ import type { RequestLimits } from "./request-limits.ts";
 
 /** The part of a path in the details of an error that says where a REST request has the value. */
 const ERROR_LOCATION = /^\/(path|query|headers|body)/;
-/** Time after which an endpoint that waits has to answer, in seconds. Clients of MCP give up after a minute. */
+/** Time after which an endpoint that waits has to respond, in seconds. Clients of MCP give up after a minute. */
 const WAIT_SECONDS = 45;
 
 export interface McpOptions extends ToolCallOptions {

@@ -88,7 +88,7 @@ export interface OperationPipelineOptions extends Pick<ModuleContext, "gate"> {
   layout: Layout;
 }
 
-/** Beginning of the path in the details of an error, by location of the parameter. */
+/** Prefix of the path in the details of an error, by location of the parameter. */
 const ERROR_LOCATIONS = { path: "/path", query: "/query", header: "/headers" } as const;
 const JSON_TYPE = "application/json; charset=utf-8";
 
@@ -291,7 +291,7 @@ function check(validate: Validator | undefined, value: unknown, place: string): 
   throw new GatewayError("INVALID_MESSAGE", "The request does not match its schema.", { details });
 }
 
-/** Converts the result of an idempotent operation, whose answer is stored. */
+/** Converts the result of an idempotent operation, whose response is stored. */
 function completeReply(row: RouteRow, result: OperationResult): Answer {
   const reply = toReply(row, result);
   if (reply.stream !== undefined) throw new Error(`${row.operation} answers with a stream and cannot be idempotent.`);

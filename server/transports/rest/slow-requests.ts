@@ -49,7 +49,7 @@ export class SlowWork {
     this.#stop.abort(reason);
   }
 
-  /** Runs the handler. After a response with progress, a failure becomes the stored answer, because no client may be there to receive it. */
+  /** Runs the handler. After a response with progress, a failure becomes the stored response, because no client may be waiting. */
   async run(request: IdempotentRequest, handler: () => Promise<Answer>): Promise<Answer> {
     this.#begun.resolve();
     try {

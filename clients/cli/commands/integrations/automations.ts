@@ -29,7 +29,7 @@ const HOLDS: Readonly<Record<RunHold, string>> = {
   overload: "Waits because the provider is overloaded.",
 };
 
-/** Options that say what the agent of an automation may do. */
+/** Options that specify what the agent of an automation may do. */
 const POLICY_OPTIONS = {
   permissions: {
     type: "string",

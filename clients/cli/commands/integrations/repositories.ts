@@ -19,7 +19,7 @@ const SERVICES: Readonly<Record<string, NewRepository["kind"]>> = {
   "gitea.com": "gitea",
   "codeberg.org": "gitea",
 };
-/** The beginning of a URL, or of an address for SSH. */
+/** The prefix of a URL, or of an address for SSH. */
 const REMOTE = /^([a-z][a-z+]+:\/\/|[\w.-]+@[\w.-]+:)/i;
 
 const REPOSITORY = { name: "REPOSITORY" } as const;

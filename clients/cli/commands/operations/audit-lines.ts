@@ -48,7 +48,7 @@ export function auditLine(entry: AuditEntry, { who: whoWidth, width }: AuditColu
     .trimEnd();
 }
 
-/** Formats the difference. Of a new resource, that is what says something about it; of a deleted one, nothing. */
+/** Formats the difference. Shows the informative fields of a new resource, and none of a deleted one. */
 function changesText(entry: AuditEntry): string {
   if (entry.after === null) return "";
   const isInformative = ({ name, after }: ValueChange) => after !== null && after !== false && !name.endsWith("length");

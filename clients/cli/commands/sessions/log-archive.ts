@@ -33,7 +33,7 @@ export async function withImportFile<Result>(given: string, use: (path: string) 
   }
 }
 
-/** Does not follow links, which could lead to any file. */
+/** Does not follow symlinks, which could lead to any file. */
 async function logsIn(folder: string): Promise<string[]> {
   const logs: string[][] = [];
   for (const entry of await readdir(folder, { withFileTypes: true })) {

@@ -41,7 +41,7 @@ export async function readPipedInput(input: Readable, { waits, warn, timeoutMs =
   return Buffer.concat(chunks);
 }
 
-/** Adds input to a prompt: below its text, or as a file if it is too long for that or is no text. Pure. */
+/** Adds input to a prompt: below its text, or as a file if it is too long for that or is not text. Pure. */
 export function withInput(prompt: string, input: Buffer): { text: string; file?: File } {
   const asFile = (name: string, type: string) => ({ text: prompt, file: new File([new Uint8Array(input)], name, { type }) });
   if (!isUtf8(input) || input.includes(0)) return asFile("stdin.bin", "");

@@ -131,7 +131,7 @@ async function pullRequestHistory(rest: RestClient, sessionId: string): Promise<
   return history;
 }
 
-/** Returns the result for a next step that is no delivery. Conflicts are a failure. Pure. */
+/** Returns the result for a next step that is not a delivery. Conflicts are a failure. Pure. */
 function undelivered(step: Step | undefined, { id, pullRequest }: Session): Result {
   const waiting = pullRequest === undefined ? [] : [...(step === "pull" ? [LACKED_COMMIT] : []), ...waitingNotes(pullRequest)];
   const json = { next: step ?? null, ...(waiting.length > 0 && { waiting }) };

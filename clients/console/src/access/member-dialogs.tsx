@@ -138,7 +138,7 @@ export function InviteDialog({ roles, onAdded, onClose }: AddMemberProps): JSX.E
   );
 }
 
-/** A field of a form to choose a role, which says what the role is for. */
+/** A field of a form to choose a role, which explains what the role is for. */
 function RoleField({ roles }: { roles: readonly RoleDefinition[] }): JSX.Element {
   const [chosen, setChosen] = useState(roles.some(({ name }) => name === DEFAULT_ROLE) ? DEFAULT_ROLE : roles.at(-1)?.name);
   const description = roles.find(({ name }) => name === chosen)?.description;

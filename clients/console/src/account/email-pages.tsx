@@ -35,7 +35,7 @@ export function ResetPasswordPage(): JSX.Element {
   );
 }
 
-/** Confirms an email address by the token of a link. It needs a click, because mail scanners open links. */
+/** Confirms an email address by the token of a link. It needs a click, because email scanners open links. */
 export function VerifyEmailPage(): JSX.Element {
   const [isDone, setDone] = useState(false);
   const verify = async () => {

@@ -34,7 +34,7 @@ export function JoinPage(): JSX.Element {
     });
   }, []);
   const accept = async () => {
-    // Without an invitation, the sign-in page says what to do next.
+    // Without an invitation, the sign-in page explains what to do next.
     if (isOpen) return openPage("sign-in");
     const { tenantId } = await auth<TenantOfPerson>("accept", {});
     chooseTenant(tenantId);

@@ -173,7 +173,7 @@ function FilterBar({ filters, onChange }: FilterBarProps): JSX.Element {
   );
 }
 
-/** Names an originator who is no current member: a former one, an operator or an API key. */
+/** Names an originator who is not a current member: a former one, an operator or an API key. */
 function nameOfActor(actor: string, keys: readonly ApiKey[]): string {
   const userId = /^(?:user|operator):(.+)/s.exec(actor)?.[1];
   return userId === undefined ? (keys.find(({ id }) => actor === `key:${id}`)?.name ?? actor) : displayName(userId);

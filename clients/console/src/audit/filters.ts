@@ -67,7 +67,7 @@ export function auditRequest({ search, actor, kind, subject, from, to }: AuditFi
   return Object.fromEntries(Object.entries(parameters).filter(([, value]) => value !== ""));
 }
 
-/** Returns the beginning of a day, or of one after it; null if there is no such day. */
+/** Returns the start of a day, or of one after it; null if there is no such day. */
 function dayStart(day: string, later: number): string | null {
   const [, year, month, date] = /^(\d{4})-(\d\d)-(\d\d)$/.exec(day) ?? [];
   if (year === undefined || Number.isNaN(Date.parse(day))) return null;

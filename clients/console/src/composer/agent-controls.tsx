@@ -120,7 +120,7 @@ function SmallChoice({ label, hint, value, choices, warns = false, isDisabled, o
   );
 }
 
-/** The options of a list. A mode applies as soon as it is chosen, so the list itself says which ones act unasked without a sandbox. */
+/** The options of a list. A mode applies as soon as it is chosen, so the list itself shows which ones act unasked without a sandbox. */
 function Choices({ choices, warns }: Pick<SmallChoiceProps, "choices" | "warns">): JSX.Element {
   const unasked = choices.filter(({ value }) => warns && isAutomaticMode(value));
   const options = (some: typeof choices) =>

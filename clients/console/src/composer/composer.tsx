@@ -30,7 +30,7 @@ interface ComposerProps {
   /** Name of the draft; see `draftOf`. */
   readonly draft: string;
   readonly placeholder: string;
-  /** Sends a message. The text comes back if this fails. */
+  /** Sends a message. The text is restored if this fails. */
   readonly onSend: (message: Message) => Promise<unknown>;
   readonly commands?: readonly AgentCommand[];
   /** Completes files after `@`. */

@@ -8,7 +8,7 @@ const ENDINGS = {
   refusal: "The agent declined to continue",
 };
 
-/** Says in a few words how a turn has ended; null if it has failed. Pure. */
+/** Describes in a few words how a turn has ended; null if it has failed. Pure. */
 export function endingOf(end: TurnEnding): string | null {
   const after = continuationOf(end)?.after;
   if (after === "limit") return "Paused at a usage limit";

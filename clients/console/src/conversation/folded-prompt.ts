@@ -5,7 +5,7 @@ const SLACK = 1.5;
 /** Number of characters after which a line wraps beside the review. */
 const ROW_LENGTH = 50;
 
-/** Returns the beginning of a long prompt, and the number of all its lines; null if it is shown whole. Pure. */
+/** Returns the first part of a long prompt, and the number of all its lines; null if it is shown whole. Pure. */
 export function foldedPrompt(prompt: string): { excerpt: string; lines: number } | null {
   const lines = prompt.trim().split("\n");
   let rows = 0;

@@ -18,7 +18,7 @@ interface PauseBannerProps {
   readonly queue: readonly QueuedTurn[];
 }
 
-/** Says why a session waits and until when, with the ways to end that. */
+/** Explains why a session waits and until when, with the ways to end that. */
 export function PauseBanner({ session, pause, queue }: PauseBannerProps): JSX.Element {
   const { id: sessionId, agentType } = session;
   useCurrentLimits();

@@ -20,7 +20,7 @@ function describe(answer: Answer): string | null {
   return answer.type === "question_answered" ? `answered by ${nameInSentence(answer.userId)}` : approvalText(answer);
 }
 
-/** The oldest open request above the text field. When somebody else has answered it, it says who. */
+/** The oldest open request above the text field. When somebody else has answered it, it shows who. */
 export function RequestDock({ view }: { view: SessionView }): JSX.Element {
   const [request] = view.requests;
   const last = useRef(request);

@@ -125,7 +125,7 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
   );
 }
 
-/** Says whether the agent has a sandbox, and leads to the details. */
+/** Shows whether the agent has a sandbox, and leads to the details. */
 function SandboxState({ agentType }: { agentType: string }): JSX.Element | null {
   const sandbox = agents.value?.find((agent) => agent.agentType === agentType)?.sandbox;
   if (sandbox === undefined) return null;

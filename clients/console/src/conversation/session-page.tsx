@@ -299,7 +299,7 @@ function Dock({ opened, view, isArchived, isForeign, agentType }: DockProps): JS
   );
 }
 
-/** Says that the session's agent may act unasked without a sandbox. An open request has its own note. */
+/** Shows that the session's agent may act unasked without a sandbox. An open request has its own note. */
 function ModeNote({ agentType, view }: Pick<DockProps, "agentType" | "view">): JSX.Element | null {
   if (agentType === undefined || view === null || view.requests.length > 0 || !may("session:write")) return null;
   // An agent that is still starting has not reported its mode.

@@ -157,7 +157,7 @@ function Answered({ question, answer }: { question: QuestionRequested; answer: Q
   );
 }
 
-/** How a turn ended. Failures are explained, and everything else is said in a few words. */
+/** How a turn ended. Failures are explained, and everything else is summarized in a few words. */
 function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
   const { start, startedAt = start?.ts, end, items } = turn;
   if (end === undefined) return null;

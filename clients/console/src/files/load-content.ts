@@ -12,7 +12,7 @@ export interface PresentContent {
   readonly text: TextFile | null;
   /** Address for an `<img>`. */
   readonly image: string | null;
-  /** Whether the file is too large, so that only its beginning was loaded. */
+  /** Whether the file is too large, so that only its first part was loaded. */
   readonly isPart: boolean;
 }
 
@@ -21,7 +21,7 @@ export type Content = PresentContent | { readonly kind: "missing" | "folder" };
 
 /** Maximum size of a text that is loaded completely, in bytes. */
 const MAX_TEXT_BYTES = 2 * 2 ** 20;
-/** Size of the beginning that is shown of larger files, in bytes. */
+/** Size of the first part that is shown of larger files, in bytes. */
 export const PART_BYTES = 256 * 1024;
 
 /** Loads a path. Returns `known` if that is still its content. @throws RestError */

@@ -16,7 +16,7 @@ const MARK = "\ufeff";
 /** Time after which the comparison of two texts is given up, in ms. */
 export const DIFF_TIMEOUT_MS = 2000;
 
-/** Returns the text of a file; null if it is binary. Pure. @param isPart whether the bytes are only the beginning of the file */
+/** Returns the text of a file; null if it is binary. Pure. @param isPart whether the bytes are only the first part of the file */
 export function decodeText(bytes: Uint8Array, isPart = false): TextFile | null {
   const start = (bytes[0] ?? 0) * 256 + (bytes[1] ?? 0);
   const expected = start === 0xfffe ? "utf-16le" : start === 0xfeff ? "utf-16be" : "utf-8";

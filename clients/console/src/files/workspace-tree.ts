@@ -11,7 +11,7 @@ export class WorkspaceTree {
   readonly #sessionId: string;
   readonly #listings = signal<ReadonlyMap<string, readonly FileEntry[]>>(new Map());
   readonly #open = signal<ReadonlySet<string>>(new Set());
-  /** The latest request for each folder. Answers to earlier ones are dropped. */
+  /** The latest request for each folder. Responses to earlier ones are dropped. */
   readonly #requests = new Map<string, object>();
   readonly rows = computed(() => treeRows(this.#listings.value, this.#open.value));
   readonly isLoaded = computed(() => this.#listings.value.has(""));

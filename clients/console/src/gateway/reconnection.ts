@@ -1,7 +1,7 @@
 import { untilAnswered as repeatUntilAnswered } from "#sdk/gateway/until-answered";
 import { client, closedBy } from "./client.ts";
 
-/** Resolves when there is a connection. That takes as long as the network is away, or the person needs to sign in. @throws Error if the client was closed permanently */
+/** Resolves once connected, however long an outage or a sign-in takes. @throws Error if the client was closed permanently */
 export async function connected(): Promise<void> {
   while (client.state !== "open") {
     if (closedBy.peek() !== null) throw closedBy.peek();

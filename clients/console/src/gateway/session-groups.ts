@@ -45,7 +45,7 @@ export function groupSessions(entries: readonly SessionActivity[]): SessionGroup
   const rivals = Map.groupBy(shown, ({ session }) => session.attemptOf ?? session);
   const attempts = new Set([...rivals.values()].flatMap((same) => (same.length > 1 ? same.map(({ session }) => session.id) : [])));
   const origins = new Map(shown.map(({ session }) => [session.id, session.attemptOf]));
-  // An attempt can have attempts of its own.
+  // An attempt can have its own attempts.
   const rootOf = (id = ""): string => (attempts.has(id) ? rootOf(origins.get(id)) : id);
   const families = Map.groupBy([...working, ...recent], ({ session }) => rootOf(session.id));
   const listed = Map.groupBy(

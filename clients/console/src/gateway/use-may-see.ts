@@ -4,7 +4,7 @@ import type { Page } from "../page-declaration.ts";
 import { identity, may } from "./client.ts";
 import { rest } from "./rest.ts";
 
-/** The last answer, so that the tab for operators does not flicker between pages. */
+/** The last response, so that the tab for operators does not flicker between pages. */
 const known = signal<{ readonly userId: string; readonly isOperator: boolean } | null>(null);
 
 /** Returns a function that checks whether menus show a page to the person. */

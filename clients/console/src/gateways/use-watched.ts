@@ -10,7 +10,7 @@ const PAUSE_MS = 1000;
 const TOLERATED = 2;
 const LARGEST_PAGE = 200;
 
-/** The beginning of a list that is kept up to date. */
+/** The first part of a list that is kept up to date. */
 export interface Watched<Item> extends Listed<Item> {
   /** Reason for which the items are out of date; null if they are not. */
   readonly staleness: Error | null;

@@ -6,7 +6,7 @@ export interface Sample {
   readonly runningTurns: number;
   /** Events since the start of the gateway. */
   readonly events: number;
-  /** Number of answers since the start of the gateway by the longest time that they took, in seconds. */
+  /** Number of responses since the start of the gateway by the longest time that they took, in seconds. */
   readonly answers: ReadonlyMap<number, number>;
 }
 
@@ -68,7 +68,7 @@ export function eventRate(samples: readonly Sample[]): MetricSeries {
   return { current: points.at(-1)?.value ?? null, points };
 }
 
-/** Returns the time in ms within which 95 % of the answers between two samples were given. Pure. */
+/** Returns the time in ms within which 95 % of the responses between two samples were sent. Pure. */
 export function answerTime(samples: readonly Sample[]): MetricSeries {
   const points = pairs(samples).flatMap(([before, after]) => {
     const value = quantile(before.answers, after.answers, 0.95);

@@ -58,7 +58,7 @@ async function sample(): Promise<void> {
 async function readSample(): Promise<Sample> {
   const { body, status } = await rest.operations.metrics();
   const latest = readMetrics(await body.text(), Date.now());
-  // Some proxies answer with their own page, for instance to sign in.
+  // Some proxies respond with their own page, for instance to sign in.
   if (latest === null) throw new UnexpectedAnswerError(status, "The response has no metrics of the gateway.");
   return latest;
 }

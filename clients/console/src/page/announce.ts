@@ -13,7 +13,7 @@ const KEPT = 5;
 /** The latest messages for screen readers, the newest last. */
 export const announcements = signal<readonly Announcement[]>([]);
 
-/** Has a screen reader say something once it has finished its sentence. */
+/** Makes a screen reader announce a text once it has finished its sentence. */
 export function announce(message: string): void {
   const { value } = announcements;
   announcements.value = [...value, { id: (value.at(-1)?.id ?? 0) + 1, message }].slice(-KEPT);

@@ -115,7 +115,7 @@ interface RunStateProps {
   readonly isListening: boolean;
 }
 
-/** Says why there is no page yet, and offers the agent's help. */
+/** Explains why there is no page yet, and offers the agent's help. */
 function RunState({ sessionId, command, process, isListening }: RunStateProps): JSX.Element | null {
   const code = process?.exitCode;
   if (isListening && code === undefined) return null;

@@ -114,7 +114,7 @@ export function SourceBar({ draft, onIssue }: SourceBarProps): JSX.Element {
   );
 }
 
-/** Says where the agent of a new task works. */
+/** Shows where the agent of a new task works. */
 export function WorkplaceNote({ isSandboxed }: { isSandboxed: boolean }): JSX.Element | null {
   const repository = chosen.value;
   if (repository === undefined && !isSandboxed) return null;

@@ -10,7 +10,7 @@ import { choice, choose } from "./source-choice.ts";
 /** Minimum time between fetches, in ms. A fetch can ask the person to unlock a key, after which the window gets the focus again. */
 const PAUSE_MS = 20_000;
 
-/** Says that a new task starts from the upstream of a folder, or that it may lack commits of it. */
+/** Shows that a new task starts from the upstream of a folder, or that it may lack commits of it. */
 export function UpstreamNote({ repositoryId }: { repositoryId: string }): JSX.Element | null {
   const { value, reload } = useLoaded(async () => ({ ...(await rest.repositories.upstream({ repositoryId })).body, time: Date.now() }), []);
   useWindowFocus(() => value !== null && Date.now() - value.time > PAUSE_MS && reload());

@@ -4,7 +4,7 @@ import type { Subject } from "../../../shared/request-subject.ts";
 export const SHOWN_LINES = 8;
 export const SHOWN_CHARACTERS = 600;
 
-/** Returns the beginning of a text that is shown at first: all of it, unless it is long. Pure. */
+/** Returns the first part of a text that is shown at first: all of it, unless it is long. Pure. */
 export function excerptOf(text: string): string {
   let end = -1;
   for (let line = 0; line < SHOWN_LINES; line++) {

@@ -38,7 +38,7 @@ export function formFields(schema: Schema | undefined): FormField[] {
   });
 }
 
-/** Returns the answers that a form holds. Empty optional fields are left out. @throws SyntaxError if a field is no valid JSON */
+/** Returns the answers that a form holds. Empty optional fields are left out. @throws SyntaxError if a field is not valid JSON */
 export function readForm(fields: readonly FormField[], values: Readonly<Record<string, string>>): Record<string, unknown> {
   const answers: Record<string, unknown> = {};
   for (const { name, control, isRequired } of fields) {

@@ -29,7 +29,7 @@ export function RequestCard({ request }: { request: PendingRequest }): JSX.Eleme
   const question = request.type === "question_requested" ? request.question : isPlan ? "Approve this plan?" : "May the agent do this?";
   useEffect(() => {
     announce(subject === null || isPlan ? `The agent asks: ${question}` : `The agent asks for permission: ${subject.text}`);
-    // Nobody is taken away from a text that they write.
+    // Do not move the focus while the user is typing.
     const { activeElement } = document;
     const isInField = activeElement instanceof HTMLTextAreaElement;
     const isTyping = isInField ? activeElement.value !== "" : activeElement instanceof HTMLInputElement;

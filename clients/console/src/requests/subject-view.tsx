@@ -15,7 +15,7 @@ export function subjectIn(request: PermissionRequested): Subject {
 }
 
 /**
- * The command or the tool that a permission allows, with its arguments. Of long texts, it says that more follows.
+ * The command or the tool that a permission allows, with its arguments. Long texts are marked as truncated.
  * @param hasTitle false if a preview says the same
  */
 export function SubjectView({ subject, hasTitle = true }: { subject: Subject; hasTitle?: boolean }): JSX.Element {

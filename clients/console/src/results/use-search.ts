@@ -5,17 +5,17 @@ import type { SearchRequest } from "./filters.ts";
 
 /** Time without a key after which the gateway is asked, in ms. */
 const PAUSE_MS = 120;
-/** Time after which an answer of an incomplete index is renewed, in ms. */
+/** Time after which a response of an incomplete index is renewed, in ms. */
 const AGAIN_MS = 1000;
 
 export interface Search {
-  /** The latest answer, which stays while the next one is awaited; null if there is none. */
+  /** The latest response, which stays while the next one is awaited; null if there is none. */
   readonly page: SearchPage | null;
   readonly problem: string | null;
-  /** Whether the answer is that of an earlier request. */
+  /** Whether the response is that of an earlier request. */
   readonly isOutdated: boolean;
   readonly retry: () => void;
-  /** Adds the next page to the answer. */
+  /** Adds the next page to the response. */
   readonly loadMore: () => Promise<void>;
 }
 

@@ -39,7 +39,7 @@ export interface Draft {
 
 export const NEW_EVENT: EventDraft = { name: "", description: "", history: "", schema: "", backendOnly: false, droppable: false };
 
-/** A chat, as the beginning of a new room. */
+/** A chat, as the start of a new room. */
 export const NEW_ROOM: Draft = {
   id: "",
   name: "",
@@ -86,7 +86,7 @@ export function roomDraft(room: Room): Draft {
   };
 }
 
-/** Returns the fields of a room. Pure. @throws Error if a schema is no JSON object */
+/** Returns the fields of a room. Pure. @throws Error if a schema is not a JSON object */
 export function roomSettings(draft: Draft): Omit<NewRoom, "id"> {
   return {
     name: draft.name.trim(),

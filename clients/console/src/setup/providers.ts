@@ -30,7 +30,7 @@ export const PROVIDERS: readonly Provider[] = [
   COMPATIBLE,
 ];
 
-/** Returns the provider of a stored agent. One with an address of its own has a field for it. Pure. */
+/** Returns the provider of a stored agent. One with its own address has a field for it. Pure. */
 export function providerOf({ api, url }: NewAgent): Provider {
   const known = PROVIDERS.find((provider) => provider.api === api);
   return known !== undefined && (url === undefined || known.exampleUrl !== undefined)

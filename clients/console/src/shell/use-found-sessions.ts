@@ -7,7 +7,7 @@ import { containsWords } from "../ui/contains-words.ts";
 /** Time without a key after which the gateway is asked, in ms. */
 const PAUSE_MS = 250;
 
-/** The last answer of the gateway. */
+/** The last response of the gateway. */
 interface Answer {
   readonly search: string;
   readonly ids: ReadonlySet<string>;

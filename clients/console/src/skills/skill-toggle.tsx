@@ -16,7 +16,7 @@ interface SkillToggleProps {
   readonly onChanged: () => void;
 }
 
-/** Switches a skill on and off for a scope. A setting of its own can be undone, so that the wider one applies again. */
+/** Switches a skill on and off for a scope. Its own setting can be undone, so that the wider one applies again. */
 export function SkillToggle({ skill, scope, onChanged }: SkillToggleProps): JSX.Element {
   const { run, isBusy, problem } = useAction();
   const own = scope.sessionId !== undefined ? "session" : scope.projectId !== undefined ? "project" : "tenant";

@@ -31,7 +31,7 @@ class Disconnect:
     retry_after: float = 0.0
     """Minimum delay requested by the gateway, in seconds."""
     is_misdirected: bool = False
-    """Whether another server has answered, and not just to say that the gateway is away. The URL may be wrong."""
+    """Whether another server has responded, and not just to report that the gateway is unreachable. The URL may be wrong."""
 
 
 def reconnect_after(code: int) -> Reconnect:

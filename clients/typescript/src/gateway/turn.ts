@@ -20,7 +20,7 @@ export interface Turn extends AsyncIterable<TurnEvent> {
   readonly id: string;
   /** The client's ID of the turn. Running a turn with the same ID again returns this one. */
   readonly clientTurnId: string;
-  /** The gateway's reply. It says whether the turn is queued or was already known. */
+  /** The gateway's reply. It indicates whether the turn is queued or was already known. */
   readonly ack: Ack;
   /**
    * Resolves with the turn's last event, whether it completed, was stopped or failed.

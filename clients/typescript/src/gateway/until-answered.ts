@@ -2,7 +2,7 @@ import { ClosedError, ConnectionLostError, RequestTimeoutError } from "../shared
 import type { DiminuendoClient } from "./client.ts";
 
 /**
- * Makes a call that may be repeated, until it is answered. Waits for as long as the network is away, and also continues if the client is
+ * Makes a call that may be repeated, until it is answered. Waits for as long as the network is down, and also continues if the client is
  * opened again as soon as it closes, for example with a new token.
  *
  * @throws GatewayError if the gateway rejects the call; ClosedError if the client stays closed

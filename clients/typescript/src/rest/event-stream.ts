@@ -109,7 +109,7 @@ export async function* followStream<Item extends { readonly type: string }>(
       for await (const message of readStream(transport, route, input(), { ended, signal: either, onData, onReached: reached })) {
         if (isOfType<ErrorEvent>(message, "error")) {
           reason = new GatewayError(message);
-          // It ends with the takeover of the gateway that does not answer.
+          // It ends with the takeover of the gateway that does not respond.
           if (message.code === "OWNER_UNAVAILABLE") break;
           throw reason;
         }

@@ -31,7 +31,7 @@ export interface RestOptions {
   /** Maximum number of retries of a request that may be repeated. 3 by default. */
   readonly maxRetries?: number;
   /**
-   * Time for which `turns.run` waits for a gateway that has gone away, in ms. By default four times `requestTimeoutMs`, or 0 if
+   * Time for which `turns.run` waits for a gateway that is unreachable, in ms. By default four times `requestTimeoutMs`, or 0 if
    * `maxRetries` is 0.
    */
   readonly patienceMs?: number;
@@ -135,7 +135,7 @@ export class RestTransport implements RestCaller {
     let first: Answer<Body> | undefined;
     for (;;) {
       const nextAt = performance.now() + MIN_WAIT_MS;
-      // The first response comes at once, so that the session is known if the gateway goes away.
+      // The first response comes at once, so that the session is known if the gateway becomes unreachable.
       const prefer = input[PREFER] ?? (first === undefined ? "wait=0" : waitPreference(this.timeoutMs, false));
       let retryInMs: number;
       try {

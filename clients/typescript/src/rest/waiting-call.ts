@@ -3,7 +3,7 @@ import { unsentOf } from "../shared/unsent.ts";
 import { RestError } from "./rest-errors.ts";
 import { askedDelay, isBeingHandled, isUnprocessed, mayRetry } from "./retries.ts";
 
-/** The state of a call of `turns.run`, which decides whether it waits for a gateway that is away. */
+/** The state of a call of `turns.run`, which decides whether it waits for a gateway that is unreachable. */
 export class WaitingCall {
   readonly #idempotencyKey: string;
   readonly #patienceMs: number;

@@ -17,7 +17,7 @@ export interface ConnectingOptions {
   readonly handshakeTimeoutMs?: number;
   /**
    * Time that a call waits without receiving anything before the client pings the gateway, in ms. 5,000 by default; `Infinity`
-   * disables the ping. If the gateway does not answer within `silenceGraceMs`, the client reconnects.
+   * disables the ping. If the gateway does not respond within `silenceGraceMs`, the client reconnects.
    */
   readonly probeAfterMs?: number;
   /**

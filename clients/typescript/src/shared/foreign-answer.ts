@@ -12,7 +12,7 @@ export function isProblem(value: unknown): value is ProblemDetails {
   return typeof code === "string" && typeof detail === "string";
 }
 
-/** Whether a proxy that answers with this status may pass on a later request. */
+/** Whether a proxy that responds with this status may pass on a later request. */
 export function isTemporaryStatus(status: number): boolean {
   return status === TOO_MANY || status >= BAD_GATEWAY;
 }

@@ -208,7 +208,7 @@ export class Link<Received, Connection extends LinkedConnection> {
 export interface LinkedConnection {
   /** Closes the connection without notifying its owner. */
   close(): void;
-  /** Checks whether the connection still works, as the network may have changed. It is closed unless the gateway answers soon. */
+  /** Checks whether the connection still works, as the network may have changed. It is closed unless the gateway responds soon. */
   checkLiveness(): void;
 }
 

@@ -7,7 +7,7 @@ export interface Disconnect {
   readonly reconnect: Reconnect | "soon";
   /** Minimum delay requested by the gateway, in ms. */
   readonly retryAfterMs: number;
-  /** Whether another server has answered, and not just to say that the gateway is away. The URL may be wrong. */
+  /** Whether another server has responded, and not just to report that the gateway is unreachable. The URL may be wrong. */
   readonly isMisdirected?: boolean;
 }
 

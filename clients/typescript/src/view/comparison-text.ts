@@ -3,7 +3,7 @@ import type { AttemptVerdict, TestChange, TestRun } from "../generated/types.ts"
 /** A result of a comparison in a few words. */
 export interface ResultText {
   readonly text: string;
-  /** Meaning for the attempt. A `neutral` result is no verdict, and must not look like one. */
+  /** Meaning for the attempt. A `neutral` result is not a verdict, and must not look like one. */
   readonly tone: "good" | "bad" | "warning" | "neutral";
 }
 

@@ -51,7 +51,7 @@ function mergeTools(item: ToolItem, change: ToolItem): ToolItem {
   const status = RANKS[change.status] >= RANKS[item.status] ? change.status : item.status;
   const terminals = change.terminals.reduce(mergeTerminal, item.terminals);
   const { inputText, ...merged } = { ...item, ...change, status, terminals };
-  // The complete input replaces its beginning.
+  // The complete input replaces the partial one.
   if (inputText === undefined || "input" in merged) return merged;
   return { ...merged, inputText: (item.inputText ?? "") + (change.inputText ?? "") };
 }

@@ -97,7 +97,7 @@ export interface SessionView {
   readonly checkpoint?: CheckpointCreated | undefined;
   /** The latest change of a review. List the reviews when it changes: forks and imports have the events without the reviews. */
   readonly review?: ReviewUpdated | undefined;
-  /** Events of the workspace that are no items of a turn, oldest first. `processOf` joins those of a process. */
+  /** Events of the workspace that are not items of a turn, oldest first. `processOf` joins those of a process. */
   readonly workspaceEvents: readonly WorkspaceEvent[];
   /** Modes and options of the agent; null if it has reported none. */
   readonly settings: AgentSettings | null;
@@ -220,7 +220,7 @@ export interface ToolItem extends Item<"tool"> {
   readonly status: ToolStatus;
   /** Input of the tool. Absent until it is known. */
   readonly input?: unknown;
-  /** Beginning of the input while the agent is still writing it. */
+  /** First part of the input while the agent is still writing it. */
   readonly inputText?: string;
   readonly locations?: readonly ToolLocation[];
   /** Output for display: texts, media, diffs, and references to `terminals`. */

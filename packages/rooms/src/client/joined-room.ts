@@ -59,7 +59,7 @@ export class JoinedRoom {
   /** @param cursor `epoch.seq` */
   receive(message: EventMessage, cursor: string): void {
     const seq = Number(cursor.slice(cursor.lastIndexOf(".") + 1));
-    // Events before the reply to `join` come again in the replay.
+    // Events before the reply to `join` are repeated in the replay.
     if (!this.isEntered || seq <= this.#seq) return;
     this.#seq = seq;
     for (const handlers of [...this.handlers]) handlers.receive({ ...message, seq });

@@ -23,7 +23,7 @@ export interface RoomEvent extends DraftEvent {
 }
 
 /**
- * Reads and writes the JSON of a room's events. Its beginning is the same for all events of a room, and the fields have a fixed order, so
+ * Reads and writes the JSON of a room's events. Its start is the same for all events of a room, and the fields have a fixed order, so
  * that events can be filtered and converted without parsing them.
  */
 export class EventFormat {

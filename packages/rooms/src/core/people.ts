@@ -16,7 +16,7 @@ interface Presence {
 
 /**
  * The people in a room. Each counts once, whatever the number of connections. Somebody whose last connection is lost stays for a while, so
- * that a short break is no change.
+ * that a short break does not count as a change.
  */
 export class People {
   readonly #onChange: (change: PresenceChange) => void;
@@ -60,7 +60,7 @@ export class People {
     this.#announce();
   }
 
-  /** Removes a connection of a person. @param isLost whether the person may come back soon */
+  /** Removes a connection of a person. @param isLost whether the person may reconnect soon */
   leave(userId: string, isLost: boolean): void {
     const presence = this.#present.get(userId);
     if (presence === undefined || --presence.connections > 0) return;

@@ -129,7 +129,7 @@ export class Room {
     this.#clients.add(client);
   }
 
-  /** Removes a connection. For the core. @param isLost whether the person may come back soon */
+  /** Removes a connection. For the core. @param isLost whether the person may reconnect soon */
   leave(client: RoomClient, isLost: boolean): void {
     if (this.#clients.delete(client)) this.#people.leave(client.user.id, isLost);
   }

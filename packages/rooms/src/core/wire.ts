@@ -25,7 +25,7 @@ export interface EventRun {
   readonly events: readonly EventSpan[];
 }
 
-/** A message to the members of a room that is no event. */
+/** A message to the members of a room that is not an event. */
 export type Notice =
   /** All events that the client has missed were sent. Later ones are live. */
   | { readonly type: "synced"; readonly roomId: string; readonly seq: number }
@@ -76,7 +76,7 @@ export interface RoomClient {
   isGranted(roomId: string): boolean;
   /** Leaves a room. Does nothing if it is not there. */
   leave(roomId: string): void;
-  /** Ends its membership of a room. For the core. @param isLost whether its user may come back soon */
+  /** Ends its membership of a room. For the core. @param isLost whether its user may reconnect soon */
   remove(roomId: string, isLost: boolean): void;
   /** Remembers that it was notified that it is no longer in a room, which it may not have received. For the core and bindings. */
   noteRemoval(roomId: string): void;

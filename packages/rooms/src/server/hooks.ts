@@ -66,7 +66,7 @@ export function roomHooks(config: Pick<DialogueConfig, "hooks" | "onConnect">, h
 }
 
 /**
- * Decides who a client is. Without the hook, it is a guest: what it says about itself could be anybody's name.
+ * Decides who a client is. Without the hook, it is a guest: a client could claim any name.
  *
  * @param earlier user of the connection that it resumes
  * @throws ConnectionRejected

@@ -6,7 +6,7 @@ import type { EventRun, Notice, Wire } from "../core/wire.ts";
 import type { EventMessage, Failure, NumberedMessage, RoomInfo } from "../protocol.ts";
 import type { Dialect } from "./dialect.ts";
 
-/** Beginning of the packet of a room's event: an Engine.IO message (4) with a Socket.IO event (2). */
+/** Prefix of the packet of a room's event: an Engine.IO message (4) with a Socket.IO event (2). */
 export const EVENT_PACKET = '42["dialogue:event",';
 
 const REPLAY_FAILED: Failure = { code: "INTERNAL", message: "The events of a room could not be read. Join it again." };

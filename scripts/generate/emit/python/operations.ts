@@ -7,7 +7,7 @@ import { type Argument, argumentsOf, declaration, gathered, methodDoc, methodHea
 import { docString, INDENT, importFrom, listed, pythonLiteral, pythonModule, snakeCase } from "./source.ts";
 import { namesIn, pythonType } from "./types.ts";
 
-/** Parameters that the client sets itself. `forward` selects the node that answers. */
+/** Parameters that the client sets itself. `forward` selects the node that responds. */
 const OWN = ["forward"];
 /** Conditions that a read does not offer: its method returns the resource, and status 304 has none. */
 const READ_CONDITIONS = ["if-match", "if-none-match"];

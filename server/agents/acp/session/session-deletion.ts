@@ -75,7 +75,7 @@ export async function runDeleteCommand(
 
 /**
  * Removes the files in which an agent has stored its copies. After a rewind, the folders of the workspace stay, because the agent may
- * already use them for a new session. Those of a user's project always stay: they have other conversations, too. Follows no link out of
+ * already use them for a new session. Those of a user's project always stay: they have other conversations, too. Follows no symlink out of
  * the agent's home.
  *
  * @param environment environment of the agent

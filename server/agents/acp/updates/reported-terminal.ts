@@ -8,7 +8,7 @@ const MAX_SIGNAL_LENGTH = 32;
 /** Exit status of a command. Empty if the agent does not know it. */
 export type ReportedExit = Pick<TerminalComplete, "exitCode" | "signal">;
 
-/** News of a command that the agent runs itself, instead of in a terminal of the gateway. */
+/** An update on a command that the agent runs itself, instead of in a terminal of the gateway. */
 export interface TerminalReport {
   /** Undefined if the agent names no terminal. */
   readonly terminalId: string | undefined;

@@ -8,7 +8,7 @@ import { documentNotes, withNote } from "../tools/result-text.ts";
 
 /** Share of the model's context for the documents of a prompt. */
 const CONTEXT_SHARE = 0.5;
-/** Size of the beginning of a document that does not fit, if the model can read on by itself, in bytes. */
+/** Size of the first part of a document that does not fit, if the model can read on by itself, in bytes. */
 const PREVIEW_BYTES = 32_000;
 /** Limits for the PDFs of a prompt, within those of all providers. */
 const MAX_PDFS = { bytes: 16 * 1024 * 1024, pages: 100 } as const;

@@ -66,7 +66,7 @@ export class Exchange {
   /** Ends the request if it is still running. Returns what it has used. */
   end(): readonly ModelUsage[] {
     if (this.#ended.signal.aborted) return this.#usage;
-    // The provider charges the input of a request that it has received, also if nobody waits for the answer.
+    // The provider charges the input of a request that it has received, also if nobody waits for the response.
     const unanswered = this.#isAwaited && this.#counted !== null ? [{ ...this.#counted.expected, outputTokens: 0 }] : [];
     this.#usage = this.#counter?.end() ?? unanswered;
     this.#ended.abort();

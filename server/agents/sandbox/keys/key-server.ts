@@ -22,7 +22,7 @@ import type { RecordUsage, RequestMeter } from "./request-meter.ts";
 export const MAX_REQUESTS = 64;
 const TARGET = /^\/([\w-]+)(\/[^?]*)(?:\?(.*))?$/s;
 const MAX_SHOWN_PATH = 200;
-/** Codex uses plain requests after this answer. */
+/** Codex uses plain requests after this response. */
 const NO_WEBSOCKET = "HTTP/1.1 426 Upgrade Required\r\nconnection: close\r\ncontent-length: 0\r\n\r\n";
 
 /** Headers of the connection and the encoding, and those with which a server could take a request for another one. */
@@ -77,7 +77,7 @@ export class KeyServer {
       await this.#forward(request, response, take);
       response.end();
     } catch (error) {
-      // An orderly end would pass for a complete answer.
+      // An orderly end would pass for a complete response.
       if (response.headersSent) response.socket?.end();
       else sendError(response, error instanceof KeyProxyError ? error : unreachable(error));
       request.resume();

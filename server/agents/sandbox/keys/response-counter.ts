@@ -6,7 +6,7 @@ import { parseInSlices, SMALL_JSON } from "../../../core/util/sliced-json.ts";
 import { BYTES_PER_TOKEN } from "../../runtime/token-counts.ts";
 import { isFailure, type ModelApi, modelName } from "./model-apis.ts";
 
-/** Fields of an answer that hold generated text. */
+/** Fields of a response that hold generated text. */
 const GENERATED = new Set(["text", "content", "delta", "thinking", "partial_json", "arguments", "reasoning", "reasoning_content"]);
 const MAX_DEPTH = 10;
 const STREAM_LINE = /^(?:data:|event:|id:|retry:|:)/;

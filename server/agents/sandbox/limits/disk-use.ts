@@ -61,7 +61,7 @@ export async function holdersOfDeletedFiles(tree: readonly TreeProcess[], device
   return holders;
 }
 
-/** Returns whether more than the allowance was created in folders since a time. Follows no links, and reads no file. */
+/** Returns whether more than the allowance was created in folders since a time. Follows no symlinks, and reads no file. */
 export async function hasGrown(folders: readonly string[], since: number): Promise<boolean> {
   const created = { bytes: 0, inodes: 0 };
   // The entries of a folder share its path, which can have 4 KiB.
@@ -72,7 +72,7 @@ export async function hasGrown(folders: readonly string[], since: number): Promi
     let folder: OpenFolder | undefined;
     try {
       folder = await OpenFolder.openUnlessLink(path);
-      // A link has taken the place of a folder above it.
+      // A symlink has taken the place of a folder above it.
       if (folder.path !== path && name !== "") continue;
       const hasChanged = (await stat(folder.location)).ctimeMs >= since - CLOCK_LAG_MS;
       for await (const entry of await opendir(folder.location, { bufferSize: 512 })) {

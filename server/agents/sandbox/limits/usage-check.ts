@@ -51,7 +51,7 @@ export class UsageCheck implements LimitCheck {
     const bytes = memory?.total ?? 0;
     // Read again: another sandbox may have released its memory during the measurement.
     const free = this.#freeMemory();
-    // The share of a resting sandbox shrinks while others grow, and another process may watch those.
+    // The share of an idle sandbox shrinks while others grow, and another process may watch those.
     const hasGrown = [bytes - this.#last.bytes, this.#last.free - free].some((growth) => growth > limits.memory * ACTIVE_GROWTH);
     if (threads > this.#last.threads || hasGrown) limitWatcher.hurry();
     this.#last = { threads, bytes, free };

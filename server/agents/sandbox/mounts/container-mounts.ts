@@ -22,7 +22,7 @@ export interface ContainerMountOptions {
   readonly scratch: () => Promise<string>;
 }
 
-/** A path that a container has under its given name. Its links are omitted, because they could replace parts of the image. */
+/** A path that a container has under its given name. Its symlinks are omitted, because they could replace parts of the image. */
 interface NamedPath extends ResolvedPath {
   readonly name: string;
 }

@@ -50,7 +50,7 @@ export class Installations {
     const interpreter = isInterpreter ? null : interpreterOf(found.real);
     return [
       path,
-      // The interpreter of a Python environment is a link that leads out of it.
+      // The interpreter of a Python environment is a symlink that leads out of it.
       ...installationOf(dirname(path)),
       ...(await this.#around(dirname(found.real))),
       ...(interpreter === null ? [] : await this.ofProgram(interpreter, true)),

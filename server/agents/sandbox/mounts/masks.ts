@@ -40,7 +40,7 @@ export function gatewayFolders(env: Readonly<NodeJS.ProcessEnv>): ResolvedPath[]
   return resolveAll([env["HOME"] ?? "/", process.cwd()]).filter(({ real }) => real !== "/" && !SYSTEM_FOLDERS.includes(real));
 }
 
-/** Returns the steps that show a path, with the links that lead to it. */
+/** Returns the steps that show a path, with the symlinks that lead to it. */
 export function bindSteps({ real, links }: ResolvedPath, isWritable: boolean): MountStep[] {
   return [...links, { kind: "bind", source: real, target: real, isWritable }];
 }

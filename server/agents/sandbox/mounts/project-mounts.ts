@@ -12,7 +12,7 @@ const MAX_ENTRIES = 512;
 
 /**
  * Returns the further mounts of a sandbox whose workspace is a user's project, outer ones first. They keep programs from changing the
- * hooks and the configuration that the user's git runs. `.git` is a mount point, so that it cannot be replaced. Links are never mounted.
+ * hooks and the configuration that the user's git runs. `.git` is a mount point, so that it cannot be replaced. Symlinks are never mounted.
  */
 export async function projectMounts({ inPlace }: Pick<Isolation, "inPlace">, workspace: string): Promise<Mount[]> {
   if (inPlace === undefined) return [];

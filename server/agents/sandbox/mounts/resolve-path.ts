@@ -10,7 +10,7 @@ export interface ResolvedPath {
   /** The path without symbolic links. */
   readonly real: string;
   readonly stats: Stats;
-  /** Steps that create the links which lead to it. */
+  /** Steps that create the symlinks which lead to it. */
   readonly links: readonly MountStep[];
 }
 

@@ -65,7 +65,7 @@ export function userVariables({ USER, SHELL = "" }: Environment): Environment {
   };
 }
 
-/** Returns links to `/tmp` for the folders in which programs expect to write, unless other steps use those paths. Pure. */
+/** Returns symlinks to `/tmp` for the folders in which programs expect to write, unless other steps use those paths. Pure. */
 export function scratchLinks(others: readonly MountStep[]): MountStep[] {
   const isFree = (path: string) => !others.some(({ target }) => isWithin(path, target) || isWithin(target, path));
   return ["/var/tmp", "/var/run/postgresql", "/run/postgresql"].filter(isFree).map((target) => ({ kind: "link", target, linksTo: "/tmp" }));

@@ -5,7 +5,7 @@ import { isProxyVariable } from "./proxy-variables.ts";
 
 /** The scheme and the authority of a URL. */
 const URLS = /\b[a-z][a-z\d+]{0,20}:\/\/[^\s/?#"'`,;\\)}]+/gi;
-/** `host:port` as a value of its own, after `=` or in a list. */
+/** `host:port` as a separate value, after `=` or in a list. */
 const PAIRS = /(?<=^|[\s="',])(?:[a-z][\w.-]*|\d+(?:\.\d+){3}|\[[\da-f:]+\]):\d+(?=$|[\s"',/])/gi;
 /** Ports that URLs of databases omit. */
 const PORTS: Readonly<Record<string, number>> = {
@@ -37,7 +37,7 @@ export function namedEndpoints(entry: AgentConfig | undefined, gateway: Variable
 function inVariables(variables: Variables): Endpoint[] {
   return Object.entries(variables).flatMap(([name, value = ""]) => {
     if (isProxyVariable(name)) return [];
-    // A pair like PGHOST and PGPORT. HOST and PORT alone say where a program listens.
+    // A pair like PGHOST and PGPORT. HOST and PORT alone indicate where a program listens.
     const port = /.HOST$/.test(name) ? variables[name.replace(/HOST$/, "PORT")] : undefined;
     return inText(port === undefined ? value : `${value} ${value}:${port}`);
   });

@@ -27,7 +27,7 @@ const TYPES = { begin: 16, end: 17, address: 20, route: 24, table: 0xa00, chain:
 const HOOKS = { output: 3, postrouting: 4 };
 const HEADERS = { network: 1, transport: 2 };
 const REGISTERS = { verdict: 0, value: 1, port: 2 };
-/** `NLM_F_REQUEST | NLM_F_CREATE | NLM_F_APPEND`. The kernel answers only with errors. */
+/** `NLM_F_REQUEST | NLM_F_CREATE | NLM_F_APPEND`. The kernel responds only with errors. */
 const FLAGS = 0xc01;
 const LOOPBACK_INDEX = native(Uint32Array.of(1));
 const TABLE = "sandbox";

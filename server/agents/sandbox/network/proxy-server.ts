@@ -34,7 +34,7 @@ const HOP_BY_HOP_HEADERS = [
   "trailer",
   "upgrade",
 ];
-/** Headers that say where a body ends. Without them, the next server would read the body as another request. */
+/** Headers that indicate where a body ends. Without them, the next server would read the body as another request. */
 const FRAMING_HEADERS = ["content-length", "transfer-encoding"];
 
 /** Returns the way to a destination. @throws HostRejectedError */
@@ -113,7 +113,7 @@ export class ProxyServer {
 
   async #forward(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { outgoing, route } = await this.#open(request, endToEndHeaders(request));
-    // Not `pipeline`: a server may answer before it has read the body, and that answer must still arrive.
+    // Not `pipeline`: a server may respond before it has read the body, and that response must still arrive.
     request.pipe(outgoing);
     outgoing.on("upgrade", (_answer, outer) => {
       for (const connection of [outer, request.socket]) connection.destroy();

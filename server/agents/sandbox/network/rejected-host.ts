@@ -15,7 +15,7 @@ export interface HostsSetting {
   readonly sessionHosts?: readonly string[] | undefined;
 }
 
-/** The rules of a sandbox reject a destination. The message says how it can be permitted. */
+/** The rules of a sandbox reject a destination. The message explains how it can be permitted. */
 export class HostRejectedError extends Error {
   override readonly name = "HostRejectedError";
   readonly endpoint: Endpoint;

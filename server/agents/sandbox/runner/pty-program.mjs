@@ -168,7 +168,7 @@ master.on("data", (bytes) => {
 });
 // Some systems close the terminal at the exit.
 master.on("error", () => undefined);
-// Answers to queries, such as that for the position of the cursor.
+// Responses to queries, such as that for the position of the cursor.
 screen.onData((data) => isFull || type(data));
 
 createInterface({ input: process.stdin })

@@ -21,7 +21,7 @@ const USE_NEWER = "A newer version of Diminuendo has written the backup. Restore
  * Reads a whole backup, and verifies it. An entry is passed on only if it is in a folder that was passed on before, so none leads
  * through a link.
  *
- * @throws CommandFailure if it is no backup, or is damaged, cut off or newer than this program
+ * @throws CommandFailure if it is not a backup, or is damaged, cut off or newer than this program
  */
 export async function readArchive(file: string, signal: AbortSignal, receive: Receiver = skip): Promise<Manifest> {
   const tar = extract();

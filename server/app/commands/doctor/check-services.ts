@@ -6,7 +6,7 @@ import { IssuerKeys } from "../../../identity/people/auth/issuer-keys.ts";
 /** Time limit of the configuration store, in ms. */
 const STORE_MS = 3000;
 
-/** Checks whether the configuration store answers. */
+/** Checks whether the configuration store responds. */
 export async function checkStore({ concordance }: Pick<Config, "concordance">): Promise<Finding> {
   if (concordance === null) return { check: "store", status: "ok", message: "The gateway starts a configuration store of its own." };
   const { addresses } = concordance;

@@ -200,7 +200,7 @@ function sandboxStates(agents: readonly Agent[]): AgentSandbox[] {
 }
 
 async function register(url: string, location: string): Promise<Repository> {
-  // Running the command in a folder is no consent to its programs. A worktree shares the consent for its repository.
+  // Running the command in a folder does not imply consent to its programs. A worktree shares the consent for its repository.
   const main = mainFolderOf(location);
   const isTrusted = main !== location && (await listAll<Repository>(url)).some((one) => one.location === main && one.isTrusted === true);
   try {

@@ -62,7 +62,7 @@ export function withoutProject(shell: Env, repository: string): ShellEnvironment
   return { environment, changed: Object.keys(given).filter((name) => !isState(name) && environment[name] !== given[name]) };
 }
 
-/** Returns a folder, and the other paths by which variables reach it through links. */
+/** Returns a folder, and the other paths by which variables reach it through symlinks. */
 function pathsOf(folder: string, env: Environment): string[] {
   const named = Object.values(env).flatMap((value) => value.split(delimiter).filter((path) => isAbsolute(path)));
   const leadsThere = (path: string) => {

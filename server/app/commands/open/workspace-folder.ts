@@ -13,7 +13,7 @@ const CLEANS_VAR_TMP = /^\w\S*[ \t]+\/var\/tmp\/?([ \t]+\S+){3}[ \t]+[^\s-]/m;
 /** Creates a folder unless it exists, and closes it to other users. @throws CommandFailure if it belongs to one of them */
 export async function ensurePrivateFolder(folder: string): Promise<void> {
   await mkdir(folder, { recursive: true, mode: 0o700 });
-  // In a shared folder, another user can have put a link in its place.
+  // In a shared folder, another user can have put a symlink in its place.
   for (const { uid } of [await lstat(folder), await stat(folder)]) {
     if (uid !== process.geteuid?.())
       throw new CommandFailure(`${folder} belongs to another user. Run the command as that user, or remove it.`);
@@ -22,7 +22,7 @@ export async function ensurePrivateFolder(folder: string): Promise<void> {
 }
 
 /**
- * Gives new workspaces a path without spaces, which make and node-gyp need. If the data folder has one, it gets the link `workspaces` to a
+ * Gives new workspaces a path without spaces, as make and node-gyp need. If the data folder has one, it gets the symlink `workspaces` to a
  * folder elsewhere. Earlier sessions stay in place, because agents find their conversations by the path. No gateway may be running.
  *
  * @returns a sentence for the user; null if there is nothing to report

@@ -34,7 +34,7 @@ export interface OperatorRequest extends OperatorArguments {
   readonly name: string;
 }
 
-/** Answer of a gateway that has run a command. A failure is the message for the operator. */
+/** Response of a gateway that has run a command. A failure is the message for the operator. */
 export type OperatorAnswer = { readonly outcome: Outcome } | { readonly failure: string };
 
 /** Result of a command. */

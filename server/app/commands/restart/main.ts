@@ -23,7 +23,7 @@ try {
 /**
  * Lets the gateway of a data folder start again, and waits until it is back.
  *
- * @throws CommandFailure if none runs, its configuration is invalid, or it does not come back
+ * @throws CommandFailure if none runs, its configuration is invalid, or it does not start again
  */
 async function restartGateway(dataDir: string): Promise<void> {
   const before = await readProcess(dataDir);

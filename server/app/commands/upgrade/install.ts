@@ -47,7 +47,7 @@ async function findArchive(archive: string): Promise<Source> {
   return { hash: createHash("sha256").update(content).digest("hex").slice(0, HASH_LENGTH), install };
 }
 
-/** Removes the added versions that no link names and no process runs. An agent host has its path as an argument. */
+/** Removes the added versions that no symlink names and no process runs. An agent host has its path as an argument. */
 export async function removeUnused(installation: string): Promise<void> {
   const commands = HAS_PROC
     ? (await processIds()).map((id) => readProc(`${id}/cmdline`))

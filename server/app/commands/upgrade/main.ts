@@ -23,7 +23,7 @@ try {
   accessSync(installation, constants.W_OK);
   const gateway = await findGateway(resolve(process.env["DATA_DIR"] || "./data"));
   const { hash, install } = await findSource(installation, positionals[0]);
-  // After a power cut, no link may lead to incomplete files.
+  // After a power cut, no symlink may lead to incomplete files.
   const source = { hash, install: (folder: string) => install(folder).then((root) => syncDisk(folder).then(() => root)) };
   const upgraded = await upgrade({ installation, gateway, source, report: (progress) => process.stderr.write(`${progress}\n`) });
   const text = `The gateway ${upgraded ? "now" : "already"} runs ${hash}.`;

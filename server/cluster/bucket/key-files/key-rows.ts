@@ -12,7 +12,7 @@ export interface KeyRow {
   readonly content: string;
 }
 
-/** A row that is no file. Gateways that start together find out by it whether they have the same key. */
+/** A row that is not a file. Gateways that start together find out by it whether they have the same key. */
 export const KEY_CHECK = "key-check";
 /** Encrypts in dev mode without `ENCRYPTION_KEYS`, and protects nothing. No configured key can have this ID. */
 const DEVELOPMENT_KEY = { id: "(development)", value: Buffer.alloc(32).toString("base64") };

@@ -92,7 +92,7 @@ export async function uploadObjects(
   return Promise.all((await packsIn(scratch)).map((name) => uploadPack(bucket, scratch, name)));
 }
 
-/** The bucket answers, but lacks a pack. */
+/** The bucket responds, but lacks a pack. */
 export class LostPackError extends GatewayError {}
 
 /** @throws GatewayError OBJECTS_UNAVAILABLE, which may be a `LostPackError` */

@@ -82,7 +82,7 @@ export class MirrorRows {
     return rows.map(({ pack }) => pack);
   }
 
-  /** Replaces a state. Returns false if it is no longer current, which can be the effect of this call if an answer was lost. */
+  /** Replaces a state. Returns false if it is no longer current, which can be the effect of this call if a response was lost. */
   async write(name: string, old: StoredMirror | null, { id, version, refs, packs }: StoredMirror): Promise<boolean> {
     const lists = [packs, packs.filter((pack) => !old?.packs.includes(pack))].map((list) => JSON.stringify(list));
     const params = [this.#gatewayId, this.#tenantId, name, id, version, JSON.stringify(refs), old?.version ?? null, ...lists];

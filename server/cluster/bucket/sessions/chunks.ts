@@ -4,7 +4,7 @@ import { hash } from "node:crypto";
 const GEAR = Int32Array.from({ length: 256 }, (_, byte) => hash("sha256", Uint8Array.of(byte), "buffer").readInt32BE());
 
 /**
- * Cuts content where a rolling hash says so, so that an edit changes only the chunks around it. Pure.
+ * Cuts content at boundaries chosen by a rolling hash, so that an edit changes only the chunks around it. Pure.
  *
  * @param isCoarse whether chunks have about 96 KiB instead of 3 KiB
  * @returns the chunks, and the bytes after the last cut

@@ -95,7 +95,7 @@ export class FolderScan {
     return { stamps, changed };
   }
 
-  /** Passes the content of a file to a function. Returns null if it is no readable file any more. */
+  /** Passes the content of a file to a function. Returns null if it is no longer a readable file. */
   async read<Result>({ path, stats }: Found, use: (pieces: AsyncIterable<Buffer>) => Promise<Result>): Promise<Result | null> {
     await yieldIfBusy();
     const file = orNull(() => this.#open(path));

@@ -13,7 +13,7 @@ export function realWorkspace(layout: Layout, sessionId: string): string {
 
 /**
  * Corrects the absolute paths in a folder that was restored. The next checkpoint corrects the alternates of the workspace, the next start
- * the links in the home, and the set-up command its output.
+ * the symlinks in the home, and the set-up command its output.
  *
  * @param former real path of the workspace when it was stored; null if the session will not run in this place
  */

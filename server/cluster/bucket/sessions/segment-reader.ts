@@ -11,7 +11,7 @@ const READ_AHEAD = 8;
 
 const decompress = promisify(zstdDecompress);
 
-/** The bucket answers, but lacks content of a session. */
+/** The bucket responds, but lacks content of a session. */
 export class DamagedFilesError extends GatewayError {
   constructor(object: string) {
     super(

@@ -41,7 +41,7 @@ const RENAMED: Finding = {
   remedy: "Remove application_name from DATABASE_URL.",
 };
 
-/** Runs the checks that a start and `doctor` share. Changes nothing. @throws Error if PostgreSQL does not answer */
+/** Runs the checks that a start and `doctor` share. Changes nothing. @throws Error if PostgreSQL does not respond */
 export async function checkDatabase(database: Database, { databaseUrl, listenUrl, hasAccounts }: DatabaseUse): Promise<Finding[]> {
   try {
     const [hidden] = await database.once<{ role: string; names: string }>(HIDDEN_CATALOGS);
@@ -94,7 +94,7 @@ async function checkListening(database: Database, url: string): Promise<Finding>
     if ((await identityOf(direct)) !== expected) return failed("another server or database than DATABASE_URL");
     return { check, status: "ok", message: "Notifications arrive through DATABASE_LISTEN_URL." };
   } catch (error) {
-    // Gateways notify each other until the address answers.
+    // Gateways notify each other until the address responds.
     return { check, status: isMistake(error) ? "failed" : "warning", message: explainFailure(error as Error, url, "DATABASE_LISTEN_URL") };
   } finally {
     direct.close();

@@ -118,7 +118,7 @@ export function moveTreatment(path: string): FolderRule["move"] {
   return findFolderRule(path)?.move ?? (path.includes("/") ? "copy" : "report");
 }
 
-/** Returns what happens without a key; null if the path is no key. */
+/** Returns what happens without a key; null if the path is not a key. */
 export function lossWithout(path: string): string | null {
   return findFolderRule(path)?.loss ?? null;
 }
@@ -128,7 +128,7 @@ export function mayHaveKeys(name: string): boolean {
   return RULES.some(({ loss, paths }) => loss !== undefined && paths.some((path) => path.split("/")[0] === name));
 }
 
-/** Whether only an operator can have put a link at a path, for example to another disk. Backups and moves follow no other links. */
+/** Whether only an operator can have put a symlink at a path, for example to another disk. Backups and moves follow no other symlinks. */
 export function isOperatorsPlace(path: string): boolean {
   return /^([^/]+|(identity|api-keys|sessions|tenants)\/[^/]+|tenants\/[^/]+\/[^/]+)$/.test(path);
 }

@@ -18,7 +18,7 @@ export interface CachePart {
 /** Folders of a cache whose entries are parts. */
 const DIVIDED = ["", "npm", "pip"];
 
-/** Measures a session. A folder in which it works in place is outside of its own ones. */
+/** Measures a session. A folder in which it works in place is not one of its folders. */
 export function sessionBytes(layout: Layout, sessionId: string, deadline: number): SessionBytes {
   const workspace = layout.workspace(sessionId);
   return { history: diskUse(`${layout.session(sessionId)}/`, deadline, workspace), workspaces: diskUse(workspace, deadline) };
@@ -53,7 +53,7 @@ export function totalOf(bytes: Partial<StorageKinds>): number {
 /**
  * Returns the bytes that a folder takes on its disk. Follows no links in it, and divides a file among its hard links.
  *
- * @param folder with a slash at its end, it may itself be a link
+ * @param folder with a slash at its end, it may itself be a symlink
  */
 function diskUse(folder: string, deadline: number, except = ""): number {
   // Names need not be UTF-8, so paths have one character for each byte.

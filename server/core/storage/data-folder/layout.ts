@@ -238,12 +238,12 @@ export class Layout {
     return join(this.sessionData(sessionId), "session.db");
   }
 
-  /** Optional folder, or link to one on the same disk, that takes the workspaces of new sessions. */
+  /** Optional folder, or symlink to one on the same disk, that takes the workspaces of new sessions. */
   get workspaces(): string {
     return join(this.files, "workspaces");
   }
 
-  /** Place of a session's workspace in `workspaces`, without links; null if there is no such folder. */
+  /** Place of a session's workspace in `workspaces`, without symlinks; null if there is no such folder. */
   separateWorkspace(sessionId: string): string | null {
     if (this.#workspaces === undefined) this.#workspaces = existsSync(this.workspaces) ? realpathSync(this.workspaces) : null;
     return this.#workspaces === null ? null : join(this.#workspaces, sessionId);

@@ -5,7 +5,7 @@ const ROWS_AT_ONCE = 32;
 const INSERT_ONE = `INSERT INTO stored_events (seq, type, json, ts, turn, rest) VALUES (?, ?, '', ?, ?, ?)`;
 const INSERT_MANY = `${INSERT_ONE}${", (?, ?, '', ?, ?, ?)".repeat(ROWS_AT_ONCE - 1)}`;
 const INSERT_WHOLE = "INSERT INTO stored_events (seq, type, json) VALUES (?, ?, ?)";
-/** The beginning of an event, as the view `events` restores it. */
+/** The prefix of an event, as the view `events` restores it. */
 const HEAD = /^\{"type":"([^"]+)","sessionId":"([^"]+)","seq":([1-9]\d*),"ts":([1-9]\d{0,14})(?:,"turnId":"([\w-]+)")?/;
 
 /** Inserts events in the form of `COMPACT_EVENTS`, several per statement, because most of the cost is per call. */

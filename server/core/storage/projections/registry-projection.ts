@@ -47,7 +47,7 @@ interface JournaledRow {
 }
 
 /**
- * Updates the rows of sessions in the registry of their tenant, records the new events in its journal, and stores answers. Does nothing if
+ * Updates the rows of sessions in their tenant's registry, records the new events in its journal, and stores responses. Does nothing if
  * the tenant was removed: nothing that an earlier process has left creates it again.
  */
 export function projectSessions(pool: DatabasePool, tenantId: string, sessions: readonly ProjectedSession[]): void {
@@ -124,7 +124,7 @@ function isSecondEnd(registry: OpenDatabase, event: DurableEvent): boolean {
   return registry.statement(RECENT_END).get(`sessions/${event.sessionId}`, `%"turnId":"${event.turnId}"%`) !== undefined;
 }
 
-/** Returns the statement that stores the answer in a section; none for other sections. */
+/** Returns the statement that stores the response in a section; none for other sections. */
 function answerStatements({ kind, payload }: Section): Statement[] {
   return kind === SECTION.answer ? [storeLoggedAnswer(JSON.parse(payload.toString("utf8")) as KeptAnswer)] : [];
 }

@@ -6,7 +6,7 @@ import { type Actor, BY_GATEWAY, byUser, type EntryDraft, journalEntry, type Sto
 import type { Statement } from "../requests.ts";
 import { eventTypeOf } from "./event-json.ts";
 
-/** Number of bytes at the beginning of an event that contain its type. */
+/** Number of bytes at the start of an event that contain its type. */
 const TYPE_BYTES = 64;
 
 /** Events of a session that are recorded in the journal of its tenant. */

@@ -43,7 +43,7 @@ export async function openConnection(config: pg.ClientConfig): Promise<pg.Client
       await (enableChannelBinding ? connectBound(client) : client.connect());
       return client;
     } catch (cause) {
-      // After a failure of its own, the driver leaves the socket open, which takes a connection of the server for a minute.
+      // When the driver itself fails, it leaves the socket open, which takes a connection of the server for a minute.
       client.connection.stream.destroy();
       const error = new ConnectError(cause as Error);
       if (failure === undefined || lacksTls(failure) || !(lacksTls(error) || WRONG_WAY.test(error.message))) failure = error;

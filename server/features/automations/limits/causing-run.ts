@@ -34,7 +34,7 @@ type Reader = Pick<Storage, "query">;
 
 /** Maximum number of runs that cause each other. */
 const MAX_CHAIN_LENGTH = 3;
-/** Time within which a notification is recognized when it comes back, in ms. Its delivery is tried for about a day. */
+/** Time within which a notification is recognized when it returns, in ms. Its delivery is tried for about a day. */
 const ECHO_MS = 2 * 86_400_000;
 
 /** The latest run that an entry names: itself, or by a session, a notification or a job. */
@@ -76,7 +76,7 @@ export async function causeOfEntry(
   return run ?? null;
 }
 
-/** Returns the run whose work comes back in the body of a request; null if there is none. @param now Unix milliseconds */
+/** Returns the run whose work is reported in the body of a request; null if there is none. @param now Unix milliseconds */
 export async function causeOfRequest(storage: Reader, tenantId: string, body: unknown, now: number): Promise<CausingRun | null> {
   if (!isRecord(body)) return null;
   // The gateway's own webhooks send entries of the journal, and notifications.

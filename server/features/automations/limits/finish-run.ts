@@ -18,7 +18,7 @@ import { countCost, countFailure, forgetFailures, type LimitStore } from "./limi
 /** Words of providers for an overload, a rate limit or a short outage. ACP has no code for them, so agent programs pass on only the text. */
 const OVERLOAD =
   /overloaded|rate[ _-]?limit|too many requests|at capacity|high demand|resource[ _]exhausted|service unavailable|transient error|throttl(?:ed|ing)|\b(?:status|code|error|HTTP)\W{1,4}(?:429|50[234]|529)\b/i;
-/** Beginning of the error of a workflow. */
+/** Prefix of the error of a workflow. */
 const STEP_PREFIX = /^Step \w+: /;
 
 export interface FinishOptions extends Pick<ModuleContext, "storage" | "now"> {

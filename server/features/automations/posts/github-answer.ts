@@ -5,7 +5,7 @@ const LABEL_LINE = /^[\s*_`>#-]*labels?[*_`]*:(.*)$/i;
 const DECORATION = /^[\s*_`"'[]+|(?<![\s*_`"'\].])[\s*_`"'\].]+$/g;
 /** Separators of labels, in the order in which they are tried: the name of a label may contain them, too. */
 const SEPARATORS = [/,/, /;/, /^and /, / and /, /` +`/];
-/** Length beyond which a line is no list of labels. */
+/** Length beyond which a line is not a list of labels. */
 const MAX_LINE = 3000;
 
 /** An answer, and the labels that it names. */

@@ -12,7 +12,7 @@ const NEW_TEXT: readonly string[] = ["created", "submitted", "opened"];
 /** Time after a push in which a webhook that names its ref, but no commit, counts as its effect, in ms. */
 const PUSH_ECHO_MS = 10 * 60_000;
 
-// @reads session_pushes: they are the work of the runs that had these sessions at the time. The table has only the beginning of a long ref.
+// @reads session_pushes: they are the work of the runs that had these sessions at the time. The table has only the prefix of a long ref.
 const PUSHER = `
   WITH pushes AS (
     SELECT session_id, pushed_at FROM session_pushes WHERE commit_id = ? AND ref = coalesce(substr(?, 1, 600), ref)

@@ -49,7 +49,7 @@ export function postResult(automation: StoredAutomation, run: StoredRun, end: Ru
   ];
 }
 
-/** Decides what is posted, and where. The answer has no say in the place. Pure. */
+/** Decides what is posted, and where. The answer cannot affect the destination. Pure. */
 export function planPost(
   { id: runId, cause, input: data, definition }: Pick<StoredRun, "id" | "cause" | "input" | "definition">,
   github: GithubResults,

@@ -16,7 +16,7 @@ import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.t
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { type LocalTurn, type LocalTurnOptions, runLocalTurn } from "./local-turn.ts";
 
-/** Topic of the news about the credits that a turn has cost so far. */
+/** Topic of the notification about the credits that a turn has cost so far. */
 const SPENT_TOPIC = "turn.spent";
 
 export interface AgentTurnsOptions extends RemoteTurnsOptions {

@@ -12,7 +12,7 @@ export function hasDiskSpace(folder: string, bytes = 0): boolean {
   return bytes + RESERVE_BYTES <= bavail * bsize && (files === 0 || ffree >= RESERVE_FILES);
 }
 
-/** Returns the size of the files of a session that waits to be added; 0 if it has none. Does not follow links. */
+/** Returns the size of the files of a session that waits to be added; 0 if it has none. Does not follow symlinks. */
 export function stagedBytes(staging: Layout, sessionId: string): number {
   const folders = staging.foldersOf(sessionId).filter((folder) => existsSync(folder));
   let bytes = 0;

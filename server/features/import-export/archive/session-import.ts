@@ -173,7 +173,7 @@ class SessionImport {
     for (const path of [...emptyFolders, ...(names.includes(`${workspace}.git/HEAD`) ? [".git/refs"] : [])]) {
       await attempt(this.#names.workspace + path, async () => this.#entries.makeFolder(join(staging.workspace(id), path)));
     }
-    // Create all files and folders before the first link, so that no path leads through one.
+    // Create all files and folders before the first symlink, so that no path leads through one.
     const placed: typeof links = [];
     for (const link of links) {
       await attempt(workspace + link.path, async () => {

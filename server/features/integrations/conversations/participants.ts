@@ -11,7 +11,7 @@ export class Participants {
   readonly #tenantId: string;
   readonly #strangers: string | null;
 
-  /** @param strangers member with whose permissions people act who are no members; null if they are rejected */
+  /** @param strangers member with whose permissions people act who are not members; null if they are rejected */
   constructor(
     { storage, members }: { storage: Pick<Storage, "query">; members: Pick<MemberDirectory, "current" | "read"> },
     tenantId: string,

@@ -6,7 +6,7 @@ import { HostNotPermittedError, restrictedFetch } from "../../../core/security/r
 import { parsedJson } from "../../../core/util/json.ts";
 import { RateError } from "./channel.ts";
 
-/** Answer of a service to a request. */
+/** Response of a service to a request. */
 export interface ServiceResponse {
   readonly status: number;
   readonly headers: Headers;
@@ -81,7 +81,7 @@ export function retryAfterOf({ status, headers }: Pick<ServiceResponse, "status"
 }
 
 /**
- * Returns the error for the check of a connection that got no answer from its service.
+ * Returns the error for the check of a connection that got no response from its service.
  *
  * @param ownUrl the URL in the settings. Without one, an unknown host is a fault of the network, which may pass.
  */

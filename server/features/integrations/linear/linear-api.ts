@@ -4,7 +4,7 @@ import { retryAfterOf, ServiceApi, type ServiceResponse } from "../conversations
 
 /** Kinds of errors after which the same request may succeed later, also with another key. */
 const PASSING = new Set(["authentication error", "ratelimited", "network error", "internal error", "lock timeout", "forbidden", "unknown"]);
-/** Wait after a rejection because of the rate that does not say when to continue, in ms. */
+/** Wait after a rejection because of the rate that does not specify when to continue, in ms. */
 const WAIT_MS = 60_000;
 
 /** Linear has rejected a request for a reason that may pass. */
@@ -29,7 +29,7 @@ export class LinearApi {
     this.#key = key;
   }
 
-  /** Sends a query. @throws RejectedError, LinearError; Error if Linear does not answer */
+  /** Sends a query. @throws RejectedError, LinearError; Error if Linear does not respond */
   async ask(query: string, variables: Readonly<Record<string, unknown>> = {}): Promise<LinearData> {
     const headers = { authorization: this.#key, "content-type": "application/json" };
     const { status, body } = await this.#api.post(this.#url, headers, { query, variables });

@@ -111,7 +111,7 @@ function derivedUuid(key: string): string {
 /** Presents a post as comments in Markdown that mention nobody. */
 async function toComments(tenantId: string, post: Post, context: PostContext): Promise<string[]> {
   const comments: string[] = [];
-  // Each by itself: code that was divided is no code in the next comment.
+  // Each by itself: code that was divided is not code in the next comment.
   for (const text of commentTexts(post, context)) comments.push(await markdownWithoutMentions(tenantId, text));
   return comments;
 }

@@ -32,7 +32,7 @@ export class LinearFiles {
     return [...files.values()];
   }
 
-  /** Downloads a file. @throws RejectedError if Linear does not give it; Error if it does not answer, or if the file is too large */
+  /** Downloads a file. @throws RejectedError if Linear does not give it; Error if it does not respond, or if the file is too large */
   async read({ name, url }: IncomingFile): Promise<ReadFile> {
     // A stored message may be from a connection with another URL.
     if (!this.#isUpload(url)) throw new RejectedError("The file is not in Linear.");

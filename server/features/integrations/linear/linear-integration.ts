@@ -73,7 +73,7 @@ export class LinearIntegration implements Integration {
     const data = isRecord(payload["data"]) ? payload["data"] : {};
     const issueId = payload["type"] === "Comment" ? data["issueId"] : payload["type"] === "Issue" ? data["id"] : undefined;
     if (typeof issueId === "string") {
-      // Linear expects an answer within 5 s. If this fails, the next poll finds the change.
+      // Linear expects a response within 5 s. If this fails, the next poll finds the change.
       connection.look(issueId).catch((error: unknown) => this.#parts.logger.warn({ tenantId, error }, "reading an issue of Linear failed"));
     }
     return { status: 200 };

@@ -21,7 +21,7 @@ export function plainMessages({ blocks }: SlackMessage, count: number): SlackMes
   });
 }
 
-/** Says what takes the place of buttons that answer a request. */
+/** Returns the text that replaces buttons that answer a request. */
 function hintOf(block: Block): string[] {
   if (block.type !== "actions" || block.elements.every(({ action_id: id }) => !id.startsWith(CHOICE))) return [];
   const url = block.elements.find((button) => button.url !== undefined)?.url;
@@ -64,7 +64,7 @@ function divided(text: string): string[] {
   return parts.filter((part) => part.trim() !== "");
 }
 
-/** Returns the length of the beginning of a text that fits into a message. */
+/** Returns the length of the first part of a text that fits into a message. */
 function fittingLength(text: string): number {
   let length = 0;
   let bytes = 0;

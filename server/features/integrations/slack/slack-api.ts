@@ -55,7 +55,7 @@ export class SlackApi {
    * Calls a method, as soon as its rate permits it.
    *
    * @param timeoutMs longest time to wait for the rate
-   * @throws RejectedError, SlackError; RateError in place of waiting longer; Error if Slack does not answer
+   * @throws RejectedError, SlackError; RateError in place of waiting longer; Error if Slack does not respond
    */
   async call(method: string, parameters: Fields = {}, timeoutMs = Infinity): Promise<Fields> {
     const limit = method === "chat.postMessage" ? `${method} ${String(parameters["channel"])}` : method;
@@ -88,7 +88,7 @@ export class SlackFiles {
     this.#token = token;
   }
 
-  /** Returns the content of a file. @throws RejectedError if Slack does not give it; Error if it does not answer, or if the file is too large */
+  /** Downloads a file. @throws RejectedError if Slack does not give it; Error if it does not respond, or if the file is too large */
   async read({ url, mimeType }: IncomingFile): Promise<Buffer> {
     const { origin, hostname, protocol } = URL.canParse(url) ? new URL(url) : { origin: "", hostname: "", protocol: "" };
     if (origin !== this.#origin && !(protocol === "https:" && SLACK_HOST.test(hostname)))

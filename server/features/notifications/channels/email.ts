@@ -42,7 +42,7 @@ export async function emailOf(tenantId: string, to: string, { entry, answer }: M
     ...(answerUrl === null ? [] : ["The answers are for you alone, so do not forward this email. They work for 24 hours."]),
     `You can choose which emails you get: ${root}/settings/notifications`,
   ];
-  // Other texts are no Markdown: a command has to be shown as it is.
+  // Other texts are not Markdown: a command has to be shown as it is.
   const formatted = kind === "report" || kind === "approval" ? await HTML.convert(tenantId, text.toWellFormed()) : null;
   return {
     to,

@@ -1,7 +1,7 @@
 import type { InboxEntry, NotificationKind } from "../../../../generated/gateway/types.ts";
 import type { OfferedChoice } from "../requests/open-request.ts";
 
-/** Sentences that say why a person is notified. */
+/** Sentences that explain why a person is notified. */
 const REASONS: Readonly<Partial<Record<NotificationKind, string>>> = {
   request: "An agent waits for you",
   turnEnded: "A turn has ended",

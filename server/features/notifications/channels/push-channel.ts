@@ -36,7 +36,7 @@ export interface PushChannelOptions extends Pick<ModuleContext, "logger"> {
 
 /** Time for which push services keep a message for a device that is off, in seconds: as long as its answer links are valid. */
 const KEPT_SECONDS = 24 * 60 * 60;
-/** Statuses of a push service that say that the device has ended its registration. */
+/** Statuses of a push service that indicate that the device has ended its registration. */
 const GONE = new Set([404, 410]);
 /** Subject of the signature if the gateway has no address with HTTPS. Browsers accept no registration then, except on the same machine. */
 const NO_ADDRESS = "https://localhost";

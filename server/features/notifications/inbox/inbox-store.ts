@@ -141,7 +141,7 @@ export interface ChangeOfPerson {
   readonly actor: Actor;
   /** Unix milliseconds. */
   readonly now: number;
-  /** Statements that store the answer of the request. */
+  /** Statements that store the response of the request. */
   readonly keep: readonly Statement[];
 }
 

@@ -22,7 +22,7 @@ export interface RoomAgentsOptions extends Pick<ModuleContext, "gateways" | "log
   readonly store: AgentStore;
 }
 
-/** Topic of the news that an agent was removed from a room, with the result of `agentId`. */
+/** Topic of the notification that an agent was removed from a room, with the result of `agentId`. */
 const REMOVED = "rooms.agent-removed";
 
 /** Keeps the agents of all loaded rooms listening, and connects their jobs to the rooms. */

@@ -7,7 +7,7 @@ import { textPrefix } from "../text/words.ts";
 /** A failed request that its texts may have caused. */
 interface Rejection {
   readonly error: Error;
-  /** Whether the answer names the size of the input as the cause. */
+  /** Whether the response names the size of the input as the cause. */
   readonly isTooLarge: boolean;
 }
 
@@ -32,7 +32,7 @@ export class EmbeddingEndpoint {
   }
 
   /**
-   * Returns the vector of each text. Halves a rejected batch, then a rejected text. The vector is null if even its beginning is rejected.
+   * Returns the vector of each text. Halves a rejected batch, then a rejected text. The vector is null if even its first part is rejected.
    *
    * @throws Error if the cause of a failure is not in the texts, for example an outage or a wrong key
    */

@@ -141,7 +141,7 @@ function fieldTags(values: { readonly [Field in (typeof FIELDS)[number]]?: strin
   });
 }
 
-/** Words never contain an underscore, so no text can imitate a tag. The common beginning keeps the indexes of prefixes small. */
+/** Words never contain an underscore, so no text can imitate a tag. The common prefix keeps the indexes of prefixes small. */
 function tag(field: string, value: string): string {
   return `___${hash("sha256", `${field} ${value}`).slice(0, 24)}`;
 }

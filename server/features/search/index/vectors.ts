@@ -8,7 +8,7 @@ export type Vector = readonly number[];
 export const BATCH = 32;
 /** Maximum time that the model may take for them, in ms. */
 export const EMBEDDING_MS = 120_000;
-/** Length of the beginning of a text that the model receives. */
+/** Length of the first part of a text that the model receives. */
 const EMBEDDED_LENGTH = 2000;
 export const TYPES_WITHOUT_VECTOR: readonly Document["type"][] = ["entry", "setting", "tool_call", "file_change"];
 /** Number of the newest documents of the other types that have a vector, because a search scans all of them. */

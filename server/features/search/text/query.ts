@@ -46,7 +46,7 @@ const QUOTES = /["“”„«»]/;
 const PATH = /[./\\][\p{L}\p{N}]/u;
 /** Punctuation that joins a word with its neighbour in code. */
 const JOINED = { before: /[./\\_]$/, after: /^([/\\_(]|\.[\p{L}\p{N}])/u };
-/** Minimum length of a word that matches the beginnings of others. A single letter would match most texts. */
+/** Minimum length of a word that matches the prefixes of others. A single letter would match most texts. */
 export const SHORTEST_PREFIX = 2;
 
 /** Parses what a user has typed. Every text is valid. Pure. */
@@ -106,7 +106,7 @@ function phraseOf(words: readonly Word[]): Phrase {
   const terms = words.flatMap((word) => (word.isUnspaced ? pairsOf(word) : [termOf(word.folded)]));
   const last = words.at(-1);
   if (last?.isUnspaced !== true) return exactly(...terms);
-  // The text may continue after the last character, which is then the beginning of a pair.
+  // The text may continue after the last character, which is then the start of a pair.
   return [...last.folded].length === 1 ? { terms, isPrefix: true } : exactly(...terms.slice(0, -1));
 }
 

@@ -63,7 +63,7 @@ function textsIn(value: unknown, fields?: RegExp, name = "", depth = 0): string[
   return Object.entries(value).flatMap(([key, inner]) => textsIn(inner, fields, Array.isArray(value) ? name : key, depth + 1));
 }
 
-/** Joins texts. Omits those that repeat a part of the title, or of another text at the beginning. */
+/** Joins texts. Omits those that repeat a part of the title, or of another text at the start. */
 function withoutRepeated(texts: readonly string[]): string {
   let joined = "";
   for (const text of texts) {

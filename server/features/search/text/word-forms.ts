@@ -26,7 +26,7 @@ interface Language {
 
 /** The stem of a word in one language. */
 export interface Stem {
-  /** Beginning of all words with the stem. */
+  /** Prefix of all words with the stem. */
   readonly prefix: string;
   readonly isStemOf: (word: string) => boolean;
 }

@@ -80,7 +80,7 @@ export function languageNameOf({ folded, start }: Word, text: string): string | 
   return text[start + 1] === "#" ? `${folded}#` : null;
 }
 
-/** Returns the beginning of a text, without splitting a surrogate pair. Pure. */
+/** Returns the first part of a text, without splitting a surrogate pair. Pure. */
 export function textPrefix(text: string, length: number): string {
   if (text.length <= length) return text;
   return text.slice(0, (text.codePointAt(length - 1) ?? 0) > 0xffff ? length - 1 : length);

@@ -38,7 +38,7 @@ export class ChangeReader implements StoreHistory {
    * Reads the next page after a revision.
    *
    * @param since a revision that the store has passed; nodes that have not reached a later one are skipped
-   * @throws CompactedError; ConnectionError when no node could answer within `configTimeout`, or the reader is closed
+   * @throws CompactedError; ConnectionError when no node could respond within `configTimeout`, or the reader is closed
    */
   async read(namespace: string, since: number): Promise<Changes> {
     await this.#turn();

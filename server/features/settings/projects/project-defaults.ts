@@ -4,7 +4,7 @@ import type { ConfigStore } from "../config-store.ts";
 import { projectNamespace } from "../namespaces.ts";
 
 /**
- * Returns what new sessions of a project have unless they say otherwise; nothing if the project does not exist.
+ * Returns what new sessions of a project have unless they specify otherwise; nothing if the project does not exist.
  *
  * @throws GatewayError CONFIG_UNAVAILABLE
  */

@@ -1,7 +1,7 @@
 import type { FileMode } from "../../../../generated/gateway/types.ts";
 import type { StoredObjects, Version, VersionBlobs } from "./version-blobs.ts";
 
-/** A file or link in the tree of a checkpoint. */
+/** A file or symlink in the tree of a checkpoint. */
 export interface TreeFile {
   /** ID of its git object. */
   readonly object: string;

@@ -107,7 +107,7 @@ export class FileEditor {
   }
 }
 
-/** Adds a deletion for each link with a version that is in the way of a target. */
+/** Adds a deletion for each symlink with a version that is in the way of a target. */
 function withRemovedLinks(targets: readonly RestoreTarget[], known: ReadonlyMap<string, KnownFile>): RestoreTarget[] {
   const links = new Set(targets.flatMap(({ obstacles = [] }) => obstacles.filter((path) => known.get(path)?.deleted === false)));
   for (const { path } of targets) links.delete(path);

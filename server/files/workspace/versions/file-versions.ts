@@ -334,7 +334,7 @@ export class FileVersions {
     const isUsers = (file: PresentFile) => this.#isInPlace && earlier?.isUntouched(file);
     changed = changed.filter(([path, file]) => known.has(path) || !isUsers(file));
     // A file that only came into view is not a change of the turn. If it cannot be recorded as a baseline, it is reported after all.
-    // Neither is a link from before links had versions.
+    // Neither is a symlink that predates the versioning of symlinks.
     const isOldLink = (path: string, file: PresentFile) =>
       file.mode === "link" && !known.has(path) && !differences.has(path) && earlier?.isUntouched(file);
     const uncovered = changed.filter(([path, file]) => isUsers(file) || isOldLink(path, file) || earlier?.isUncovered(path, file));

@@ -23,7 +23,7 @@ export class FolderReader {
   /** Like `withFolder` for the workspace itself. */
   async withRoot<Result>(workspace: string, use: (root: OpenFolder) => Promise<Result>): Promise<Result | null> {
     const root = await this.open(workspace).catch(() => null);
-    // `withFolder` distinguishes a missing workspace from a link.
+    // `withFolder` distinguishes a missing workspace from a symlink.
     return root === null ? withFolder(workspace, "", {}, use) : root.use(use);
   }
 

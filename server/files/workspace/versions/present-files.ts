@@ -18,7 +18,7 @@ const MAX_FOLDERS = 2 * LIMITS.workspaceFiles;
 /** Maximum length of an absolute path on Linux, in bytes. Through an open folder, longer ones can be reached. */
 const PATH_BYTES = 4095;
 
-/** Metadata of a regular file or link. */
+/** Metadata of a regular file or symlink. */
 export interface PresentFile {
   /** Value that changes when the file changes; null if the last change is so recent that another one could have the same timestamp. */
   readonly stamp: string | null;
@@ -74,11 +74,11 @@ export class Selection {
 }
 
 /**
- * Lists the files and links of a workspace, except those in ignored folders. Shallow files come first.
+ * Lists the files and symlinks of a workspace, except those in ignored folders. Shallow files come first.
  *
  * @param part a selection, or the path of a folder
  * @param blockingMs see `FolderReader`
- * @throws GatewayError PATH_OUTSIDE_WORKSPACE if the workspace was replaced by a link
+ * @throws GatewayError PATH_OUTSIDE_WORKSPACE if the workspace was replaced by a symlink
  */
 export async function listPresentFiles(
   workspace: string,

@@ -22,7 +22,7 @@ export interface FileSave extends Content {
 
 /** Result of a save. */
 export interface SaveResult {
-  /** Path without links. */
+  /** Path without symlinks. */
   readonly path: string;
   /** Version in the ETag of the file. */
   readonly version: string;
@@ -30,7 +30,7 @@ export interface SaveResult {
 
 /** The file that a save writes, as it was when the preconditions were checked. */
 export interface SaveTarget {
-  /** Path without links. */
+  /** Path without symlinks. */
   readonly path: string;
   /** Null if the file does not exist. */
   readonly stamp: string | null;

@@ -26,7 +26,7 @@ export interface RestoreTarget {
   readonly mode?: FileMode;
   /** File of the workspace that has the content, if no version of it is stored. Another target has to delete or replace it. */
   readonly source?: string;
-  /** Links and empty folders that are removed, in this order, to make room for the file. */
+  /** Symlinks and empty folders that are removed, in this order, to make room for the file. */
   readonly obstacles?: readonly string[];
 }
 
@@ -175,7 +175,7 @@ async function removeObstacle(workspace: string, path: string): Promise<void> {
   if (!(await removeFromWorkspace(workspace, path, "link", "none"))) await removeFromWorkspace(workspace, path, "folder", "none");
 }
 
-/** Deletes a file or link, and the folders that are empty then. Follows no link, behind which another file would be. */
+/** Deletes a file or symlink, and the folders that are empty then. Follows no symlink, behind which another file would be. */
 export async function removeFile(workspace: string, path: string): Promise<void> {
   const remove = (kind: "file" | "link") => removeFromWorkspace(workspace, path, kind, "none").catch(nullIfOutside);
   if (((await remove("file")) || (await remove("link"))) === null) return;
@@ -184,7 +184,7 @@ export async function removeFile(workspace: string, path: string): Promise<void>
 }
 
 /**
- * Returns the links and folders that are in the way of a file, innermost first. Returns null if a file that stays is in the way.
+ * Returns the symlinks and folders that are in the way of a file, innermost first. Returns null if a file that stays is in the way.
  *
  * @param deletions paths of the files that do not stay
  */
@@ -201,6 +201,6 @@ export async function findObstacles(workspace: string, path: string, deletions: 
     if (inner.length >= LIMITS.workspaceFiles || inner.some((one) => one.type === "file" && !deletions.has(one.path))) return null;
     return [...inner.flatMap((one) => (one.type === "file" ? [] : [one.path])).reverse(), path];
   }
-  // The workspace is missing, or was replaced by a link.
+  // The workspace is missing, or was replaced by a symlink.
   return resolveInside(workspace, "").then(() => [], nullIfOutside);
 }

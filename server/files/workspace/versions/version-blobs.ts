@@ -44,10 +44,10 @@ export interface KeepOptions {
   readonly object: string | undefined;
 }
 
-/** An open file, or the target of a link. */
+/** An open file, or the target of a symlink. */
 export type OpenVersion = Pick<OpenFile, "size" | "mode" | "read" | "pieces" | "close">;
 
-/** Opens a file or link of a workspace in order to store a version of it. Follows no link. Otherwise like `openContent`. */
+/** Opens a file or symlink of a workspace in order to store a version of it. Follows no symlink. Otherwise like `openContent`. */
 export async function openVersion(workspace: string, path: string): Promise<OpenVersion | null> {
   const file = await openContent(workspace, path, { follows: "none" });
   if (file !== null) return file;
@@ -75,7 +75,7 @@ export function openVersions(workspace: string, paths: readonly string[]): Promi
   return paths.map(async (path) => (await folders.get(dirname(path)))?.get(path) ?? openVersion(workspace, path));
 }
 
-/** Opens the files of one folder, by path. Leaves links and all failures to `openVersion`. */
+/** Opens the files of one folder, by path. Leaves symlinks and all failures to `openVersion`. */
 async function openSiblings(workspace: string, paths: readonly string[]): Promise<Map<string, OpenFile>> {
   const files = new Map<string, OpenFile>();
   await withEntry(workspace, paths[0] ?? "", { follows: "none" }, ({ folder }) =>
@@ -103,7 +103,7 @@ export async function hashContent(file: OpenVersion): Promise<string> {
   return (await measure(file, false)).version.hash;
 }
 
-/** Returns the version of a file or link without storing it; null if it cannot be opened. */
+/** Returns the version of a file or symlink without storing it; null if it cannot be opened. */
 export async function measureFile(workspace: string, path: string): Promise<Required<Version> | null> {
   const file = await openVersion(workspace, path);
   return file && (await measure(file, false)).version;
@@ -124,7 +124,7 @@ export class VersionBlobs {
     this.#objects = objects;
   }
 
-  /** Stores a file or link of a workspace in the form that takes the least space. Returns null if it cannot be opened. */
+  /** Stores a file or symlink of a workspace in the form that takes the least space. Returns null if it cannot be opened. */
   async keepFile(workspace: string, path: string, { last, object }: KeepOptions): Promise<Required<Version> | null> {
     let file = await openVersion(workspace, path);
     if (file === null) return null;

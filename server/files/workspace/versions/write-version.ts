@@ -25,8 +25,8 @@ interface WriteOptions {
 }
 
 /**
- * Writes a version of a file or link into a workspace atomically, and creates its folders. Follows no link: one at the path is replaced.
- * Fails with the code `ENOTDIR` if a file or link is in the place of a folder.
+ * Writes a version of a file or symlink into a workspace atomically, with its folders. Follows no symlink: one at the path is replaced.
+ * Fails with the code `ENOTDIR` if a file or symlink is in the place of a folder.
  *
  * @param mode undefined if it was not recorded; the file then keeps its permissions
  */
@@ -50,7 +50,7 @@ export async function writeVersion(
   if (options.syncs) await syncFolders(workspace, path);
 }
 
-/** Like `syncUpTo` for the folders of a file. Follows no link in the workspace. */
+/** Like `syncUpTo` for the folders of a file. Follows no symlink in the workspace. */
 async function syncFolders(workspace: string, path: string): Promise<void> {
   for (let entry = normalizePath(path); entry !== "."; entry = posix.dirname(entry)) {
     await withEntry(workspace, entry, { follows: "none" }, ({ folder }) => syncPath(`${folder.location}/.`));
@@ -58,7 +58,7 @@ async function syncFolders(workspace: string, path: string): Promise<void> {
   await syncPath(dirname(workspace));
 }
 
-/** Creates a file or link that does not exist yet. A copy shares its blocks if the file system supports it. */
+/** Creates a file or symlink that does not exist yet. A copy shares its blocks if the file system supports it. */
 export async function createVersion(location: string, content: VersionContent, mode: FileMode | undefined): Promise<void> {
   if (mode === "link") await symlink(typeof content === "string" ? await readFile(content) : content, location);
   else if (typeof content === "string") await copyFile(content, location, constants.COPYFILE_EXCL | constants.COPYFILE_FICLONE);
@@ -77,10 +77,10 @@ export async function moveVersion(workspace: string, path: string, source: strin
   }
 }
 
-/** Gives regular files and folders the permissions that they once had. Skips those that their owner cannot read. Follows no link. */
+/** Gives regular files and folders the permissions that they once had. Skips those that their owner cannot read. Follows no symlink. */
 export async function restorePermissions(workspace: string, permissions: PathPermissions): Promise<void> {
   for (const [path, bits] of permissions) {
-    // With a strict umask all files are private, and few differ. A link on the way can only lead to a wrong guess.
+    // With a strict umask all files are private, and few differ. A symlink on the way can only lead to a wrong guess.
     const guess = await lstat(join(workspace, path)).catch(() => null);
     if (guess === null || restoredBits(guess, bits) === (guess.mode & PERMISSIONS)) continue;
     await whenNotHeld();
@@ -117,7 +117,7 @@ async function place(
   { check, syncs }: WriteOptions = {},
 ): Promise<void> {
   if (mode !== "link") {
-    // `chmod` would follow a link that has taken the place of the file.
+    // `chmod` would follow a symlink that has taken the place of the file.
     const file = await open(source, READ_ENTRY);
     try {
       await file.chmod(permissionBits(facts?.isFile() ? facts : await file.stat(), mode));

@@ -8,7 +8,7 @@ const REMEMBERED_ADDRESSES = 10_000;
 /** Maximum number of failures in a second that other gateways are notified of, so that strangers cannot flood the database. */
 const SHARED_PER_SECOND = 50;
 
-/** News of a failed attempt. */
+/** Notification of a failed attempt. */
 interface SharedFailure {
   readonly address: string;
   /** Unix milliseconds. */

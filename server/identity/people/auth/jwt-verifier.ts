@@ -150,7 +150,7 @@ export interface IssuerBinding {
 }
 
 /**
- * Restricts the claims of a token to what its issuer may say. Pure.
+ * Restricts the claims of a token to what its issuer may assert. Pure.
  *
  * @throws GatewayError AUTH_FAILED
  */

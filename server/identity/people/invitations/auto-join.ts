@@ -18,7 +18,7 @@ export interface AutoJoinOptions extends Pick<ModuleContext, "storage" | "gatewa
   readonly roleChanges: Pick<RoleChanges, "apply">;
 }
 
-/** Topic of the news that somebody has joined. The entry in the journal does not show whether the tenant is notified of it. */
+/** Topic of the notification that somebody has joined. The entry in the journal does not show whether the tenant is notified of it. */
 const JOINED = "member.joined";
 
 /** Makes people members who may join a tenant without an invitation. */

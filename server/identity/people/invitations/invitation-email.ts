@@ -15,14 +15,14 @@ export interface EmailedInvitation {
   readonly link: string;
 }
 
-/** Emails an invitation. Rejects if the mail server does not take it. */
+/** Emails an invitation. Rejects if the SMTP server does not accept it. */
 export type SendInvitation = (invitation: EmailedInvitation) => Promise<void>;
 
-/** Time for which the member who invites waits for the mail server, in ms. */
+/** Time for which the member who invites waits for the SMTP server, in ms. */
 const TIMEOUT_MS = 15_000;
 const TIME = { dateStyle: "long", timeStyle: "short", timeZone: "UTC" } as const;
 
-/** Returns the function that emails invitations; null without a mail server. */
+/** Returns the function that emails invitations; null without an SMTP server. */
 export function invitationMailer({ mail, publicUrl }: Pick<Config, "mail" | "publicUrl">): SendInvitation | null {
   if (mail === null) return null;
   return async (invitation) => {

@@ -14,7 +14,7 @@ import type { InvitationRow, Invitations } from "./invitations.ts";
 export interface InvitationsOperationsOptions {
   readonly invitations: Invitations;
   readonly roles: Pick<RoleStore, "grant">;
-  /** Null without a mail server. */
+  /** Null without an SMTP server. */
   readonly mail: SendInvitation | null;
   /** Whether people have accounts at the gateway, whose tokens do not show whether the address is confirmed. */
   readonly hasAccounts: boolean;
@@ -47,7 +47,7 @@ export class InvitationsOperations implements rest.InvitationsOperations<Call> {
     return { status: 201, body: { ...toView(row), token, link, mailed: await this.#deliver(row, link, call) } } as const;
   }
 
-  /** Emails an invitation that is for an address. Returns whether the mail server has taken it. */
+  /** Emails an invitation that is for an address. Returns whether the SMTP server has accepted it. */
   async #deliver({ email, role, expires_at: expiresAt }: InvitationRow, link: string, call: Call): Promise<boolean> {
     if (email === null || this.#options.mail === null) return false;
     const { tenantId, userId, email: ownEmail, hasUnverifiedEmail } = call.membership;

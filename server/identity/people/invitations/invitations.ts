@@ -288,7 +288,7 @@ export class Invitations {
     return own !== null && neededToGrant(grant.permissions).every((permission) => own.permissions.has(permission)) ? grant : null;
   }
 
-  /** Returns the name of a member's role; null if the user is no member. */
+  /** Returns the name of a member's role; null if the user is not a member. */
   async #roleOf(tenantId: string, userId: string): Promise<string | null> {
     const member = await readMember(this.#options.storage, tenantId, userId);
     return member?.removed === 0 ? member.role : null;

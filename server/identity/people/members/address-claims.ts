@@ -20,7 +20,7 @@ export interface AddressClaimsOptions extends Pick<ModuleContext, "storage" | "p
   readonly deleteKeysOf: (tenantId: string, userId: string) => Promise<void>;
 }
 
-/** Returns the answers to the identity process about built-in accounts that have not confirmed their address. */
+/** Returns the responses to the identity process about built-in accounts that have not confirmed their address. */
 export function claimAnswers(options: AddressClaimsOptions): ClaimAnswers {
   const { storage, platform, modules, members, sessions, logger, now } = options;
 

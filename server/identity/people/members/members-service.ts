@@ -187,7 +187,7 @@ function requireRank(member: MemberRow, call: Call): void {
 }
 
 /**
- * Checks that the caller has every permission of a role that is assigned or taken away. Exception: people with a predefined role can do
+ * Checks that the caller has every permission of a role that is assigned or removed. Exception: people with a predefined role can do
  * it with all predefined roles but `owner`.
  *
  * @param reason see `requirePermission`

@@ -13,7 +13,7 @@ export interface ProviderClient {
   readonly redirectUrl: string;
 }
 
-/** A code that no provider has issued. The error says whether client ID and secret are right. */
+/** A code that no provider has issued. The error indicates whether client ID and secret are right. */
 const NO_CODE = "diminuendo-checks-the-client";
 const WRONG_CLIENT = new Set(["invalid_client", "unauthorized_client"]);
 

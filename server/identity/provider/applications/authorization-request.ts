@@ -52,7 +52,7 @@ export function checkResource(given: string | null | undefined, resource: string
   throw oauthError("invalid_target", `The resource must be ${resource}.`);
 }
 
-/** Returns the address at which the client receives the answer to its request. */
+/** Returns the address at which the client receives the response to its request. */
 export function answerUrl({ redirectUri, state }: AuthorizationRequest, answer: Readonly<Record<string, string>>): string {
   const url = new URL(redirectUri);
   for (const [name, value] of Object.entries({ ...answer, ...(state === null ? {} : { state }) })) url.searchParams.set(name, value);

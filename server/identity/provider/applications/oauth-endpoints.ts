@@ -56,7 +56,7 @@ export function oauthEndpoints(options: OauthOptions) {
     const owner = await refreshTokens.ownerOf(token, Date.now());
     const application = ofClient(await applications.read(owner?.sessionId ?? ""), form);
     if (owner?.isReused) return rejectReuse(application);
-    // Clients refresh for several calls at once, and keep any of the answers. So all of these have the same next token.
+    // Clients refresh for several calls at once, and keep any of the responses. So all of these have the same next token.
     const next = createHmac("sha256", secret).update(`refresh ${token}`).digest("base64url");
     return { application, consume: () => refreshTokens.replace(token, Date.now(), next).then(() => next) };
   };

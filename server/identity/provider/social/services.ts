@@ -34,7 +34,7 @@ export async function authorizationUrl(client: SocialClient, flow: Flow & { read
 /**
  * Asks the service whose code it is. Its tokens are not kept. Returns an error code for an account that cannot sign in.
  *
- * @throws Error if the service rejects the code, or does not answer as documented
+ * @throws Error if the service rejects the code, or does not respond as documented
  */
 export async function profileOf(
   client: SocialClient,

@@ -81,7 +81,7 @@ export function socialSignIn({ settings, accounts, store, gateway, codes, onProb
         free: (email) => freeInvitedAddress(store, gateway, context, email),
       });
     } catch (error) {
-      // The library throws the body of the service's answer.
+      // The library throws the body of the service's response.
       const { message, error: reason } = error as { readonly message?: string; readonly error?: string };
       onProblem("warn", `A sign-in with ${client.service} failed: ${message || reason}`);
       return { error: "FAILED" };

@@ -34,7 +34,7 @@ export class BackchannelLogout {
     this.#companies = companies;
   }
 
-  /** Answers a request. Returns null if it is no logout. */
+  /** Answers a request. Returns null if it is not a logout. */
   async handle(request: Request): Promise<Response | null> {
     const [, id] = new URL(request.url).pathname.split(`${AUTH_PATH}${LOGOUT_PATH}/`);
     if (id === undefined) return null;
@@ -47,7 +47,7 @@ export class BackchannelLogout {
     return new Response(null, { status: 200, headers });
   }
 
-  /** Returns what a token says, or why it is not valid. */
+  /** Returns the content of a token, or why it is not valid. */
   async #verify(provider: SsoProvider, token: string): Promise<Logout | string> {
     const expected = { issuer: provider.issuer, audience: provider.clientId, maxTokenAge: MAX_AGE_S, clockTolerance: CLOCK_TOLERANCE_S };
     try {

@@ -26,7 +26,7 @@ export class SsoRegistry {
   /** Private networks in which providers may be. */
   readonly #networks: readonly string[];
   readonly #providers = new Map<string, SsoProvider>();
-  /** Reads must not overlap: an older answer could replace a newer one. */
+  /** Reads must not overlap: an older response could replace a newer one. */
   readonly #reading = new CoalescedTask(() => this.#read());
   /** Whether the last read has succeeded. */
   #isRead = false;
@@ -57,7 +57,7 @@ export class SsoRegistry {
 
   async #read(): Promise<void> {
     this.#isRead = false;
-    // Read first: the process of another gateway may add a provider that is newer than the answer.
+    // Read first: the process of another gateway may add a provider that is newer than the response.
     const known = await this.#accounts.query<KnownProvider>("SELECT provider, issuer FROM company");
     const { providers, unreadable, offered } = await this.#gateway.ask("companies", {});
     this.#offered = offered;

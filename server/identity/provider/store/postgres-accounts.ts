@@ -25,7 +25,7 @@ AS_IN_SQLITE.setTypeParser(BOOL, (text) => Number(text === "t"));
 AS_IN_SQLITE.setTypeParser(INT8, Number);
 AS_IN_SQLITE.setTypeParser(TIMESTAMPTZ, (text) => (pg.types.getTypeParser(TIMESTAMPTZ)(text) as Date).toISOString());
 
-/** Accounts in the database of a cluster. A statement fails if the database is away. */
+/** Accounts in the database of a cluster. A statement fails if the database is unreachable. */
 export class PostgresAccounts implements Accounts {
   readonly #pool: PostgresPool;
 

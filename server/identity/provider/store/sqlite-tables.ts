@@ -9,7 +9,7 @@ import type { AccountChange } from "../protocol.ts";
  * - `refresh_token`: hashes of the tokens of clients without cookies
  * - `sign_in_event`: events that the gateway has not recorded yet
  * - `application`: sessions that belong to OAuth clients, with their tenant, scopes and authorization code
- * - `signed_in`: sessions whose beginning was noted, so that it happens once
+ * - `signed_in`: sessions whose start was noted, so that it happens once
  * - `company`: providers at which somebody may have signed in, with the issuer to which the links of their accounts belong
  * - `device_provider`: codes of devices that a person has approved, with the provider of that person's session
  * - `device_approver`: the same codes with that session

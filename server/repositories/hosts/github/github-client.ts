@@ -10,7 +10,7 @@ import { conditionalFetch } from "../conditional-fetch.ts";
 
 /** Address of GitHub's API, unless a tenant has its own installation. */
 export const GITHUB_API = "https://api.github.com";
-/** Time for an answer of GitHub in ms, and its maximum size in bytes. */
+/** Timeout for a response of GitHub in ms, and its maximum size in bytes. */
 const BOUNDS = { timeoutMs: 15_000, maxBytes: 8 * 1024 * 1024 };
 /** If GitHub asks to wait longer than this, the request fails with the time to wait, in s. */
 const MAX_WAIT_S = 5;
@@ -205,7 +205,7 @@ function secondsToWait(status: number, message: string, headers: Readonly<Record
   const after = Number(headers["retry-after"]);
   if (after > 0) return after;
   if (headers["x-ratelimit-remaining"] === "0") return Math.max(1, Math.ceil(Number(headers["x-ratelimit-reset"]) - Date.now() / 1000));
-  // GitHub asks to wait a minute if a secondary limit does not say how long.
+  // GitHub asks to wait a minute if a secondary limit does not specify how long.
   return status === 429 || /secondary rate|abuse detection/i.test(message) ? 60 : null;
 }
 

@@ -35,7 +35,7 @@ interface ThreadsAnswer {
 /** Pull requests at GitHub. Prefers the REST API, whose unchanged responses cost no quota. */
 export class GithubHost implements CodeHost {
   readonly #ask: AskGithub;
-  /** Like `#ask`, but a rejection is no failure of the tenant's integration: tokens need not have access to checks, or the right to merge. */
+  /** Like `#ask`, but a rejection does not count against the tenant's integration: tokens may lack the rights to read checks or merge. */
   readonly #askQuietly: AskGithub;
   readonly #repository: RepositoryPath;
   readonly #checks: GithubChecks;

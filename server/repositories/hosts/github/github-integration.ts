@@ -25,7 +25,7 @@ export class GithubIntegration implements Integration {
   readonly #integrations: Integrations;
   readonly #networks: readonly string[];
   readonly #now: () => number;
-  /** By tenant, with the connection as JSON. They remember tokens, answers and rate limits. */
+  /** By tenant, with the connection as JSON. They remember tokens, responses and rate limits. */
   readonly #logins = new Map<string, { readonly connection: string; readonly login: GithubLogin }>();
 
   /** @param networks private networks in which GitHub may be */

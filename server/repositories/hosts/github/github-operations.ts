@@ -98,7 +98,7 @@ function isAny(_item: unknown, found: unknown): boolean {
   return (found as { readonly pull_request?: unknown }).pull_request === undefined;
 }
 
-/** Returns the answer about something that was created at GitHub. */
+/** Returns the response about something that was created at GitHub. */
 export function created<Item extends { readonly url: string }>(item: Item) {
   return { status: 201, headers: { location: item.url }, body: item } as const;
 }

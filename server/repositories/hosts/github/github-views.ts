@@ -1,6 +1,6 @@
 import type { GithubBranch, GithubComment, GithubIssue, GithubPullRequest, GithubRepository } from "../../../../generated/gateway/types.ts";
 
-/* Conversion of GitHub's answers. The parameters name the fields that are used. */
+/* Conversion of GitHub's responses. The parameters name the fields that are used. */
 
 /** Name that GitHub shows for accounts that no longer exist. */
 const GONE = "ghost";

@@ -345,7 +345,7 @@ export class GitlabHost implements CodeHost {
     return this.#api.list(DISCUSSIONS, `${this.#url}/merge_requests/${number}/discussions?${PAGE}`);
   }
 
-  /** After a push, a merge request keeps its pipeline until the next one exists. That of a train or a merged result has a commit of its own. */
+  /** After a push, a merge request keeps its pipeline until the next one exists. That of a train or a merged result has its own commit. */
   async #isPipelineOf(commit: string, { sha, ref, project_id: project }: z.infer<typeof PIPELINE>): Promise<boolean> {
     const kind = /^refs\/merge-requests\/\d+\/(merge|train)$/.exec(ref)?.[1];
     if (sha === commit || kind !== "merge") return sha === commit || kind === "train";

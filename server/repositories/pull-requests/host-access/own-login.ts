@@ -93,7 +93,7 @@ export async function readToken(source: TokenSource, folder: Folder, location: s
   return (password === "" || password === "x-oauth-basic" ? user : `${user}:${password}`) || null;
 }
 
-/** Lets `glab` refresh an expired login, which it does only for a request of its own. Returns the token like `readToken`. */
+/** Lets `glab` refresh an expired login, which it does only for its own request. Returns the token like `readToken`. */
 export async function renewGlabToken(folder: Folder, location: string): Promise<string | null> {
   await askProgram('glab auth status --hostname "$1"', new URL(location).host);
   return readToken("glab", folder, location, location);

@@ -150,7 +150,7 @@ async function serveLargeFile(git: GitRequest, { remote, server }: ServerTarget)
   const signal = closeSignal(git);
   const scratch = await mkdtemp(join(tmpdir(), "diminuendo-lfs-"));
   try {
-    // Git LFS applies `lfs.storage` to a remote on this machine too, so only a repository of its own can keep the download apart.
+    // Git LFS applies `lfs.storage` to a remote on this machine too, so only a separate repository can keep the download apart.
     await Git.outside(scratch).text(["init", "--quiet", "--template="]);
     const settings = { "remote.origin.url": server.fetchUrl, "lfs.storage": "lfs", "lfs.fetchinclude": "", "lfs.fetchexclude": "" };
     const user = await mirrorGitWithLogins(remote, join(scratch, ".git"), Object.entries(settings));
@@ -163,7 +163,7 @@ async function serveLargeFile(git: GitRequest, { remote, server }: ServerTarget)
   }
 }
 
-/** Returns a signal that is aborted when git no longer waits for the answer. */
+/** Returns a signal that is aborted when git no longer waits for the response. */
 function closeSignal({ response }: GitRequest): AbortSignal {
   const closed = new AbortController();
   response.on("close", () => closed.abort());

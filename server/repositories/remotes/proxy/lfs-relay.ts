@@ -99,7 +99,7 @@ export class LfsRelay {
   }
 }
 
-/** Reads the body of a batch request or of its answer. @throws Rejection */
+/** Reads the body of a batch request or of its response. @throws Rejection */
 export async function readJson(body: AsyncIterable<Buffer>): Promise<Record<string, unknown>> {
   const chunks: Buffer[] = [];
   let bytes = 0;

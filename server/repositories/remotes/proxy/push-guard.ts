@@ -18,7 +18,7 @@ export interface PushGuardOptions {
   /** See `GitAccess.refsAt`. */
   readonly refsAt: (place: BranchPlace) => Promise<PlaceRefs>;
   readonly failures: Pick<FailedPushes, "begin" | "set">;
-  /** Called before a push of a session is passed on, because the server may report it before it answers. */
+  /** Called before a push of a session is passed on, because the server may report it before it responds. */
   readonly onPush: (tenantId: string, sessionId: string, updates: readonly RefUpdate[]) => Promise<unknown>;
   /** Called when the server has moved a branch, before git learns that. */
   readonly onMoved: (tenantId: string, sessionId: string, move: BranchMove) => Promise<void>;

@@ -1,6 +1,6 @@
 import { Rejection } from "./git-request.ts";
 
-/* The beginning of a push, and the report on it. See "Reference Update Request" and "Report Status" in gitprotocol-pack(5). */
+/* The start of a push, and the report on it. See "Reference Update Request" and "Report Status" in gitprotocol-pack(5). */
 
 export interface RefUpdate {
   readonly ref: string;
@@ -29,7 +29,7 @@ const COMMAND = /^([0-9a-f]{40}) ([0-9a-f]{40}) (refs\/[^\0\n ]+)(?:\0([^\0\n]*)
 const SHALLOW = /^shallow [0-9a-f]{40}\n?$/;
 
 /**
- * Reads the commands at the beginning of a push; null if they are not complete yet. Pure.
+ * Reads the commands at the start of a push; null if they are not complete yet. Pure.
  *
  * @throws Rejection for anything else, such as a signed push, because the server might find other commands in it
  */
@@ -70,7 +70,7 @@ export async function readPush(request: AsyncIterable<Buffer>): Promise<PushComm
   throw unreadable();
 }
 
-/** Returns the answer to a push. Git shows the reason beside each ref, unlike the body of an HTTP error. Pure. @param reason null to accept it */
+/** Returns the response to a push. Git shows the reason beside each ref, unlike an HTTP error. Pure. @param reason null to accept it */
 export function pushReport({ updates, capabilities }: PushCommands, reason: string | null): Buffer {
   const lines = ["unpack ok\n", ...updates.map(({ ref }) => (reason === null ? `ok ${ref}\n` : `ng ${ref} ${reason}\n`))];
   const report = Buffer.concat([...lines.map(packetLine), FLUSH]);
@@ -82,14 +82,14 @@ export function pushReport({ updates, capabilities }: PushCommands, reason: stri
   return Buffer.concat([...parts, FLUSH]);
 }
 
-/** Returns the answer that precedes a push. Pure. @param refs the objects of the server's refs, by ref */
+/** Returns the response that precedes a push. Pure. @param refs the objects of the server's refs, by ref */
 export function pushListing(refs: ReadonlyMap<string, string>): Buffer {
   const [first = `${NO_COMMIT} capabilities^{}`, ...others] = [...refs].map(([ref, id]) => `${id} ${ref}`);
   const lines = [`${first}\0report-status`, ...others].map((line) => packetLine(`${line}\n`));
   return Buffer.concat([packetLine("# service=git-receive-pack\n"), FLUSH, ...lines, FLUSH]);
 }
 
-/** Reads a server's answer to a push. Returns for each ref that it names the reason of the rejection, or null if it is accepted. Pure. */
+/** Reads a server's response to a push. Returns for each ref that it names the reason of the rejection, or null if it is accepted. Pure. */
 export function parsePushReport({ capabilities }: PushCommands, answer: Buffer): Map<string, string | null> {
   const hasBands = capabilities.some((name) => name.startsWith("side-band"));
   // The other bands have the output of hooks.

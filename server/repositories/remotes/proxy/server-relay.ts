@@ -13,9 +13,9 @@ const DENIALS = [401, 403, 404];
 export interface PushHooks {
   /** Returns the reason why a push is rejected, or null to pass it on. */
   check(commands: PushCommands): Promise<string | null>;
-  /** Called with the start of the server's answer, before git has all of it. @param commands null for the listing of refs before a push */
+  /** Called with the start of the server's response, before git has all of it. @param commands null for the list of refs before a push */
   onAnswer?(body: Buffer, commands: PushCommands | null): Promise<void>;
-  /** Called instead if the answer has another status than 200. */
+  /** Called instead if the response has another status than 200. */
   onError?(status: number): Promise<void>;
 }
 
@@ -67,13 +67,13 @@ export class ServerRelay {
     const push = action === "push" ? await readPush(request) : null;
     const reason = push && (await hooks.check(push));
     if (push !== null && reason !== null) {
-      // Git reads the answer only after it has sent everything.
+      // Git reads the response only after it has sent everything.
       for await (const _ of push.body);
       response.writeHead(200, { "content-type": "application/x-git-receive-pack-result" }).end(pushReport(push, reason));
       return;
     }
     const { method, headers, body } = passedOn(git);
-    // The hooks read the answer.
+    // The hooks read the response.
     const passed = { method, headers: { ...headers, "accept-encoding": "identity" }, body: push?.body ?? body };
     const answer = await this.#send(git, addressed(passed, `${target.location}/${git.suffix}`, target), target);
     if (answer.statusCode === 200) return relayObserved(answer, response, async (start) => hooks.onAnswer?.(start, push));

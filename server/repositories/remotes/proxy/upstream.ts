@@ -16,7 +16,7 @@ const REQUEST_HEADERS = ["accept", "accept-encoding", "content-type", "content-e
 const RESPONSE_HEADERS = ["cache-control", "content-type", "content-encoding", "content-length"];
 /** Time without data after which a request fails, in ms. */
 const SILENCE_MS = 120_000;
-/** Size from which the rest of an answer is only passed on. */
+/** Size from which the rest of a response is only passed on. */
 const MAX_OBSERVED_BYTES = 2 * 1024 * 1024;
 
 /** Returns the method, the body and the harmless headers of a request at the proxy. */
@@ -24,19 +24,19 @@ export function passedOn({ request }: GitRequest): Omit<UpstreamRequest, "url"> 
   return { method: request.method ?? "GET", headers: picked(request, REQUEST_HEADERS), body: request };
 }
 
-/** Sends a request, and resolves when its answer begins. It ends together with the proxy's response. */
+/** Sends a request, and resolves when its response begins. It ends together with the proxy's response. */
 export async function send(open: OpenRequest, { url, body, ...options }: UpstreamRequest, response: ServerResponse) {
   const outgoing = await open(url, { ...options, timeout: SILENCE_MS });
   outgoing.on("timeout", () => outgoing.destroy(new Error("It has not answered in time.")));
   response.on("close", () => outgoing.destroy());
   const answered = once(outgoing, "response") as Promise<[IncomingMessage]>;
-  // The server may answer before it has read the whole request, for example to reject it.
+  // The server may respond before it has read the whole request, for example to reject it.
   pipeline(body, outgoing).catch((error: Error) => outgoing.destroy(error));
   const [answer] = await answered;
   return answer;
 }
 
-/** Sends the answer of a server to git. */
+/** Sends the response of a server to git. */
 export async function relay(answer: IncomingMessage, response: ServerResponse): Promise<void> {
   response.writeHead(answer.statusCode ?? 502, picked(answer, RESPONSE_HEADERS));
   await pipeline(answer, response);

@@ -22,7 +22,7 @@ const GATHER_MS = 100;
 const RETRY_MS = 1000;
 const PAGE = { maxBytes: 256 * 1024, maxCount: 5000 };
 
-/** The log of a session that another gateway owns, for one subscriber. Asks the owner for news, whoever that is, and reads them from storage. */
+/** The log of a session that another gateway owns, for one subscriber. Asks the owner about new events, and reads them from storage. */
 export class RemoteLog {
   readonly id: string;
   /** Last event that the subscriber has got. */

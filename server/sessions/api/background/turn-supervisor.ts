@@ -165,7 +165,7 @@ export class TurnSupervisor implements Subscriber {
   }
 
   deliverMessage(): void {
-    // Only events of the log say how a turn ends.
+    // Only events of the log record how a turn ends.
   }
 
   flush(): void {

@@ -53,7 +53,7 @@ export class WorkspaceReducer {
     );
   }
 
-  /** Reduces the workspace of a session as soon as it rests. */
+  /** Reduces the workspace of a session as soon as it is idle. */
   soon(key: SessionKey, reason: "archived" | "ended", attempt = 0): void {
     if (attempt === DELAYS_MS.length || !this.#hasFiles(key.sessionId)) return;
     const run = async () => (await this.#attempt(key, reason)) || this.soon(key, reason, attempt + 1);
@@ -63,7 +63,7 @@ export class WorkspaceReducer {
   /**
    * Stops the idle agent of a session, and reduces its workspace. Returns what has prevented that; null if nothing has.
    *
-   * @param before runs between the two, and only if the session rests
+   * @param before runs between the two, and only if the session is idle
    * @throws GatewayError SESSION_NOT_FOUND
    */
   async now(key: SessionKey, reason: Reason, before: () => Promise<void>): Promise<"busy" | "failed" | null> {
@@ -167,7 +167,7 @@ export class WorkspaceReducer {
     return (await Promise.all([reducing, git.sandboxes.release(id)]))[0];
   }
 
-  /** Stops an idle agent. Returns whether the session rests then. */
+  /** Stops an idle agent. Returns whether the session is idle then. */
   async #settle(session: SessionRuntime, reason: Reason): Promise<boolean> {
     if (!this.#isWanted(session, reason) || session.isBusy || !(await session.slot.stopIfIdle())) return false;
     return retryBriefly(async () => this.#rests(session, reason));

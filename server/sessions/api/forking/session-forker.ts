@@ -86,7 +86,7 @@ export class SessionForker {
   }
 
   /**
-   * @param keep returns the statements that store the answer to the request. They are committed exactly if the fork is complete.
+   * @param keep returns the statements that store the response to the request. They are committed exactly if the fork is complete.
    * @throws GatewayError INVALID_MESSAGE if `seq` is past the end of the log, FORBIDDEN see `#admitMode`; as `check`
    */
   async fork(call: SessionCall, request: Fork, keep: (record: SessionRecord) => Statement[]): Promise<Session> {
@@ -238,7 +238,7 @@ export class SessionForker {
     return source;
   }
 
-  /** Returns the ID of a checkpoint of the present state; null if the workspace is no repository, or git fails. */
+  /** Returns the ID of a checkpoint of the present state; null if the workspace is not a repository, or git fails. */
   async #takeCheckpoint(tenantId: string, source: SessionRuntime): Promise<string | null> {
     if ((await statWorkspaceEntry(workspaceOf(this.#options.storage.layout, source.record), ".git")) === null) return null;
     const checkpoint = await this.#options.git.checkpoints.take(tenantId, source).catch(returnGitError);
@@ -272,7 +272,7 @@ export class SessionForker {
     const { status, inputTokens, outputTokens, cost } = copied.totals;
     Object.assign(record, { status, inputTokens, outputTokens, cost, lastSeq: log.lastSeq });
     if (present !== null && (copied.newest?.id ?? present) === present) copied.setNewest(present);
-    // Before the first turn, a workspace that is no clone has its files, but no checkpoint yet.
+    // Before the first turn, a workspace that is not a clone has its files, but no checkpoint yet.
     const isEarly = copied.newest === null && copied.turnIds.length <= 1 && copied.files.length === 0 && untilSeq < source.log.committedSeq;
     if (isEarly && source.record.source === null) {
       copied.setNewest(await firstCheckpoint(this.#options.storage, source.record.id));

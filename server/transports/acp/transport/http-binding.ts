@@ -33,7 +33,7 @@ export interface HttpBindingOptions {
   readonly gateway: () => Promise<AcpGateway>;
   readonly guard: UpgradeGuard;
   readonly access: OpenAccess;
-  /** Beginning of the IDs of connections, by which other gateways find this one. Empty by default. */
+  /** Prefix of the IDs of connections, by which other gateways find this one. Empty by default. */
   readonly idPrefix?: string;
 }
 

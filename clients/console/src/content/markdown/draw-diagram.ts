@@ -11,7 +11,7 @@ export interface DrawnDiagram {
 // The text of a diagram cannot choose a theme, which might be unreadable on the page's background.
 mermaid.initialize({ securityLevel: "strict", secure: ["securityLevel", "secure", "theme", "maxTextSize", "maxEdges"] });
 
-/** Draws a Mermaid diagram. @throws Error with one line that says why it cannot be drawn */
+/** Draws a Mermaid diagram. @throws Error with one line that explains why it cannot be drawn */
 export async function drawDiagram(source: string, isDark: boolean): Promise<DrawnDiagram> {
   try {
     const { svg, width, height } = await mermaid.render("diagram", source, { config: { theme: isDark ? "dark" : "default" } });

@@ -4,7 +4,7 @@ export interface FormulaMatch {
   readonly raw: string;
   /** Null if the closing delimiter is missing. */
   readonly tex: string | null;
-  /** Whether it is set on a line of its own. */
+  /** Whether it is set on a separate line. */
   readonly isDisplay: boolean;
 }
 

@@ -102,7 +102,7 @@ export async function returnFromSignIn(): Promise<Grant | null> {
   return grantFrom(answer, issuer, pending);
 }
 
-/** Exchanges the answer of an issuer for a token. @throws Error if the issuer rejects */
+/** Exchanges the response of an issuer for a token. @throws Error if the issuer rejects */
 function grantFrom(answer: URLSearchParams, issuer: Issuer, { verifier }: Pending): Promise<Grant> {
   const code = answer.get("code");
   if (code === null) throw new Error(answer.get("error_description") ?? answer.get("error") ?? "The issuer sent no code.");

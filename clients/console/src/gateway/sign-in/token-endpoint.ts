@@ -1,4 +1,4 @@
-/** The answer of a token endpoint (RFC 6749) that has issued a token. */
+/** The response of a token endpoint (RFC 6749) that has issued a token. */
 export interface IssuedToken {
   readonly token: string;
   readonly refreshToken?: string;

@@ -1,7 +1,7 @@
 import { signal } from "@preact/signals";
 import { type Grant, hasAccounts, leaveToAccount, refreshed, sessionGrant } from "./authorization.ts";
 
-/** Set while the page waits for a token. `reason` says why the last one is not accepted any more. */
+/** Set while the page waits for a token. `reason` explains why the last one is not accepted any more. */
 export const signInRequest = signal<{ readonly reason: string | null } | null>(null);
 
 /** Whether the page completes a sign-in from which the person has returned. */

@@ -8,7 +8,7 @@ import { editedComment, removeComment, shownComments, writeComment } from "./lin
 interface CommentCardProps {
   readonly sessionId: string;
   readonly comment: LineComment;
-  /** Whether it is shown away from its line, which it then quotes. */
+  /** Whether it is shown apart from its line, which it then quotes. */
   readonly isDetached?: boolean;
 }
 
@@ -90,7 +90,7 @@ export function CommentCard({ sessionId, comment, isDetached = false }: CommentC
   );
 }
 
-/** Comments away from their lines. */
+/** Comments that are shown apart from their lines. */
 export function DetachedComments({ sessionId, comments }: { sessionId: string; comments: readonly LineComment[] }): JSX.Element | null {
   if (comments.length === 0) return null;
   return (

@@ -164,7 +164,7 @@ function useWork(session: Session, view: SessionView, outcome: object | undefine
   const loading = useRef<object | null>(null);
   const isIdle = view.activeTurn === null;
   const isCloned = (originOf(session)?.state ?? "ready") === "ready";
-  // News of the pull request arrives at any time and changes no file, so the button stays usable while it is followed.
+  // Updates of the pull request arrive at any time and change no file, so the button stays usable while they load.
   const workspaceEvents = view.workspaceEvents.filter(({ type }) => type !== "pull_request.updated");
   const moment = `${view.turns.length} ${lastChangeOf({ ...view, workspaceEvents })}`;
   const events = [lastChangeOf(view), outcome, reloads, view.files, view.rewoundTo, recoveries.value, branchOf(session.id).moves.value];

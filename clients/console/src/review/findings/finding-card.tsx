@@ -22,7 +22,7 @@ interface FindingCardProps {
   readonly review: Review;
   readonly finding: Finding;
   readonly mayDismiss: boolean;
-  /** Whether it is shown away from its line, which it then names. */
+  /** Whether it is shown apart from its line, which it then names. */
   readonly isListed?: boolean;
 }
 

@@ -53,7 +53,7 @@ class RestClient(GatewayOperations):
           follows the redirects that keep the method, the endpoint and the query.
         - on_retry: Called before a request is repeated or a stream is opened again. Without it, a stream that stays lost logs a warning.
         - on_progress: Called about every two seconds while a slow request, such as a commit, has not ended.
-        - patience: Time for which `turns.run` waits for a gateway that has gone away. Four times `request_timeout` by default.
+        - patience: Time for which `turns.run` waits for a gateway that is unreachable. Four times `request_timeout` by default.
 
         Raises ValueError if `url` or `patience` is invalid.
         """

@@ -115,7 +115,7 @@ class RestRequester:
     async def _until_end(self, request: Request, call: WaitingCall) -> Answer:
         while True:
             next_at = time.monotonic() + MIN_WAIT
-            # The first response comes at once, so that the session is known if the gateway goes away.
+            # The first response comes at once, so that the session is known if the gateway becomes unreachable.
             prefer = wait_preference(self._timeout, False) if call.is_accepted else "wait=0"
             try:
                 answer = await self._retried(replace(request, headers={**request.headers, PREFER: prefer}), call.failed)

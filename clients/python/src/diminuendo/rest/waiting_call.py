@@ -13,7 +13,7 @@ MAX_UNSENT = 4
 
 
 class WaitingCall:
-    """Decides whether a call waits for a gateway that is away."""
+    """Decides whether a call waits for a gateway that is unreachable."""
 
     def __init__(self, session_id: str | None, patience: float, has_contact: bool) -> None:
         self.session_id = session_id

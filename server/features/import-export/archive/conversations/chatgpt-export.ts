@@ -73,7 +73,7 @@ function newestLeaf(nodes: ReadonlyMap<string, Json>): Json | undefined {
 /** A message, with the replies of the tool that it calls. */
 interface Step {
   readonly message: Json;
-  /** Name of the tool; empty if the message is no call. */
+  /** Name of the tool; empty if the message is not a call. */
   readonly tool: string;
   /** They include the message if the export lacks the call. */
   readonly replies: Json[];

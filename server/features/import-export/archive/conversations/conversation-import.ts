@@ -79,7 +79,7 @@ export class ConversationImport {
     return conversationSession(conversation, this.#context, conversation.product, this.#assets);
   }
 
-  /** Returns null if the value is no conversation. */
+  /** Returns null if the value is not a conversation. */
   #read(json: unknown): Conversation | null {
     const omit = (reason: string, count?: number) => this.#context.tally.omit(reason, count);
     if (!isRecord(json)) return null;

@@ -2,7 +2,7 @@ import { GatewayError } from "../../../../core/request/gateway-error.ts";
 import { type GithubRejection, permissionNames } from "../github-client.ts";
 import type { Repository } from "../github-login.ts";
 
-/** The App has no installation with a repository. GitHub does not say whether the repository exists. */
+/** The App has no installation with a repository. GitHub does not report whether the repository exists. */
 export class NotInstalledError extends GatewayError {
   constructor({ owner, name }: Repository) {
     super(

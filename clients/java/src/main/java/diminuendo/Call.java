@@ -36,7 +36,7 @@ final class Call {
   Consumer<RequestProgress> onProgress;
   /** True once an attempt may have taken effect. */
   boolean mayHaveArrived;
-  /** True for work that has begun, which waits for a gateway that has gone away. */
+  /** True for work that has begun, which waits for a gateway that is unreachable. */
   boolean isPatient;
 
   private final String method;

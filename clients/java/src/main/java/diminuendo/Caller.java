@@ -55,7 +55,7 @@ final class Caller {
   /** Waits for the result of a turn. A caller who sets {@code Prefer} receives the first response. */
   private <T> T completeJob(Class<T> type, Call call) {
     var sessionId = call.body instanceof TurnRequest request ? request.sessionId() : null;
-    // The first response comes at once, so that the session is known if the gateway goes away.
+    // The first response comes at once, so that the session is known if the gateway becomes unreachable.
     boolean waits = call.headers.putIfAbsent(PREFER, "wait=0") == null;
     try {
       var answer = read(call);

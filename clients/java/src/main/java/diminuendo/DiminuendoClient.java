@@ -53,7 +53,7 @@ public final class DiminuendoClient extends Services {
   }
 
   /**
-   * Allows a permission request once. Only the first answer to a request counts, and a later one is no error: {@code ApprovalResolved}
+   * Allows a permission request once. Only the first answer to a request counts, and a later one is not an error: {@code ApprovalResolved}
    * reports the outcome. {@link SessionsService#answer} chooses any other option.
    *
    * @throws IllegalArgumentException if the request can only be allowed permanently
@@ -127,7 +127,7 @@ public final class DiminuendoClient extends Services {
     }
 
     /**
-     * Sets how long work that has begun waits for a gateway that has gone away: {@link TurnsService#run}, a slow request, and the answers
+     * Sets how long work that has begun waits for a gateway that is unreachable: {@link TurnsService#run}, a slow request, and the answers
      * of {@link DiminuendoClient#allow} and its siblings. The default is 2 minutes.
      */
     public Builder patience(Duration value) {

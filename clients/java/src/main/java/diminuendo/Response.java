@@ -40,7 +40,7 @@ record Response(int status, HttpHeaders headers, TimedBody body) {
     return json;
   }
 
-  /** Reads the error from a response that is no success. */
+  /** Reads the error from a response that is not a success. */
   DiminuendoException error() {
     if (hasType("application/problem+json") && Json.parse(text()) instanceof ObjectNode problem && problem.path("code").isTextual()) {
       return new ApiException(problem.put("status", status));
