@@ -36,8 +36,8 @@ export function subjectOf(request: Request, workspace: Workspace): Subject {
   const [command, fields] = splitInput(withoutChanges(withoutServer(title, input), diffs, workspace));
   const note = command === null ? null : noteOf(title, command, fields);
   const isOwnFolder = ([name, value]: Field) => name === "cwd" && relativeTitle(written(value), workspace) === ".";
-  const isSaid = ([name, value]: Field) => INCIDENTAL.has(name) || (typeof value === "string" && (value === note || value === plan));
-  const rest = fields.filter((field) => !isOwnFolder(field) && !((command ?? plan) !== null && isSaid(field)));
+  const isRedundant = ([name, value]: Field) => INCIDENTAL.has(name) || (typeof value === "string" && (value === note || value === plan));
+  const rest = fields.filter((field) => !isOwnFolder(field) && !((command ?? plan) !== null && isRedundant(field)));
   // Some agents have the command only in the title.
   const text = command ?? (kind === "execute" ? title : readableTitle(title, diffs, workspace));
   const details = rest.map((field) => detailOf(field, workspace));

@@ -12,7 +12,7 @@ export interface FailoverOptions {
 
 /** Pause after a failed write, in ms. Short, to measure the gap precisely. */
 const RETRY_MS = 2;
-const ANSWER_MS = 5_000;
+const RESPONSE_MS = 5_000;
 /** Minimum and maximum time between two kills, in ms. */
 const [CALM_MIN, CALM_MAX] = [300, 600];
 
@@ -88,7 +88,7 @@ class Writer {
       this.#connections.set(node, opened);
     }
     this.#writes += 1;
-    return await connection.call("kv/set", { namespace: "chaos/failover", key: "k", value: this.#writes, forward: false }, ANSWER_MS);
+    return await connection.call("kv/set", { namespace: "chaos/failover", key: "k", value: this.#writes, forward: false }, RESPONSE_MS);
   }
 
   #success(began: number): void {

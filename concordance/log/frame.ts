@@ -29,7 +29,7 @@ export const RECORD = {
   /** Deletes all entries. The log continues after the index. */
   snapshot: 6,
   /** First record of a file. The index is that of the last entry before it, the text identifies the node. */
-  beginning: 7,
+  segmentStart: 7,
 } as const;
 
 /** Builds frames, one at a time. */

@@ -71,10 +71,10 @@ export class LogFile {
   }
 
   /** Creates the log of a new node. By default it begins at index 0, term 0. */
-  async create(beginning: InitialLog): Promise<void> {
+  async create(initial: InitialLog): Promise<void> {
     if (this.#open !== null) throw new Error("A log can only be created after `open`, in a folder without one.");
     try {
-      const { contents, position } = createLog(this.#folder, beginning, this.#segmentBytes);
+      const { contents, position } = createLog(this.#folder, initial, this.#segmentBytes);
       this.begin(contents, position);
     } catch (error) {
       throw describeWriteError(error);

@@ -21,7 +21,7 @@ export class LogRecords {
 
   /** Adds the records with which a file begins. They repeat everything but the entries, so that earlier files can be deleted. */
   begin(frame: FrameBuilder): void {
-    frame.add(RECORD.beginning, this.lastIndex, 0, this.#identity);
+    frame.add(RECORD.segmentStart, this.lastIndex, 0, this.#identity);
     frame.add(RECORD.compaction, this.base.index, this.base.term);
     this.#addHardState(frame);
   }

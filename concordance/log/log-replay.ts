@@ -53,7 +53,7 @@ export class LogReplay {
         this.#entries = [];
         this.#first = index + 1;
         break;
-      case RECORD.beginning:
+      case RECORD.segmentStart:
         this.#begin(file, index, text);
         break;
       default:

@@ -102,21 +102,21 @@ export class PeerLink {
     const { onMessage } = this.#options;
     this.#backoff.reset();
     this.#wire = wire;
-    let heardAt = performance.now();
-    let lookedAt = heardAt;
+    let lastContactAt = performance.now();
+    let lookedAt = lastContactAt;
     const watch = setInterval(() => {
       const now = performance.now();
       // If this process was suspended, responses of the peer may have arrived but are not read yet.
-      if (now - lookedAt > 2 * PING_MS) heardAt = now;
+      if (now - lookedAt > 2 * PING_MS) lastContactAt = now;
       lookedAt = now;
-      if (now - heardAt > SILENCE_MS) socket.terminate();
+      if (now - lastContactAt > SILENCE_MS) socket.terminate();
       else socket.ping();
     }, PING_MS);
     socket.on("pong", () => {
-      heardAt = performance.now();
+      lastContactAt = performance.now();
     });
     socket.on("message", (data) => {
-      heardAt = performance.now();
+      lastContactAt = performance.now();
       onMessage(data.toString());
     });
     socket.on("close", (code) => {

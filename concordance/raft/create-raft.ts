@@ -81,7 +81,7 @@ export function createRaft(identity: RaftIdentity, restored: Restored = NOTHING_
     random: () => 0,
     electionDeadline: null,
     heartbeatDue: 0,
-    leaderHeardAt: Number.NEGATIVE_INFINITY,
+    leaderContactAt: Number.NEGATIVE_INFINITY,
     electionBackoff: { factor: 1, since: 0 },
     suspected: null,
     armedTimer: null,

@@ -1,4 +1,4 @@
-import { hearsLeader } from "./election-timeouts.ts";
+import { hasLeaderContact } from "./election-timeouts.ts";
 import type { DataLoss, NodeId } from "./entry.ts";
 import { isVoter, memberOf } from "./membership.ts";
 import { type Message, NO_ROUND } from "./messages.ts";
@@ -40,7 +40,7 @@ function record(raft: RaftState, id: string, term: number, index: number): void 
 function isReliable(raft: RaftState, message: Message, id: NodeId): boolean {
   if (id !== raft.id) return isVoter(raft.memberships.current, id);
   // This node rejects a pre-vote while it is in contact with a leader, so that it can wait for the leader's report.
-  return message.kind !== "vote_request" || !message.pre || !hearsLeader(raft);
+  return message.kind !== "vote_request" || !message.pre || !hasLeaderContact(raft);
 }
 
 /** Forgets removed nodes once that is final, and at once those that were added again and have no vote yet. */

@@ -30,7 +30,7 @@ export function suspectLeader(raft: RaftState, leader: NodeId): void {
 }
 
 /** Called when a message shows that the leader of a term is alive, or was when another one took over. */
-export function heardFromLeader(raft: RaftState, leader: NodeId, term: number): void {
+export function recordLeaderContact(raft: RaftState, leader: NodeId, term: number): void {
   const { suspected } = raft;
   if (suspected === null || suspected.leader !== leader || suspected.term !== term) return;
   raft.suspected = null;
@@ -43,7 +43,7 @@ function timeoutFactor({ electionBackoff: { factor, since }, now }: RaftState): 
 }
 
 /** Whether this node is in contact with a leader, so that no election is needed (dissertation, section 4.2.3). */
-export function hearsLeader(raft: RaftState): boolean {
+export function hasLeaderContact(raft: RaftState): boolean {
   if (raft.role === "leader") return true;
-  return raft.leader !== null && raft.now - raft.leaderHeardAt < electionTimeouts(raft).min;
+  return raft.leader !== null && raft.now - raft.leaderContactAt < electionTimeouts(raft).min;
 }

@@ -1,4 +1,4 @@
-import { hearsLeader, lengthenTimeouts, suspectLeader } from "./election-timeouts.ts";
+import { hasLeaderContact, lengthenTimeouts, suspectLeader } from "./election-timeouts.ts";
 import type { NodeId } from "./entry.ts";
 import { startLeading } from "./leader.ts";
 import { isVoter, majority, voterIds } from "./membership.ts";
@@ -79,7 +79,7 @@ function campaign(raft: RaftState, pre: boolean): void {
 /** Answers a vote request. Its term is not below this node's. A higher term has been entered already, unless this is a pre-vote. */
 export function onVoteRequest(raft: RaftState, request: VoteRequest): void {
   if (request.pre) {
-    const granted = request.term > raft.term && !hearsLeader(raft) && mayVoteFor(raft, request);
+    const granted = request.term > raft.term && !hasLeaderContact(raft) && mayVoteFor(raft, request);
     send(raft, request.from, { kind: "vote_response", pre: true, granted }, granted ? request.term : raft.term);
     return;
   }

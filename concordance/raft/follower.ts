@@ -11,7 +11,7 @@ import type { RaftState } from "./state.ts";
 export function onLeaderMessage(raft: RaftState, { from, term }: Message): void {
   if (raft.role === "leader") throw new Error(`${from} and ${raft.id} are both leader of term ${term}.`);
   if (raft.role !== "follower" || raft.leader !== from) becomeFollower(raft, term, from);
-  raft.leaderHeardAt = raft.now;
+  raft.leaderContactAt = raft.now;
   resetElectionDeadline(raft);
 }
 

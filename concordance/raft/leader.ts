@@ -1,6 +1,6 @@
 import { appendNoop } from "./append.ts";
 import { recordProgress } from "./data-loss.ts";
-import { electionTimeouts, heardFromLeader, suspectLeader } from "./election-timeouts.ts";
+import { electionTimeouts, recordLeaderContact, suspectLeader } from "./election-timeouts.ts";
 import type { Member, NodeId } from "./entry.ts";
 import { reachedByMajority, voterIds } from "./membership.ts";
 import type { AppendResponse, HeartbeatResponse, Message } from "./messages.ts";
@@ -38,11 +38,11 @@ export function startLeading(raft: RaftState): void {
  */
 export function progressOfSender(raft: RaftState, { from, term }: Message): Progress | undefined {
   if (raft.role !== "leader") {
-    heardFromLeader(raft, raft.id, term);
+    recordLeaderContact(raft, raft.id, term);
     return undefined;
   }
   const progress = raft.progress.get(from);
-  if (progress !== undefined) progress.heardAt = raft.now;
+  if (progress !== undefined) progress.lastContactAt = raft.now;
   return progress;
 }
 
@@ -121,8 +121,8 @@ export function sendHeartbeat(raft: RaftState, to: NodeId, progress: Progress): 
  */
 export function checkQuorum(raft: RaftState): void {
   const voters = voterIds(raft.memberships.current);
-  const heardAt = reachedByMajority(voters.map((id) => (id === raft.id ? raft.now : (raft.progress.get(id)?.heardAt ?? 0))));
-  if (raft.now - heardAt <= electionTimeouts(raft).max) return;
+  const lastContactAt = reachedByMajority(voters.map((id) => (id === raft.id ? raft.now : (raft.progress.get(id)?.lastContactAt ?? 0))));
+  if (raft.now - lastContactAt <= electionTimeouts(raft).max) return;
   suspectLeader(raft, raft.id);
   becomeFollower(raft, raft.term, null);
 }

@@ -94,7 +94,7 @@ function promoteCaughtUp(raft: RaftState): void {
 /** Whether a node has caught up and is still alive. Promoting an unreachable node would make a majority harder to reach. */
 function isCaughtUp(raft: RaftState, id: NodeId): boolean {
   const progress = raft.progress.get(id);
-  return progress?.catchUp.done === true && raft.now - progress.heardAt <= raft.options.electionTimeoutMaxMs;
+  return progress?.catchUp.done === true && raft.now - progress.lastContactAt <= raft.options.electionTimeoutMaxMs;
 }
 
 /** Steps down after this node's own removal was committed, and asks another voter to take over at once. */

@@ -18,7 +18,7 @@ export function newProgress(raft: Pick<RaftState, "log" | "now">): Progress {
     nudge: false,
     matchAtHeartbeat: 0,
     sentCommit: 0,
-    heardAt: raft.now,
+    lastContactAt: raft.now,
     round: 0,
     transfer: null,
     recovery: null,

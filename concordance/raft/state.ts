@@ -62,7 +62,7 @@ export interface Progress {
   /** The last commit index sent to it. */
   sentCommit: number;
   /** Time of its last message in this term. */
-  heardAt: number;
+  lastContactAt: number;
   /** The last heartbeat round that it has answered. */
   round: number;
   /** The snapshot that is being sent. `isLost` if its file was replaced by that of a newer one, which is not reported yet. */
@@ -117,7 +117,7 @@ export interface RaftState {
   electionDeadline: number | null;
   heartbeatDue: number;
   /** Time of the leader's last message. */
-  leaderHeardAt: number;
+  leaderContactAt: number;
   electionBackoff: ElectionBackoff;
   /** The last leader that this node has given up, until a message from it arrives. */
   suspected: { readonly leader: NodeId; readonly term: number; readonly since: number } | null;

@@ -31,8 +31,8 @@ export function statusOf(raft: RaftState): RaftStatus {
 function contactOf(raft: RaftState, id: NodeId): Pick<MemberStatus, "matchIndex" | "lastContactMs"> {
   if (id === raft.id) return { matchIndex: raft.writes.durableIndex, lastContactMs: 0 };
   const progress = raft.progress.get(id);
-  if (progress !== undefined) return { matchIndex: progress.match, lastContactMs: raft.now - progress.heardAt };
-  return { matchIndex: null, lastContactMs: id === raft.leader ? raft.now - raft.leaderHeardAt : null };
+  if (progress !== undefined) return { matchIndex: progress.match, lastContactMs: raft.now - progress.lastContactAt };
+  return { matchIndex: null, lastContactMs: id === raft.leader ? raft.now - raft.leaderContactAt : null };
 }
 
 /** Indexes of the snapshots that are being sent. Keep their files, besides the newest one. */

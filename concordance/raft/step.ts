@@ -1,6 +1,6 @@
 import { admitProposals, onPropose } from "./admission.ts";
 import { learnAcknowledgements, onMemberElsewhere } from "./data-loss.ts";
-import { heardFromLeader, hearsLeader } from "./election-timeouts.ts";
+import { hasLeaderContact, recordLeaderContact } from "./election-timeouts.ts";
 import { onElectionTimeout, onNotMember, onTimeoutNow, onVoteRequest, onVoteResponse } from "./elections.ts";
 import { onAppendRequest, onHeartbeat } from "./follower.ts";
 import type { Context, Input } from "./input.ts";
@@ -132,10 +132,10 @@ function receive(raft: RaftState, message: Message): void {
   }
   learnAcknowledgements(raft, message);
   if (raft.dataLoss !== null) return;
-  if (comesFromLeader(message)) heardFromLeader(raft, message.from, message.term);
+  if (comesFromLeader(message)) recordLeaderContact(raft, message.from, message.term);
   // Ignore vote requests for a later term while a leader is active, except for leadership transfers (dissertation, section
   // 4.2.3).
-  if (message.kind === "vote_request" && !message.transfer && message.term > raft.term && hearsLeader(raft) && !message.pre) return;
+  if (message.kind === "vote_request" && !message.transfer && message.term > raft.term && hasLeaderContact(raft) && !message.pre) return;
   if (message.term < raft.term) answerOldTerm(raft, message);
   else if (message.term > raft.term && startsNewTerm(message)) becomeFollower(raft, message.term, null);
   if (message.term >= raft.term || isValidInAnyTerm(message)) dispatch(raft, message);

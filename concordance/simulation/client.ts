@@ -3,7 +3,7 @@ import type { Change } from "../store/change.ts";
 import type { Operation as Write } from "../store/command.ts";
 import type { KvMachine } from "../store/kv-machine.ts";
 import type { History } from "./history.ts";
-import type { Host, WriteAnswer } from "./host.ts";
+import type { Host, WriteResponse } from "./host.ts";
 import type { Json, Operation, Write as RecordedWrite } from "./linearizability/history.ts";
 import type { Random } from "./random.ts";
 import type { Scenario } from "./scenario.ts";
@@ -190,7 +190,7 @@ function recordedOf(write: Write): RecordedWrite {
 function operationOf(
   process: number,
   writes: readonly Write[],
-  answer: Exclude<WriteAnswer, { kind: "refused" }>,
+  answer: Exclude<WriteResponse, { kind: "refused" }>,
   start: number,
   end: number | null,
 ): Operation {

@@ -45,12 +45,12 @@ export interface Environment {
   readonly hostAt: (address: string) => Host | undefined;
 }
 
-export type WriteAnswer =
+export type WriteResponse =
   | { readonly kind: "done"; readonly applied: Applied }
   | { readonly kind: "refused"; readonly leader: NodeId | null }
   | { readonly kind: "unknown" };
 
-export type ReadAnswer = { readonly kind: "ready"; readonly store: Store } | { readonly kind: "failed"; readonly leader: NodeId | null };
+export type ReadResponse = { readonly kind: "ready"; readonly store: Store } | { readonly kind: "failed"; readonly leader: NodeId | null };
 
 /** Unix time at the start of a run, by a clock that is right. */
 const START = 1_000_000_000;
@@ -97,10 +97,10 @@ export class Host {
   #nextId = 0;
   /** State in a database file, which may be ahead of the snapshot. */
   #saved: { readonly index: number; readonly data: string } | null = null;
-  readonly #writes = new Map<RequestId, (answer: WriteAnswer) => void>();
+  readonly #writes = new Map<RequestId, (answer: WriteResponse) => void>();
   readonly #reads = new Map<
     RequestId,
-    { readonly committed: number; readonly began: number; readonly answer: (answer: ReadAnswer) => void }
+    { readonly committed: number; readonly began: number; readonly answer: (answer: ReadResponse) => void }
   >();
   /** Results of the entries applied in the current step. */
   #results = new Map<number, Applied>();
@@ -219,7 +219,7 @@ export class Host {
     };
   }
 
-  propose(operations: readonly Operation[], answer: (answer: WriteAnswer) => void): void {
+  propose(operations: readonly Operation[], answer: (answer: WriteResponse) => void): void {
     const { timeline, history } = this.#around;
     // Only a leader gives a command its time. A suspended node may become one before it handles the write.
     if (this.raft?.role !== "leader" && timeline.now < this.pausedUntil) {
@@ -244,7 +244,7 @@ export class Host {
     this.propose([{ op: "set", namespace: "flood", key: `${length}`, value }], () => {});
   }
 
-  read(answer: (answer: ReadAnswer) => void): void {
+  read(answer: (answer: ReadResponse) => void): void {
     const id = this.#newId();
     this.#reads.set(id, { committed: this.#around.invariants.committedIndex, began: START + this.#around.timeline.now, answer });
     this.input({ kind: "read", ids: [id] });

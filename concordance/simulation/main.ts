@@ -28,7 +28,7 @@ const USAGE = `Runs the Raft core of Concordance under simulated faults and chec
 
 function main(): number {
   if (values.help) {
-    say(USAGE);
+    print(USAGE);
     return 0;
   }
   const flaw = flawNamed(values.flaw);
@@ -56,7 +56,7 @@ function run(seed: number, flaw: SimulatedFlaw | undefined): Outcome {
   return simulate(seed, {
     ...(flaw === undefined ? {} : { flaw }),
     ...(faults === undefined ? {} : { faults }),
-    ...(values.verbose ? { log: say } : {}),
+    ...(values.verbose ? { log: print } : {}),
   });
 }
 
@@ -80,30 +80,30 @@ function runMany(from: number, count: number, flaw: SimulatedFlaw | undefined): 
     }
     if (performance.now() - reportedAt > 5000) {
       reportedAt = performance.now();
-      say(`${seeds} seeds, ${failures} failed, ${((reportedAt - began) / seeds).toFixed(0)} ms each`);
+      print(`${seeds} seeds, ${failures} failed, ${((reportedAt - began) / seeds).toFixed(0)} ms each`);
     }
   }
   const seconds = ((performance.now() - began) / 1000).toFixed(1);
-  say(
+  print(
     `${seeds} seeds in ${seconds} s: ${failures} failed; ${steps} steps, ${operations} operations checked, ${undecided} histories undecided`,
   );
-  say(`faults: ${[...faults].map(([kind, times]) => `${kind} ${times}`).join(", ")}`);
+  print(`faults: ${[...faults].map(([kind, times]) => `${kind} ${times}`).join(", ")}`);
   return failures === 0 ? 0 : 1;
 }
 
 function report({ seed, broken, steps, digest }: Outcome, flaw: SimulatedFlaw | undefined): boolean {
   if (broken === null) {
-    say(`seed ${seed} passed: ${steps} steps, digest ${digest.toString(16)}`);
+    print(`seed ${seed} passed: ${steps} steps, digest ${digest.toString(16)}`);
     return true;
   }
-  say(`seed ${seed} failed after ${steps} steps (digest ${digest.toString(16)}): ${broken}`);
-  say(
+  print(`seed ${seed} failed after ${steps} steps (digest ${digest.toString(16)}): ${broken}`);
+  print(
     `  again: node concordance/simulation/main.ts --seed ${seed}${flaw === undefined ? "" : ` --flaw ${flaw}`}${values.faults === undefined ? "" : ` --faults ${values.faults}`} --verbose`,
   );
   return false;
 }
 
-function say(line: string): void {
+function print(line: string): void {
   process.stdout.write(`${line}\n`);
 }
 

@@ -77,16 +77,16 @@ async function untilRegistered(options: AnnounceOptions, wasMember: boolean): Pr
  * @returns false if no leader has contacted it at all
  */
 async function untilSilence({ node, address, stopped }: AnnounceOptions): Promise<boolean> {
-  let hasHeard = false;
+  let hasContact = false;
   for (let silent = 0; silent < SILENT_CHECKS; silent += 1) {
     await delay(CHECK_MS, undefined, { signal: stopped }).catch(() => undefined);
     if (stopped.aborted || node.problem !== null) return true;
     if (ownMembers(node).some((member) => member.nodeId === node.id && member.address !== address)) return true;
     if (node.status.leader === null) continue;
-    hasHeard = true;
+    hasContact = true;
     silent = -1;
   }
-  return hasHeard;
+  return hasContact;
 }
 
 /** Returns true if there is nothing left to do. */

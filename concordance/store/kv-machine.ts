@@ -38,7 +38,7 @@ export interface MachineOptions {
 /** Identifies a change. */
 export type ChangePosition = Pick<Change, "revision" | "position">;
 
-export type ChangesAnswer = ({ readonly kind: "changes" } & ChangesPage) | { readonly kind: "compacted"; readonly compactedTo: number };
+export type ChangesResponse = ({ readonly kind: "changes" } & ChangesPage) | { readonly kind: "compacted"; readonly compactedTo: number };
 
 export interface ListQuery extends KeyRange {
   /** At least 1. */
@@ -192,7 +192,7 @@ export class KvMachine {
    * Returns the changes after a revision, in order, or "compacted" if some of them are no longer kept. Revisions are not split,
    * so a page may exceed its limit.
    */
-  changesSince(revision: number, query: ChangesQuery): ChangesAnswer {
+  changesSince(revision: number, query: ChangesQuery): ChangesResponse {
     if (revision < this.#compactedTo || revision > this.#revision) return { kind: "compacted", compactedTo: this.#compactedTo };
     const { changes, stoppedAt } = this.#log.since(revision, query);
     return { kind: "changes", changes, revision: stoppedAt ?? this.#revision, more: stoppedAt !== null };

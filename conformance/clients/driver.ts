@@ -6,7 +6,7 @@ import type { DeliveredItem, Json, Outcome, Ready, Report, StateReport } from ".
 /** The program that drives an SDK. */
 export class Driver {
   /** Received items that have not been read, by `via name`. */
-  readonly #heard = new Map<string, Json[]>();
+  readonly #received = new Map<string, Json[]>();
   readonly #states: StateReport[] = [];
   readonly #outcomes = new Map<number, Outcome>();
   readonly #child: ChildProcess;
@@ -47,7 +47,7 @@ export class Driver {
 
   /** Received items that no step has read. */
   get unread(): [stream: string, items: Json[]][] {
-    return [...this.#heard].filter(([, items]) => items.length > 0);
+    return [...this.#received].filter(([, items]) => items.length > 0);
   }
 
   async ready(): Promise<void> {
@@ -93,7 +93,7 @@ export class Driver {
   async finish(): Promise<string | null> {
     if (!this.isReusable) return this.end();
     await this.outcomeOf(this.send("close", {}), "close");
-    this.#heard.clear();
+    this.#received.clear();
     this.#states.length = 0;
     return null;
   }
@@ -123,8 +123,8 @@ export class Driver {
 
   #stream(name: string, via: string): Json[] {
     const key = `${name} via ${via}`;
-    const items = this.#heard.get(key) ?? [];
-    this.#heard.set(key, items);
+    const items = this.#received.get(key) ?? [];
+    this.#received.set(key, items);
     return items;
   }
 

@@ -159,11 +159,11 @@ class Normaliser {
     const line = this.#lines.get(one.on);
     if (line === undefined || line.isClosed) return;
     if (one.kind === "sentBinary") this.#add({ on: one.on, sendBinary: one.base64 });
-    else if (one.kind === "sent") this.#say(one.on, line, one.text);
+    else if (one.kind === "sent") this.#addSent(one.on, line, one.text);
     else this.#receive(one.on, line, one.frame);
   }
 
-  #say(on: string, line: Connection, text: string): void {
+  #addSent(on: string, line: Connection, text: string): void {
     line.hasSent = true;
     const frame = jsonOrText(Buffer.from(text));
     if (!isObject(frame) || TO_FILL_IN.test(text)) {

@@ -13,7 +13,7 @@ const CHINESE = "数据 搜索 文件 服务器 错误 测试 请求 用户 配�
 const USAGE = { inputTokens: 0, outputTokens: 0 };
 const WORDS = 100_000;
 const YEAR_MS = 365 * 24 * 60 * 60 * 1000;
-const BEGINNING = Date.UTC(2025, 0);
+const START_TIME = Date.UTC(2025, 0);
 
 /** Queries for the texts: common and rare words, prefixes, inner parts, code, Chinese, a phrase, and filters. */
 export const QUERIES: readonly string[] = [
@@ -52,7 +52,7 @@ export function writeConversations(layout: Layout, tenantId: string, sessions: n
   const pool = new DatabasePool({ layout, migrations: MIGRATIONS, capacity: 4, readonly: false });
   for (let session = 0; session < sessions; session++) {
     const [sessionId, epoch, userId] = [randomUUID(), randomUUID(), `user${random(50)}`];
-    const time = BEGINNING + Math.floor((YEAR_MS * session) / sessions);
+    const time = START_TIME + Math.floor((YEAR_MS * session) / sessions);
     const events = Array.from({ length: messages / 2 }, () => turnOf(userId, randomUUID())).flat();
     const sql = `INSERT INTO sessions (id, name, agent_type, metadata, created_by, created_at, updated_at, epoch, last_seq)
       VALUES (?, ?, 'echo', '{}', ?, ?, ?, ?, ?)`;

@@ -25,7 +25,7 @@ export interface Balancer {
 
 const PROBE_MS = 500;
 /** Time limit of a probe, in ms. Longer than the checks of `/ready` take. */
-const ANSWER_MS = 3000;
+const RESPONSE_MS = 3000;
 
 /**
  * Passes each TCP connection to the next gateway that is ready, and to another one if that rejects it. If none is ready, it tries the
@@ -108,7 +108,7 @@ function join(client: Socket, gateway: Socket): void {
 
 async function answersReady(target: string): Promise<boolean> {
   try {
-    const response = await fetch(`${target}/ready`, { signal: AbortSignal.timeout(ANSWER_MS) });
+    const response = await fetch(`${target}/ready`, { signal: AbortSignal.timeout(RESPONSE_MS) });
     await response.arrayBuffer();
     return response.ok;
   } catch {

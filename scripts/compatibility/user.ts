@@ -17,13 +17,13 @@ function encoded(body: unknown): RequestInit {
 /** A client of `/ws` that runs turns, and answers the requests of agents with the first option. It uses only features of release 0.1.0. */
 export class User {
   readonly #socket: WebSocket;
-  readonly #heard: Event[] = [];
+  readonly #received: Event[] = [];
   #wake: () => void = () => undefined;
 
   constructor(url: string) {
     this.#socket = new WebSocket(`${url.replace("http", "ws")}/ws`);
     this.#socket.addEventListener("message", ({ data }) => {
-      this.#heard.push(JSON.parse(String(data)) as Event);
+      this.#received.push(JSON.parse(String(data)) as Event);
       this.#wake();
     });
   }
@@ -31,7 +31,7 @@ export class User {
   /** Returns the first matching event, received or future. */
   async next(matches: (event: Event) => boolean): Promise<Event> {
     for (;;) {
-      const found = this.#heard.find(matches);
+      const found = this.#received.find(matches);
       if (found !== undefined) return found;
       await new Promise<void>((resolve) => (this.#wake = resolve));
     }
@@ -63,7 +63,7 @@ export class User {
   }
 
   async #call(message: Event): Promise<Event> {
-    const ref = `r${this.#heard.length}-${Math.random()}`;
+    const ref = `r${this.#received.length}-${Math.random()}`;
     this.#socket.send(JSON.stringify({ ...message, ref }));
     const answer = await this.next((event) => event["ref"] === ref);
     if (answer.type === "error") throw new Error(JSON.stringify(answer));

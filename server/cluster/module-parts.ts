@@ -1,7 +1,7 @@
 import type { Module, ModuleContext, PurgeStep } from "../core/modules/module.ts";
 import type { Logger } from "../core/observability/logger.ts";
 import { Drain } from "../features/gateways/drain.ts";
-import { ANSWER_MS, type GatewaySetup } from "../features/gateways/gateways-module.ts";
+import { type GatewaySetup, RESPONSE_MS } from "../features/gateways/gateways-module.ts";
 import { countRunningTurns } from "../features/gateways/lone-gateway.ts";
 import type { SessionStore } from "../features/import-export/session-store.ts";
 import type { SharedRooms } from "../features/rooms/room-directory.ts";
@@ -65,7 +65,7 @@ export function moduleParts(cluster: Cluster, logger: Logger, connections: () =>
     gateway({ config, metrics, logger }, { directory, demandOf, agentLimit }, name) {
       const mover = new SessionMover({ cluster, directory, evict: (sessionId) => connections().evict(sessionId), logger });
       // No load balancer has to notice the drain of a worker.
-      const delayMs = Math.max(config.role === "worker" ? 0 : config.drainDelay, ANSWER_MS);
+      const delayMs = Math.max(config.role === "worker" ? 0 : config.drainDelay, RESPONSE_MS);
       const moves = new ClusterDrain({ cluster, directory, mover, delayMs, logger });
       const drain = new Drain(() => moves.finish(connections()), config.drainTime, logger, moves);
       cluster.placement.attach({ demandOf, agentLimit, mover, isDrainLate: () => drain.isLate });

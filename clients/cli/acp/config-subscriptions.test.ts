@@ -60,11 +60,11 @@ test("what is rejected, ended, or not answered yet is not taken up again", () =>
   const subscriptions = new ConfigSubscriptions();
   subscriptions.began(USER);
   expect(subscriptions.toResume).toEqual([]);
-  subscriptions.refused(USER);
+  subscriptions.rejected(USER);
   subscriptions.taken(USER, { revision: 1 });
   expect(subscriptions.toResume).toEqual([]);
   const taken = subscribed();
-  taken.refused({ ...USER, since: 1 });
+  taken.rejected({ ...USER, since: 1 });
   expect(taken.toResume).toHaveLength(1);
   taken.ended(USER);
   expect(taken.toResume).toEqual([]);

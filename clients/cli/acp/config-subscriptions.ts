@@ -36,7 +36,7 @@ export class ConfigSubscriptions {
   }
 
   /** A `config/subscribe` was rejected. An earlier subscription to the same scope continues. */
-  refused(params: unknown): void {
+  rejected(params: unknown): void {
     const key = scopeKey(params);
     if (this.#subscriptions.get(key)?.isTaken === false) this.#subscriptions.delete(key);
   }

@@ -1,7 +1,7 @@
 import type { ClientRequest, IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
 import { WebSocket } from "ws";
-import { AnswerWatch, SilenceLimits } from "#sdk/shared/answer-watch";
+import { ResponseWatch, SilenceLimits } from "#sdk/shared/answer-watch";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { outgoingSocketOptions } from "../../../packages/network/agents.ts";
 import { afterClose, afterError, afterFailure, afterStatus, type LinkLoss } from "./link-loss.ts";
@@ -35,7 +35,7 @@ export class GatewayLink {
   #socket: WebSocket | null = null;
   #heartbeat: NodeJS.Timeout | undefined;
   readonly #silenceLimits: SilenceLimits;
-  #watch: AnswerWatch | null = null;
+  #watch: ResponseWatch | null = null;
   #lastReceivedAt = 0;
   #isPaused = false;
   #isFull = false;
@@ -134,7 +134,7 @@ export class GatewayLink {
 
   #opened(socket: WebSocket, received: () => number): void {
     this.#lastReceivedAt = performance.now();
-    this.#watch = new AnswerWatch(this.#silenceLimits, {
+    this.#watch = new ResponseWatch(this.#silenceLimits, {
       // Nothing is received while reading is paused.
       isAwaited: () => this.#owner.isBusy() && !this.#isPaused,
       received,

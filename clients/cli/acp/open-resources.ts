@@ -112,7 +112,7 @@ export class OpenResources {
   }
 
   #rejected(call: OpenCall): void {
-    if (call.method === "config/subscribe") this.#subscriptions.refused(call.params);
+    if (call.method === "config/subscribe") this.#subscriptions.rejected(call.params);
     else this.#sessions.failed(call);
   }
 

@@ -64,7 +64,7 @@ export class StdioBridge {
       },
       now: () => performance.now(),
       random: () => Math.random(),
-      note: (message, isNews = true) => this.#note(message, isNews),
+      note: (message, isNew = true) => this.#note(message, isNew),
       idle: () => {
         if (this.#isEnding) void this.#exit();
       },
@@ -80,8 +80,8 @@ export class StdioBridge {
     }
   }
 
-  #note(message: string, isNews: boolean): void {
-    if (isNews || this.#settings.isVerbose) console.error(`diminuendo acp: ${message}.`);
+  #note(message: string, isNew: boolean): void {
+    if (isNew || this.#settings.isVerbose) console.error(`diminuendo acp: ${message}.`);
   }
 
   /** The editor has exited: allows some time for pending messages. */

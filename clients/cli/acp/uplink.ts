@@ -15,8 +15,8 @@ export interface UplinkPorts {
   now(): number;
   /** Returns a random number from 0 to 1. */
   random(): number;
-  /** Logs a problem. @param isNews false if it only repeats an earlier message */
-  note(message: string, isNews?: boolean): void;
+  /** Logs a problem. @param isNew false if it only repeats an earlier message */
+  note(message: string, isNew?: boolean): void;
 }
 
 /** Receives the events of an uplink. */

@@ -68,8 +68,8 @@ export function render(before: RenderState, event: SessionItem, { style, isTyped
       if (isTyped(event.clientTurnId)) return { text: "", state };
       return line(state, `${style("bold", `> ${harmless(event.text)}`)}${style("dim", `  ${harmless(event.userId)}`)}`);
     default: {
-      const said = formatEvent(event, before.view, style, cwd);
-      return said === "" ? { text: "", state } : line(state, said);
+      const formatted = formatEvent(event, before.view, style, cwd);
+      return formatted === "" ? { text: "", state } : line(state, formatted);
     }
   }
 }

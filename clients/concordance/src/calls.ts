@@ -141,7 +141,7 @@ class Call implements Routed, Waiter {
     this.#resolve(result);
   }
 
-  refused(error: ConcordanceError): void {
+  rejected(error: ConcordanceError): void {
     const connection = this.#connection;
     this.#connection = null;
     this.#problem = error;

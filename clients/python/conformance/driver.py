@@ -43,7 +43,7 @@ class User:
                 return await self._connected.request(command["type"], command["fields"])
             case "on":
                 name = command["as"]
-                self._connected.on(command["type"], lambda item: self._hear(name, "listener", item))
+                self._connected.on(command["type"], lambda item: self._receive(name, "listener", item))
                 return None
             case "join":
                 return await self._join(command)
@@ -125,7 +125,7 @@ class User:
     def _add_application(self, command: Mapping[str, Any]) -> None:
         name = command["as"]
         create = SyncApplication if "--sync" in sys.argv else Application
-        self._applications[name] = create(command, lambda type: self._hear(name, "listener", {"type": type}))
+        self._applications[name] = create(command, lambda type: self._receive(name, "listener", {"type": type}))
 
     def _follow_journal(self, command: Mapping[str, Any]) -> None:
         if self._rest is None:
@@ -151,9 +151,9 @@ class User:
         if not command.get("reads", True):
             return session.snapshot
         for type in [*get_args(DurableEventType), *command.get("also", ()), "reset", "ended"]:
-            session.on(type, lambda item: self._hear(name, "listener", item_of(item)))
+            session.on(type, lambda item: self._receive(name, "listener", item_of(item)))
         for type in ("session_synced", "session_deleted"):
-            session.on(type, lambda item: self._hear(f"{name}.notices", "listener", item))
+            session.on(type, lambda item: self._receive(f"{name}.notices", "listener", item))
         self._follow(name, session.events())
         return session.snapshot
 
@@ -181,15 +181,15 @@ class User:
         taken = 0
         try:
             async for item in items:
-                self._hear(name, "loop", item_of(item))
+                self._receive(name, "loop", item_of(item))
                 taken += 1
                 if taken == count:
                     return
         except Exception as error:
             failure = error
-        self._hear(name, "loop", item_of(Ended(failure)))
+        self._receive(name, "loop", item_of(Ended(failure)))
 
-    def _hear(self, heard: str, via: str, item: Any) -> None:
+    def _receive(self, heard: str, via: str, item: Any) -> None:
         self._write({"heard": heard, "via": via, "item": item})
 
 

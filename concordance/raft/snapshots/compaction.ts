@@ -97,5 +97,5 @@ function isKeptFor(raft: RaftState, id: NodeId, progress: Progress, has: number)
   const { log, now, options } = raft;
   if (!keepsLogForRecovery(raft)) return false;
   if (isRecovering(progress, now, options.recoveryTimeoutMs) && maySlowDown(raft, id, progress)) return true;
-  return now - progress.heardAt <= options.electionTimeoutMaxMs && log.bytesBetween(has, log.lastIndex) <= options.maxLogBytes / 2;
+  return now - progress.lastContactAt <= options.electionTimeoutMaxMs && log.bytesBetween(has, log.lastIndex) <= options.maxLogBytes / 2;
 }

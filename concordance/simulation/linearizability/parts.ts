@@ -7,15 +7,15 @@ import { isUnknown } from "./model.ts";
  * operations without information: rejected ones, reads without a response, and local reads.
  */
 export function partsOf(operations: readonly Operation[]): Operation[][] {
-  const saying = operations.filter(saysSomething);
-  const listed = new Set(saying.filter(({ op }) => op === "list").map(({ namespace }) => namespace));
+  const informative = operations.filter(isInformative);
+  const listed = new Set(informative.filter(({ op }) => op === "list").map(({ namespace }) => namespace));
   const groups = new Groups();
-  for (const operation of saying) {
+  for (const operation of informative) {
     for (const write of touched(operation)) groups.join(cellOf(write), listed.has(write.namespace) ? write.namespace : cellOf(write));
     const [first, ...others] = touched(operation);
     for (const other of others) if (first) groups.join(cellOf(first), cellOf(other));
   }
-  const parts = Map.groupBy(saying, (operation) => {
+  const parts = Map.groupBy(informative, (operation) => {
     const [first] = touched(operation);
     return groups.of(first ? cellOf(first) : operation.namespace);
   });
@@ -33,7 +33,7 @@ function touched(operation: Operation): readonly { readonly namespace: string; r
   return operation.op === "batch" ? operation.args.operations : [operation];
 }
 
-function saysSomething(operation: Operation): boolean {
+function isInformative(operation: Operation): boolean {
   const { op, result } = operation;
   if (op === "get" || op === "list") {
     if (isUnknown(operation) || operation.args.consistency === "local") return false;

@@ -47,21 +47,21 @@ function isAsReported(applied: Applied, reported: ReportedResult, writes: readon
   if ("conflict" in reported) return "conflict" in applied && applied.conflict === reported.conflict;
   if ("conflict" in applied || reported.results.length !== writes.length) return false;
   return writes.every(({ op }, index) => {
-    const [did, said] = [applied.results[index], reported.results[index]];
-    return did !== undefined && said !== undefined && isResultAsReported(op, did, said);
+    const [actual, claimed] = [applied.results[index], reported.results[index]];
+    return actual !== undefined && claimed !== undefined && isResultAsReported(op, actual, claimed);
   });
 }
 
-function isResultAsReported(op: Write["op"], did: Required<Deleted>, said: Partial<Deleted>): boolean {
-  const isSameVersion = said.version === undefined || said.version === did.version;
-  const isSameDeletion = said.deleted === undefined || said.deleted === did.deleted;
+function isResultAsReported(op: Write["op"], actual: Required<Deleted>, claimed: Partial<Deleted>): boolean {
+  const isSameVersion = claimed.version === undefined || claimed.version === actual.version;
+  const isSameDeletion = claimed.deleted === undefined || claimed.deleted === actual.deleted;
   switch (op) {
     case "check":
       return true;
     case "set":
       return isSameVersion;
     case "delete":
-      return isSameDeletion && (isSameVersion || !did.deleted);
+      return isSameDeletion && (isSameVersion || !actual.deleted);
   }
 }
 
@@ -108,10 +108,10 @@ function isWriteTooLate(cells: Cells, operation: WriteOperation): boolean {
   const versions = new Map(writes.map((write) => [cellOf(write), cells.get(cellOf(write)) ?? UNTOUCHED]));
   if ("conflict" in reported) return reported.conflict > 0 && versions.values().every((cell) => cell.version > reported.conflict);
   return writes.some((write, index) => {
-    const said = reported.results[index];
-    if (write.op === "check" || said?.version === undefined || said.deleted === false) return false;
-    if (write.op === "delete" && said.deleted === undefined) return false;
-    return (versions.get(cellOf(write)) ?? UNTOUCHED).version >= said.version;
+    const claimed = reported.results[index];
+    if (write.op === "check" || claimed?.version === undefined || claimed.deleted === false) return false;
+    if (write.op === "delete" && claimed.deleted === undefined) return false;
+    return (versions.get(cellOf(write)) ?? UNTOUCHED).version >= claimed.version;
   });
 }
 

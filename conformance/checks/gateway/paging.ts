@@ -76,7 +76,7 @@ export const PAGING_CHECKS: readonly Check[] = [
       const events = page["events"] as JsonObject[];
       verify(bytesOf(events) <= max + events.length, "WS-EVENTS-1", "A page of the log exceeds the size limit.", bytesOf(events));
       verifyEqual(await readLog(reader, sessionId), live, "WS-EVENTS-1", "The pages of the log have a gap or overlap.");
-      const said: JsonObject[] = [];
+      const conversation: JsonObject[] = [];
       let beforeSeq: number | null = null;
       do {
         const asked: JsonObject = { type: "get_history", sessionId, ...(beforeSeq === null ? {} : { beforeSeq }) };
@@ -91,13 +91,13 @@ export const PAGING_CHECKS: readonly Check[] = [
           "A page of the history exceeds the size limit.",
           bytes,
         );
-        said.unshift(...messages);
+        conversation.unshift(...messages);
         beforeSeq = history["nextBeforeSeq"] as number | null;
       } while (beforeSeq !== null);
-      const shape = said.map(({ role, turnId }) => `${String(role)} ${String(turnId)}`);
+      const shape = conversation.map(({ role, turnId }) => `${String(role)} ${String(turnId)}`);
       const expected = turns.flatMap((turn) => [`user ${turn}`, `agent ${turn}`]);
       verifyEqual(shape, expected, "WS-HISTORY-1", "The pages of the history have a gap or overlap.");
-      const texts = said.filter(({ role }) => role === "agent").map(({ text }) => String(text).length);
+      const texts = conversation.filter(({ role }) => role === "agent").map(({ text }) => String(text).length);
       verifyEqual(
         texts,
         turns.map(() => TURN_KIB * 1024),

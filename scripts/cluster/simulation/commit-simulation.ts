@@ -55,7 +55,7 @@ class CommitSimulation {
     const applied: number[] = [];
     for (let serial = 1; serial <= REQUESTS; serial++) {
       const due = new Set(this.#acknowledged);
-      applied.push(...(yield* this.#database.news(applied.at(-1) ?? 0)));
+      applied.push(...(yield* this.#database.notifications(applied.at(-1) ?? 0)));
       this.#check(due.isSubsetOf(new Set(applied)), `${gateway} serves a request without the news of an earlier one.`);
       const commit = { gateway, serial, parts: randomParts(this.#random) };
       const result = yield* this.#persist(commit);

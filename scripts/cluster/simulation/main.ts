@@ -50,7 +50,7 @@ function printScale(): void {
   console.log(`|${" ---: |".repeat(7)}`);
   for (const size of SIZES) {
     const { database, applying, commitMs, disturbed } = simulateScale(size);
-    const shares = [database.events, database.changes, database.beats, applying].map(percent);
+    const shares = [database.events, database.changes, database.heartbeats, applying].map(percent);
     console.log(`| ${[size.toLocaleString("en"), ...shares, `${commitMs.toFixed(1)} ms`, disturbed].join(" | ")} |`);
   }
 }

@@ -57,7 +57,7 @@ export class ModelCommits {
   }
 
   /** Returns the numbers of the rows of `changes` after a position. Waits at a gap until its transaction has ended. */
-  *news(position: number): Steps<number[]> {
+  *notifications(position: number): Steps<number[]> {
     const last = Math.max(0, ...this.#changes);
     const numbers: number[] = [];
     for (let number = position + 1; number <= last; number++) {

@@ -42,7 +42,7 @@ const WAIT_MS = 1;
 export interface ScaleResult {
   readonly gateways: number;
   /** Shares of the CPUs of PostgreSQL. */
-  readonly database: Readonly<Record<"beats" | "events" | "changes", number>>;
+  readonly database: Readonly<Record<"heartbeats" | "events" | "changes", number>>;
   /** Share of one CPU that each gateway needs to follow the notifications of all. */
   readonly applying: number;
   /** Median duration of a commit of events, in ms. */
@@ -64,7 +64,7 @@ class Scale implements World {
   readonly #random = new Random(1);
   /** Time at which each CPU is free again. */
   readonly #cores = Array.from({ length: DATABASE_CORES }, () => 0);
-  readonly #spent = { beats: 0, events: 0, changes: 0 };
+  readonly #spent = { heartbeats: 0, events: 0, changes: 0 };
   readonly #commits: number[] = [];
   /** Functions that wake the readers that wait for a change. */
   #waiting: (() => void)[] = [];
@@ -87,10 +87,10 @@ class Scale implements World {
       for (const gateway of gateways) if (!gateway.agentsWork) disturbed.add(gateway);
     }
     const share = (ms: number) => ms / (DURATION_MS * DATABASE_CORES);
-    const { beats, events, changes } = this.#spent;
+    const { heartbeats, events, changes } = this.#spent;
     return {
       gateways: count,
-      database: { beats: share(beats), events: share(events), changes: share(changes) },
+      database: { heartbeats: share(heartbeats), events: share(events), changes: share(changes) },
       applying: this.#applyingMs / (count * DURATION_MS),
       commitMs: this.#commits.sort((left, right) => left - right)[this.#commits.length >> 1] ?? Number.POSITIVE_INFINITY,
       disturbed: disturbed.size,
@@ -98,7 +98,7 @@ class Scale implements World {
   }
 
   send<T>(_from: SimulatedGateway, statement: () => T, answer: (result: T) => void): void {
-    this.#execute("beats", COSTS.heartbeat + COSTS.heartbeatRow * this.database.beats.size, () => answer(statement()));
+    this.#execute("heartbeats", COSTS.heartbeat + COSTS.heartbeatRow * this.database.beats.size, () => answer(statement()));
   }
 
   accusationDelay(): number {

@@ -34,7 +34,7 @@ interface Owned {
 }
 
 /** Time after which the response to a statement counts as lost, and the delay before it is repeated, in ms. */
-const ANSWER_MS = 1500;
+const RESPONSE_MS = 1500;
 const RETRY_MS = 100;
 
 /** A gateway that sends heartbeats, claims sessions, runs an agent in each, and appends. Its decisions about time are those of the product. */
@@ -167,7 +167,7 @@ export class SimulatedGateway {
     const again = () => this.#after(RETRY_MS, () => this.#persist(statement, onAnswer, attempt + 1));
     this.#once(
       () => statement(attempt),
-      ANSWER_MS,
+      RESPONSE_MS,
       (result) => onAnswer(result, attempt),
       again,
     );
@@ -202,7 +202,7 @@ export class SimulatedGateway {
     const end = () => {
       this.#isAccusing = false;
     };
-    this.#after(this.#world.accusationDelay(), () => this.#once(() => this.#world.database.declareGone(id, count), ANSWER_MS, end, end));
+    this.#after(this.#world.accusationDelay(), () => this.#once(() => this.#world.database.declareGone(id, count), RESPONSE_MS, end, end));
   }
 
   #claim(sessionId: string): void {

@@ -13,7 +13,7 @@ export async function findHomeSources(situation: HomeSituation): Promise<HomePla
   const plan = planHome(situation);
   // Only the operator writes to the gateway's home, whose files are often symlinks to a repository of settings.
   const resolved = async <File extends Pick<SignInFields, "source">>(file: File) =>
-    file.source !== undefined && isOperators(file.source.folder) ? { ...file, source: await followLinks(file.source) } : file;
+    file.source !== undefined && isOperators(file.source.folder) ? { ...file, source: await followSymlinks(file.source) } : file;
   const signIns: HomeFile[] = [];
   for (const file of plan.signIns) {
     const { source } = await resolved(file);
@@ -45,7 +45,7 @@ export async function formerAgentFolders(gatewayHome: string, hidden: readonly s
 export async function existingFiles(files: readonly HomeFile[]): Promise<HomeFile[]> {
   const found = (await withMatches(files)).map(async ({ path, source }) => {
     const facts = await stat(join(source.folder, source.path)).catch(() => null);
-    return facts?.isFile() ? [{ path, source: await followLinks(source) }] : [];
+    return facts?.isFile() ? [{ path, source: await followSymlinks(source) }] : [];
   });
   return (await Promise.all(found)).flat();
 }
@@ -67,7 +67,7 @@ async function withMatches(files: readonly HomeFile[]): Promise<HomeFile[]> {
   return (await Promise.all(found)).flat();
 }
 
-async function followLinks(source: HomeFile["source"]): Promise<HomeFile["source"]> {
+async function followSymlinks(source: HomeFile["source"]): Promise<HomeFile["source"]> {
   const real = await realpath(join(source.folder, source.path)).catch(nullIfMissing);
   return real === null ? source : { folder: dirname(real), path: basename(real) };
 }

@@ -32,9 +32,9 @@ const YES_OR_NO: readonly PermissionOption[] = [
 
 /** Effects by event type. Other types only count as activity, such as `thinking_complete`, which repeats the text. */
 const MAPPINGS: Readonly<Record<string, Mapping>> = {
-  update: saidText,
-  stream_update: saidText,
-  text_delta: saidText,
+  update: textDelta,
+  stream_update: textDelta,
+  text_delta: textDelta,
   complete: completed,
   stream_end: completed,
   stream_complete: completed,
@@ -97,7 +97,7 @@ function event(mapped: AgentEvent): MappedMessage[] {
   return [{ kind: "event", event: mapped }];
 }
 
-function saidText(content: Fields): MappedMessage[] {
+function textDelta(content: Fields): MappedMessage[] {
   const text = firstText(content, "text", "delta", "token");
   return text === undefined ? [] : [{ kind: "text", text }];
 }

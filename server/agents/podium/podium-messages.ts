@@ -71,9 +71,9 @@ export function approvalMessage(requestId: string, approved: boolean, optionId: 
  * @param newest messages of the session, newest first
  */
 export function earlierMessages(instructions: string, newest: readonly HistoryMessage[]): EarlierMessage[] {
-  const said = newest.toReversed().filter(({ text }) => text !== "");
+  const nonEmpty = newest.toReversed().filter(({ text }) => text !== "");
   return [
     ...(instructions === "" ? [] : [{ role: "system" as const, content: instructions }]),
-    ...said.map(({ role, text }) => ({ role: role === "user" ? ("user" as const) : ("assistant" as const), content: text })),
+    ...nonEmpty.map(({ role, text }) => ({ role: role === "user" ? ("user" as const) : ("assistant" as const), content: text })),
   ];
 }

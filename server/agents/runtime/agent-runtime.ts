@@ -70,10 +70,10 @@ export type McpTokenProblem = Pick<McpServerFailed, "reason" | "needsConnection"
 export type McpToken = { readonly token: string } | McpTokenProblem;
 
 /** Result of reading a session's configuration: JSON text, or an error that the agent may see. */
-export type ConfigAnswer = { readonly json: string } | { readonly code: ErrorCode; readonly message: string };
+export type ConfigResponse = { readonly json: string } | { readonly code: ErrorCode; readonly message: string };
 
 /** Reads a current value of a session's configuration; with null, an object of all values. */
-export type ReadConfig = (key: string | null) => Promise<ConfigAnswer>;
+export type ReadConfig = (key: string | null) => Promise<ConfigResponse>;
 
 type WithoutTurn<T> = T extends unknown ? Omit<T, "turnId"> : never;
 

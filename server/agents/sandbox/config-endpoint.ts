@@ -5,13 +5,13 @@ import { isSameSecret, newToken } from "../../core/security/tokens.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import type { LoopbackService } from "../process/no-sandbox.ts";
 import type { Command } from "../process/process-group.ts";
-import type { ConfigAnswer, ReadConfig } from "../runtime/agent-runtime.ts";
+import type { ConfigResponse, ReadConfig } from "../runtime/agent-runtime.ts";
 import { OpenConnections } from "./network/connections.ts";
 import type { OpenSandbox, SandboxPart } from "./sandbox-part.ts";
 
 /** Maximum number of requests that wait for the store, or whose response the program has not taken. */
 const MAX_REQUESTS = 64;
-const UNAVAILABLE: ConfigAnswer = { code: "CONFIG_UNAVAILABLE", message: "The configuration is unavailable. Try again later." };
+const UNAVAILABLE: ConfigResponse = { code: "CONFIG_UNAVAILABLE", message: "The configuration is unavailable. Try again later." };
 
 /** Serves the configuration of a session to its programs, on their loopback. The path is secret, because others may share that. */
 export class ConfigEndpoint implements SandboxPart, LoopbackService {

@@ -65,7 +65,7 @@ export class AcpLinkServer {
       const cancel = peers.search.whenGone(query.from, () => socket.destroy());
       this.#clients.add(client);
       heartbeat.add(link);
-      socket.on("data", () => link.heard());
+      socket.on("data", () => link.markAlive());
       webSocket.on("message", (frame) => client.receive(frame as Buffer));
       // The `close` event that follows does all cleanup.
       webSocket.on("error", () => undefined);

@@ -22,14 +22,14 @@ export interface DatabaseStoreOptions extends Pick<ModuleContext, "gateways" | "
 const CHANGED = "configuration/changed";
 const BOUNDS: HistoryBounds = { changes: STORE.changeLogChanges, bytes: STORE.changeLogValueBytes };
 /** Time after which the connection of a statement is given up, in ms. The call has failed before, unless this process was paused. */
-const ANSWER_MS = 3 * LIMITS.configTimeout;
+const RESPONSE_MS = 3 * LIMITS.configTimeout;
 const POSITION = "SELECT json_build_object('clusterId', id, 'revision', revision) AS result FROM config_state";
 
 /** Connects to the configuration store in the database of the cluster. */
 export function databaseStore(options: DatabaseStoreOptions): ConnectStore {
   const { database, gateways, logger, bounds = BOUNDS, timeoutMs = () => LIMITS.configTimeout } = options;
   return (onState) => {
-    const link = new StoreLink({ run: (sql, params) => database.once(sql, params, ANSWER_MS), timeoutMs, onState });
+    const link = new StoreLink({ run: (sql, params) => database.once(sql, params, RESPONSE_MS), timeoutMs, onState });
     const feed = new ChangeFeed({ link, expire: () => entries.expire(), logger });
     const announce = new CoalescedTask(() => gateways.publish(CHANGED, null));
     const entries: DatabaseEntries = new DatabaseEntries(link, bounds, () => {

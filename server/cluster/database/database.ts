@@ -35,8 +35,8 @@ export const CONNECTIONS = { statements: 8, heartbeats: 3, notifications: 1, ind
 export const DELETE_MS = 3_600_000;
 
 /** Time after which a response counts as lost, in ms. It doubles with each attempt, so that a slow statement succeeds eventually. */
-const ANSWER_MS = 5000;
-const MAX_ANSWER_MS = 600_000;
+const RESPONSE_MS = 5000;
+const MAX_RESPONSE_MS = 600_000;
 const CONNECT_MS = 5000;
 /** Delays before a statement is repeated. */
 const BACKOFF = { firstMs: 20, maxMs: 500 };
@@ -96,7 +96,7 @@ export class Database {
   readonly query: Query = (sql, params) => this.persist((query) => query(sql, params));
 
   /** Runs a statement once. If it fails with an error that `isTransient`, it may have taken effect. */
-  async once<Row>(sql: string | Prepared, params: readonly unknown[] = [], answerMs = ANSWER_MS): Promise<Row[]> {
+  async once<Row>(sql: string | Prepared, params: readonly unknown[] = [], answerMs = RESPONSE_MS): Promise<Row[]> {
     if (this.#closing.signal.aborted) throw leftCluster();
     const { client, release, replaceAll } = await this.#pool.connect(this.#options.connectMs ?? CONNECT_MS);
     try {
@@ -119,7 +119,7 @@ export class Database {
   async persist<T>(attempt: (query: Query, isRepeated: boolean) => Promise<T>, withinMs = Number.POSITIVE_INFINITY): Promise<T> {
     const deadline = performance.now() + withinMs;
     const backoff = new Backoff(BACKOFF);
-    let answerMs = ANSWER_MS;
+    let answerMs = RESPONSE_MS;
     for (let failures = 0; ; failures++) {
       const begun = performance.now();
       try {
@@ -132,13 +132,13 @@ export class Database {
         this.#setAway(error);
         if (performance.now() > deadline) throw Object.assign(new StorageError("away", "PostgreSQL does not answer."), { cause: error });
       }
-      if (performance.now() - begun >= answerMs) answerMs = Math.min(answerMs * 2, MAX_ANSWER_MS);
+      if (performance.now() - begun >= answerMs) answerMs = Math.min(answerMs * 2, MAX_RESPONSE_MS);
       await backoff.wait();
     }
   }
 
   /** Runs a function in a transaction, once. @param mode for example `ISOLATION LEVEL REPEATABLE READ` */
-  async transaction<T>(run: (query: Query) => Promise<T>, { mode = "", answerMs = 12 * ANSWER_MS } = {}): Promise<T> {
+  async transaction<T>(run: (query: Query) => Promise<T>, { mode = "", answerMs = 12 * RESPONSE_MS } = {}): Promise<T> {
     if (this.#closing.signal.aborted) throw leftCluster();
     const { client, release } = await this.#pool.connect();
     const query: Query = async (sql, params = []) => (await client.query(toQueryConfig(sql, params, answerMs))).rows;
@@ -186,8 +186,8 @@ export class Database {
       signal.addEventListener("abort", lost.resolve);
       try {
         if (isPooled || signal.aborted) return;
-        const { rows } = await client.query(toQueryConfig(`SELECT ${CHANNEL} AS name`, [channel], ANSWER_MS));
-        await client.query(toQueryConfig(`LISTEN ${client.escapeIdentifier(rows[0].name)}`, [], ANSWER_MS));
+        const { rows } = await client.query(toQueryConfig(`SELECT ${CHANNEL} AS name`, [channel], RESPONSE_MS));
+        await client.query(toQueryConfig(`LISTEN ${client.escapeIdentifier(rows[0].name)}`, [], RESPONSE_MS));
         this.#isListening = true;
         listener(null);
         await lost.promise;

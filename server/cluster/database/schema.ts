@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Database, Query } from "./database.ts";
-import { CHANGES_AS_NEWS, COMMIT_FUNCTIONS, COMMIT_TABLES } from "./tables/commits.ts";
+import { CHANGES_AS_NOTIFICATIONS, COMMIT_FUNCTIONS, COMMIT_TABLES } from "./tables/commits.ts";
 import { ATTEMPT_ACCESS_COLUMNS, COMPARISON_TABLES, REVIEW_TABLE } from "./tables/comparisons.ts";
 import { CONFIGURATION_TABLES } from "./tables/configuration.ts";
 import { CORE_TABLES, LINEAGE_COLUMN } from "./tables/core.ts";
@@ -41,7 +41,7 @@ export const MIGRATIONS: readonly string[] = [
     PLATFORM_TABLES,
     SEARCH_TABLES,
   ].join("\n"),
-  [REGISTRY_TRIGGERS, COMMIT_FUNCTIONS, CHANGES_AS_NEWS].join("\n"),
+  [REGISTRY_TRIGGERS, COMMIT_FUNCTIONS, CHANGES_AS_NOTIFICATIONS].join("\n"),
   QUOTA_TABLES,
   COMPARISON_TABLES,
   NAME_INDEX_TABLES,

@@ -100,11 +100,11 @@ export class ClusterSessions implements RemoteSessions {
 
   report(tenantId: string, reports: readonly ActivityReport[]): void {
     if (reports.length === 0 || !this.isWatched(tenantId)) return;
-    const news: Reports = {
+    const notification: Reports = {
       tenantId,
       reports: reports.map(({ sessionId, frame, readers }) => ({ sessionId, readers, json: [...payloads(frame)].join("") })),
     };
-    this.#reported = this.#options.peers.gateways.publish(REPORTS, news);
+    this.#reported = this.#options.peers.gateways.publish(REPORTS, notification);
   }
 
   deleted(tenantId: string, sessionId: string): void {
@@ -157,7 +157,7 @@ interface WatchedTenantsOptions extends Pick<ModuleContext, "gateways"> {
 }
 
 /** A change of the tenants that a gateway watches. `repeated` lists all of them for a gateway that has just started. */
-interface WatchNews {
+interface WatchNotification {
   readonly change: "started" | "stopped" | "repeated";
   readonly tenantIds: readonly string[];
 }
@@ -174,7 +174,7 @@ class WatchedTenants {
   constructor(options: WatchedTenantsOptions) {
     const { gateways } = options;
     this.#options = options;
-    gateways.subscribe<WatchNews>(WATCHES, (news, from) => this.#apply(news, from));
+    gateways.subscribe<WatchNotification>(WATCHES, (notification, from) => this.#apply(notification, from));
     gateways.subscribe(HELLO, () => void this.#publish("repeated", [...this.#own.keys()]));
     gateways.onGone((id) => this.#apply({ change: "stopped", tenantIds: [...this.#watchers.keys()] }, id));
   }
@@ -199,7 +199,7 @@ class WatchedTenants {
     return this.#watchers.has(tenantId);
   }
 
-  #apply({ change, tenantIds }: WatchNews, from: string): void {
+  #apply({ change, tenantIds }: WatchNotification, from: string): void {
     for (const tenantId of tenantIds) {
       const watchers = this.#watchers.get(tenantId) ?? new Set();
       const wasWatched = watchers.size > 0;
@@ -217,7 +217,7 @@ class WatchedTenants {
     void this.#publish("stopped", unwatched);
   }
 
-  async #publish(change: WatchNews["change"], tenantIds: readonly string[]): Promise<void> {
-    if (tenantIds.length > 0) await this.#options.gateways.publish(WATCHES, { change, tenantIds } satisfies WatchNews);
+  async #publish(change: WatchNotification["change"], tenantIds: readonly string[]): Promise<void> {
+    if (tenantIds.length > 0) await this.#options.gateways.publish(WATCHES, { change, tenantIds } satisfies WatchNotification);
   }
 }

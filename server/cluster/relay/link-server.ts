@@ -99,7 +99,7 @@ export class LinkServer {
     heartbeat.add(connection);
     webSocket.attach(connection, {
       received: (_socket, _connection, frame, isBinary) => {
-        connection.lastHeard = performance.now();
+        connection.lastReceivedAt = performance.now();
         if (!isBinary) return enqueue(() => this.#handle(connection, frame));
         try {
           const signal = JSON.parse(frame.toString()) as SignalToOwner;

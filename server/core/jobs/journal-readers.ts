@@ -55,7 +55,7 @@ export interface JournalReadersOptions {
 interface Reading {
   isRunning: boolean;
   /** Whether there are entries that it may not have seen. */
-  hasNews: boolean;
+  hasUnread: boolean;
   readonly backoff: Backoff;
   timer: NodeJS.Timeout | undefined;
   /** The last entry that it has read. Undefined if only the registry knows it, as always in a cluster. */
@@ -204,10 +204,10 @@ export class JournalReaders {
     let reading = this.#readings.get(key);
     if (reading === undefined) {
       const backoff = new Backoff({ ...BACKOFF, firstMs: this.#options.retryMs ?? BACKOFF.firstMs });
-      reading = { isRunning: false, hasNews: false, backoff, timer: undefined };
+      reading = { isRunning: false, hasUnread: false, backoff, timer: undefined };
       this.#readings.set(key, reading);
     }
-    reading.hasNews = true;
+    reading.hasUnread = true;
     // After a failure, its timer decides.
     if (reading.isRunning || reading.timer !== undefined || this.#isClosing) return;
     const running = this.#follow(tenantId, definition, reading, queries).finally(() => this.#running.delete(running));
@@ -219,12 +219,12 @@ export class JournalReaders {
     reading.isRunning = true;
     let queries = firstQueries;
     try {
-      while (reading.hasNews && !this.#isClosing && (this.#options.isActive?.(tenantId) ?? true)) {
-        reading.hasNews = false;
+      while (reading.hasUnread && !this.#isClosing && (this.#options.isActive?.(tenantId) ?? true)) {
+        reading.hasUnread = false;
         const count = await this.#readNext(tenantId, definition, reading, queries);
         // Their results lack the entries that were added since.
         queries = undefined;
-        if (count === BATCH) reading.hasNews = true;
+        if (count === BATCH) reading.hasUnread = true;
         reading.backoff.reset();
       }
     } catch (error) {

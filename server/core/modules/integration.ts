@@ -21,7 +21,7 @@ export interface ReceivedRequest {
 }
 
 /** Response to the request of a service. */
-export interface HookAnswer {
+export interface HookResponse {
   readonly status: number;
   readonly body?: string;
 }
@@ -55,7 +55,7 @@ export interface Integration {
    */
   changed?(tenantId: string, connection: Connection | null): Promise<void> | void;
   /** Handles a request of the service to a tenant, which has no token of the gateway. The integration checks its signature. */
-  receive?(tenantId: string, request: ReceivedRequest): Promise<HookAnswer>;
+  receive?(tenantId: string, request: ReceivedRequest): Promise<HookResponse>;
   /** Called before the sessions close when the gateway shuts down. */
   close?(): Promise<void>;
 }

@@ -3,7 +3,7 @@ import { backgroundRetries, followOwner } from "./follow-owner.ts";
 import { GatewayError } from "./gateway-error.ts";
 
 /** Time limit of `askWorker`, in ms. */
-const ANSWER_MS = 3000;
+const RESPONSE_MS = 3000;
 
 /** Requirements of work that has no session. */
 interface WorkerTerms {
@@ -58,7 +58,7 @@ export function askWorker<Request, Result>(
   answer: (request: Request) => Promise<Result>,
 ): (request: Request, terms: Omit<WorkerTerms, "signal">) => Promise<Result | undefined> {
   const ask = onWorker(gateways, name, answer);
-  return (request, terms) => ask(request, { ...terms, signal: AbortSignal.timeout(ANSWER_MS) }).catch(() => undefined);
+  return (request, terms) => ask(request, { ...terms, signal: AbortSignal.timeout(RESPONSE_MS) }).catch(() => undefined);
 }
 
 /** Returns `Gateways.workerFor` of a gateway that is alone. */

@@ -27,13 +27,13 @@ export async function reportedPrompt(
  */
 export function hasNothingToReport(answer: string): boolean {
   const lines = answer.split("\n").filter((line) => line.trim() !== "");
-  if (saysNothing(lines.at(0))) return true;
-  if (!saysNothing(lines.at(-1))) return false;
+  if (reportsNothing(lines.at(0))) return true;
+  if (!reportsNothing(lines.at(-1))) return false;
   const isSection = isHeading(lines.at(-2)) && lines.filter(isHeading).length > 1;
-  return !isSection || lines.every((line) => isHeading(line) || saysNothing(line));
+  return !isSection || lines.every((line) => isHeading(line) || reportsNothing(line));
 }
 
-function saysNothing(line = ""): boolean {
+function reportsNothing(line = ""): boolean {
   const word = line.replace(/[^A-Za-z_]/g, "").replace(/^_+|(?<!_)_+$/g, "");
   return word.toUpperCase() === NOTHING;
 }

@@ -27,7 +27,7 @@ interface Needs {
 }
 
 /** Time in which the response to the request for a drain is sent, in ms. */
-export const ANSWER_MS = 100;
+export const RESPONSE_MS = 100;
 
 export function gatewaysModule(context: ModuleContext, { parts, jobs, port, inCluster }: Needs) {
   const { platform, metrics, now } = context;
@@ -49,7 +49,7 @@ function alone({ config, version, logger, now }: ModuleContext, directory: Sessi
   const finish = async () => {
     const finished = jobs.drain();
     const sessions = await directory.drain();
-    await Promise.all([finished, delay(ANSWER_MS), ...sessions.map((session) => session.whenNoTurnRuns())]);
+    await Promise.all([finished, delay(RESPONSE_MS), ...sessions.map((session) => session.whenNoTurnRuns())]);
   };
   const drain = new Drain(finish, config.drainTime, logger);
   return { drain, register: new LoneGateway({ name, version, sessions: directory, drain, now }), dependencies: [] };

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
-import type { Connection, HookAnswer, Integration, ReceivedRequest } from "../../core/modules/integration.ts";
+import type { Connection, HookResponse, Integration, ReceivedRequest } from "../../core/modules/integration.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { OwnedElsewhereError, type Peer, Unreachable } from "../../core/util/gateways.ts";
@@ -88,13 +88,13 @@ export class ConnectionHolders {
    * @returns null if this gateway has to handle it
    * @throws GatewayError INTEGRATION_UNAVAILABLE while the connection moves. Services send the request again.
    */
-  async pass(key: ConnectionKey, { headers, body }: ReceivedRequest): Promise<HookAnswer | null> {
+  async pass(key: ConnectionKey, { headers, body }: ReceivedRequest): Promise<HookResponse | null> {
     const { gateways } = this.#options;
     let holder = await this.#holderOf(key);
     if (holder === null) return null;
     for (let hops = 0; hops < HOPS; hops++) {
       try {
-        return await gateways.call<HookAnswer>(holder, RECEIVE, { ...key, headers, body: body.toString("base64") });
+        return await gateways.call<HookResponse>(holder, RECEIVE, { ...key, headers, body: body.toString("base64") });
       } catch (error) {
         if (error instanceof Unreachable) break;
         if (!(error instanceof OwnedElsewhereError)) throw error;

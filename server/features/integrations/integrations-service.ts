@@ -1,5 +1,5 @@
 import type { NewIntegration } from "../../../generated/gateway/types.ts";
-import type { Connection, HookAnswer, Integration, ReceivedRequest, SecretName } from "../../core/modules/integration.ts";
+import type { Connection, HookResponse, Integration, ReceivedRequest, SecretName } from "../../core/modules/integration.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
@@ -105,7 +105,7 @@ export class IntegrationsService {
   }
 
   /** Handles the request of a service that has `receive`, on the gateway that has the connection. */
-  async receive(name: string, tenantId: string, request: ReceivedRequest): Promise<HookAnswer> {
+  async receive(name: string, tenantId: string, request: ReceivedRequest): Promise<HookResponse> {
     const passed = await this.#holders?.pass({ tenantId, name }, request);
     return passed ?? (await this.find(name).receive?.(tenantId, request)) ?? { status: 404 };
   }

@@ -48,14 +48,14 @@ export class DeliveryService {
   get jobs(): [JobDefinition<NewItem>, JobDefinition<Delivery>, JobDefinition<Pick<Delivery, "itemId">>] {
     const limits = { timeLimit: TIME_LIMIT_MS, removeWhenDone: true };
     return [
-      { type: NOTIFY, ...limits, run: (notice, { tenantId }) => this.tell(tenantId, notice) },
+      { type: NOTIFY, ...limits, run: (notice, { tenantId }) => this.notify(tenantId, notice) },
       { type: DELIVER, ...limits, run: (delivery, context) => this.#deliver(delivery, context) },
       { type: CLEAR, ...limits, run: ({ itemId }, context) => this.#clear(itemId, context) },
     ];
   }
 
   /** Returns the statements that notify a person; none if they have left the tenant. @throws GatewayError CONFIG_UNAVAILABLE */
-  async tell(tenantId: string, item: NewItem & Pick<Notice, "secondKind">): Promise<Statement[]> {
+  async notify(tenantId: string, item: NewItem & Pick<Notice, "secondKind">): Promise<Statement[]> {
     const { settings, now } = this.#options;
     if (!(await this.#isMember(tenantId, item.userId))) return [];
     const routes = routesOf(item.kind, (await settings.read(tenantId, item.userId)).settings, now(), item.secondKind);

@@ -102,8 +102,8 @@ test.each<[string | null, string[] | null, string]>([
   ["stranger", null, "ada"],
 ])("if %s runs a session of Ada with the readers %j, %s is told that its agent waits", async (runner, readers, recipient) => {
   const session = { name: "Talk", createdBy: "ada", runner, readers, requests: [REQUEST] };
-  const tell = async (_tenantId: string, { userId }: NewItem) => [userId];
-  const { job } = new Reminders(stub({ sessions: { summary: async () => session }, members: MEMBERS, delivery: { tell } }));
+  const notify = async (_tenantId: string, { userId }: NewItem) => [userId];
+  const { job } = new Reminders(stub({ sessions: { summary: async () => session }, members: MEMBERS, delivery: { notify } }));
   expect(await job.run({ sessionId: "s", requestId: "q" }, stub({ tenantId: "acme" }))).toEqual([recipient]);
 });
 
@@ -163,7 +163,7 @@ test.each([
   const delivery = new DeliveryService(
     stub({ inbox, channels, members: MEMBERS, settings: { read: async () => ({ settings: {} }) }, now: () => 1 }),
   );
-  expect((await delivery.tell("acme", itemOf(userId))).length > 0).toBe(isMember);
+  expect((await delivery.notify("acme", itemOf(userId))).length > 0).toBe(isMember);
   await delivery.jobs[1].run({ itemId: "i", channel: "email" }, stub({ tenantId: "acme" }));
   expect(sent).toEqual(isMember ? [{ tenantId: "acme", userId }] : []);
 

@@ -18,8 +18,8 @@ export interface ExpiryCalls {
   /** Whether the session of a run has a turn that the run has not sent. */
   readonly isContinued: (tenantId: string, group: SessionGroup, signal: AbortSignal) => Promise<boolean>;
   /** Whether nothing uses a session, or has used it after a time. */
-  readonly rests: SessionOperation<LastUse, boolean>;
-  /** Archives or deletes a session if it `rests`. Returns whether it did. */
+  readonly isIdle: SessionOperation<LastUse, boolean>;
+  /** Archives or deletes a session if it `isIdle`. Returns whether it did. */
   readonly expire: SessionOperation<LastUse & Pick<Expiry, "action"> & { readonly correlationId: string }, boolean>;
 }
 
@@ -31,7 +31,7 @@ class GatewayAsCreator extends Member {
 }
 
 export function expiryCalls({ owners, directory, broadcaster, sessions }: Sessions, storage: Storage, logger: Logger): ExpiryCalls {
-  const rests = (session: SessionRuntime, { lastUsedAt }: LastUse) =>
+  const isIdle = (session: SessionRuntime, { lastUsedAt }: LastUse) =>
     session.record.updatedAt <= lastUsedAt &&
     session.deletion === null &&
     directory.isUnused(session) &&
@@ -43,10 +43,10 @@ export function expiryCalls({ owners, directory, broadcaster, sessions }: Sessio
   return {
     isContinued: async (tenantId, { root: { id, run } }, signal) =>
       run === null || ((await isContinued({ tenantId, sessionId: id, runId: run.runId }, signal).catch(nullIfDeleted)) ?? true),
-    rests: owners.define("retention.rests", rests),
+    isIdle: owners.define("retention.rests", isIdle),
     expire: owners.define("retention.expire", async (session, request) => {
       // Await nothing between this check and the operation, which closes the session: a turn is either seen here or rejected.
-      if (!rests(session, request)) return false;
+      if (!isIdle(session, request)) return false;
       const { tenantId, sessionId, action, correlationId } = request;
       const membership = new GatewayAsCreator(session.record.createdBy, tenantId, "", "member");
       const call: SessionCall = Call.forMember({ membership, session, correlationId, logger: () => logger });

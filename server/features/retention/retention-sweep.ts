@@ -82,7 +82,7 @@ export class RetentionSweep {
     const { signal } = this.#closed;
     if (automation !== null && (await calls.isContinued(tenantId, group, signal))) return;
     const request = { tenantId, action, lastUsedAt: group.lastUsedAt, correlationId: automation?.id ?? "retention" };
-    for (const { id } of group.sessions) if (!(await calls.rests({ ...request, sessionId: id }, signal))) return;
+    for (const { id } of group.sessions) if (!(await calls.isIdle({ ...request, sessionId: id }, signal))) return;
     for (const { id } of sessions) if (!(await calls.expire({ ...request, sessionId: id }, signal))) return;
   }
 

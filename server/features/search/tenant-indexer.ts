@@ -159,9 +159,9 @@ export class TenantIndexer {
         input = { loaded: await this.#load(result.wanted), applied: await this.#apply(result.behind) };
         continue;
       }
-      const isNews = result.isSettled && !this.#isSettledAt(result.sequence);
+      const isNewlySettled = result.isSettled && !this.#isSettledAt(result.sequence);
       this.#reached = result;
-      if (isNews) await indexes.markSettled?.(tenantId, result.sequence);
+      if (isNewlySettled) await indexes.markSettled?.(tenantId, result.sequence);
       return;
     }
   }

@@ -6,7 +6,7 @@ import type { StoredChange } from "./store-connection.ts";
 
 const ACTOR_CALL = "configuration/origin";
 /** Timeout for the response of another gateway, in ms. */
-const ANSWER_MS = 6000;
+const RESPONSE_MS = 6000;
 
 /** Entry that is written. */
 interface WrittenEntry {
@@ -84,7 +84,7 @@ export function actorFinder(actors: ChangeActors, gateways: Gateways): (change: 
     const asked = { namespace, key, version };
     const own = await actors.of(asked);
     if (own !== null || op === "expire") return own;
-    const calls = gateways.others.map((peer) => gateways.call<Actor | null>(peer, ACTOR_CALL, asked, AbortSignal.timeout(ANSWER_MS)));
+    const calls = gateways.others.map((peer) => gateways.call<Actor | null>(peer, ACTOR_CALL, asked, AbortSignal.timeout(RESPONSE_MS)));
     const answers = await Promise.allSettled(calls);
     return answers.flatMap((answer) => (answer.status === "fulfilled" ? (answer.value ?? []) : []))[0] ?? null;
   };

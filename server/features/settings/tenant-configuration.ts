@@ -291,7 +291,7 @@ export class TenantConfiguration {
     const { cache } = this.#options;
     const { reported = null } = this.#lookups.get(id) ?? {};
     this.#lookups.delete(id);
-    const newest = [reported, cache.peek(id)].reduce<CachedKey>((best, one) => (one != null && isNews(one, best) ? one : best), fetched);
+    const newest = [reported, cache.peek(id)].reduce<CachedKey>((best, one) => (one != null && isNewer(one, best) ? one : best), fetched);
     cache.keep(id, newest, this);
     return newest;
   }
@@ -320,10 +320,10 @@ export class TenantConfiguration {
   /** @param isNewest whether the state is the latest one even if the key is not cached */
   #learn(id: string, reported: CachedKey, isNewest: boolean): void {
     const lookup = this.#lookups.get(id);
-    if (lookup !== undefined && (lookup.reported === null || isNews(reported, lookup.reported))) lookup.reported = reported;
+    if (lookup !== undefined && (lookup.reported === null || isNewer(reported, lookup.reported))) lookup.reported = reported;
     const { cache } = this.#options;
     const before = cache.peek(id);
-    if (before === undefined ? isNewest : isNews(reported, before)) cache.keep(id, reported, this);
+    if (before === undefined ? isNewest : isNewer(reported, before)) cache.keep(id, reported, this);
   }
 
   async #ask<Result>(ask: () => Promise<Result>): Promise<Result> {
@@ -336,7 +336,7 @@ export class TenantConfiguration {
 }
 
 /** Whether a reported state is newer than the cached one. */
-function isNews(reported: CachedKey, known: CachedKey): boolean {
+function isNewer(reported: CachedKey, known: CachedKey): boolean {
   if (reported.asOf !== known.asOf) return reported.asOf > known.asOf;
   return reported.version > known.version;
 }

@@ -2,7 +2,7 @@ import type { WebhookAttempt, WebhookDeliveryState } from "../../../generated/ga
 import { type Columns, fromRows, group, json } from "../../core/storage/columns.ts";
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
-import type { EndpointAnswer } from "./endpoint-client.ts";
+import type { EndpointResponse } from "./endpoint-client.ts";
 
 /** Time for which deliveries are kept, in ms. The journal keeps its entries at least as long. */
 export const KEPT_MS = 30 * 86_400_000;
@@ -116,7 +116,7 @@ export function addDeliveryOfNewest(webhookId: string, id: string, now: number):
 const WITHOUT_OLDEST = `CASE WHEN json_array_length(attempts) < ${KEPT_ATTEMPTS} THEN attempts ELSE json_remove(attempts, '$[0]') END`;
 
 /** Returns the statement that stores an attempt. */
-export function storeAttempt(id: string, answer: EndpointAnswer): Statement {
+export function storeAttempt(id: string, answer: EndpointResponse): Statement {
   const sql = `UPDATE webhook_deliveries SET attempts = json_set(${WITHOUT_OLDEST}, '$[#]', json(CAST(? AS TEXT))) WHERE id = ?`;
   return { sql, params: [JSON.stringify(toAttempt(answer)), id] };
 }
@@ -146,7 +146,7 @@ export function cancelDeliveries(webhookId: string): Statement {
   return { sql, params: [webhookId] };
 }
 
-function toAttempt({ at, durationMs, status, error, response }: EndpointAnswer): WebhookAttempt {
+function toAttempt({ at, durationMs, status, error, response }: EndpointResponse): WebhookAttempt {
   return {
     at: new Date(at).toISOString(),
     durationMs,

@@ -8,7 +8,7 @@ import { HostNotPermittedError } from "../../core/security/restricted-fetch.ts";
 import { retryTime } from "../../core/util/http-headers.ts";
 
 /** Time in which an endpoint has to respond, in ms. */
-export const ANSWER_MS = 15_000;
+export const RESPONSE_MS = 15_000;
 /** Time for which the body of a response is read, in ms. */
 const BODY_MS = 1000;
 /** Maximum length of the stored first part of a body, in code units. */
@@ -17,7 +17,7 @@ const BODY_LENGTH = 1000;
 const BODY_BYTES = 4 * BODY_LENGTH;
 
 /** Result of a request to an endpoint. Times are in Unix milliseconds. */
-export interface EndpointAnswer {
+export interface EndpointResponse {
   readonly at: number;
   readonly durationMs: number;
   /** Null if the endpoint has not answered. */
@@ -33,7 +33,7 @@ export interface EndpointAnswer {
 export interface EndpointClientOptions extends Pick<ModuleContext, "now"> {
   /** Opens requests to permitted addresses only, and does not follow redirects. */
   readonly open: OpenRequest;
-  /** `ANSWER_MS` by default. */
+  /** `RESPONSE_MS` by default. */
   readonly answerMs?: number;
 }
 
@@ -51,12 +51,12 @@ export class EndpointClient {
    * @param signal aborts the request
    * @throws the reason of the signal
    */
-  async post(url: string, headers: Readonly<Record<string, string>>, body: string, signal: AbortSignal): Promise<EndpointAnswer> {
-    const { now, answerMs = ANSWER_MS } = this.#options;
+  async post(url: string, headers: Readonly<Record<string, string>>, body: string, signal: AbortSignal): Promise<EndpointResponse> {
+    const { now, answerMs = RESPONSE_MS } = this.#options;
     const at = now();
     const started = performance.now();
     const limit = AbortSignal.timeout(answerMs);
-    const result = (answer: Pick<EndpointAnswer, "status" | "error"> & Partial<EndpointAnswer>): EndpointAnswer => {
+    const result = (answer: Pick<EndpointResponse, "status" | "error"> & Partial<EndpointResponse>): EndpointResponse => {
       return { at, durationMs: Math.round(performance.now() - started), response: "", retryAt: null, ...answer };
     };
     try {

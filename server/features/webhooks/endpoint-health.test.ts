@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { EndpointAnswer } from "./endpoint-client.ts";
+import type { EndpointResponse } from "./endpoint-client.ts";
 import {
   afterFailure,
   type EndpointHealth,
@@ -11,7 +11,7 @@ import {
 } from "./endpoint-health.ts";
 
 const HEALTHY: EndpointHealth = { failures: 0, failingSince: null, cooldownUntil: null };
-const failure = (at: number, fields: Partial<EndpointAnswer> = {}): EndpointAnswer => {
+const failure = (at: number, fields: Partial<EndpointResponse> = {}): EndpointResponse => {
   return { at, durationMs: 10, status: 500, error: "failed", response: "", retryAt: null, ...fields };
 };
 

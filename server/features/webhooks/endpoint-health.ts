@@ -1,4 +1,4 @@
-import type { EndpointAnswer } from "./endpoint-client.ts";
+import type { EndpointResponse } from "./endpoint-client.ts";
 
 /** Number of failures in a row after which an endpoint enters a cooldown. */
 export const FAILURES_BEFORE_REST = 5;
@@ -28,7 +28,7 @@ export type DisabledReason = "gone" | "failing";
 /** Returns the health of an endpoint after a failed request, and whether its webhook has to be disabled. Pure. */
 export function afterFailure(
   health: EndpointHealth,
-  { at, status, retryAt }: EndpointAnswer,
+  { at, status, retryAt }: EndpointResponse,
   now: number,
 ): EndpointHealth & { disabled: DisabledReason | null } {
   const failingSince = health.failingSince ?? at;

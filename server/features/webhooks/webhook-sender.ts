@@ -17,7 +17,7 @@ import {
   storeAttempt,
   storeOutcome,
 } from "./delivery-store.ts";
-import { ANSWER_MS, type EndpointAnswer, type EndpointClient } from "./endpoint-client.ts";
+import { type EndpointClient, type EndpointResponse, RESPONSE_MS } from "./endpoint-client.ts";
 import { afterFailure, FAILURES_BEFORE_REST } from "./endpoint-health.ts";
 import { signatureHeaders } from "./signature.ts";
 import { disableWebhook, markWorking, type StoredWebhook, storeHealth, type WebhookStore } from "./webhook-store.ts";
@@ -41,7 +41,7 @@ const TYPE = "webhook.deliver";
 /** Maximum number of requests that an endpoint receives at the same time. Gateways divide it, but each may send one. */
 const REQUESTS_AT_ONCE = 10;
 /** Time limit of a job, in ms. It may have to wait for the requests of others. */
-const JOB_MS = 20 * ANSWER_MS;
+const JOB_MS = 20 * RESPONSE_MS;
 
 /** Sends entries of the journal to the endpoints of webhooks. */
 export class WebhookSender {
@@ -83,7 +83,7 @@ export class WebhookSender {
    * @returns null if the journal does not have the entry anymore
    * @throws the reason of the signal
    */
-  async send(tenantId: string, webhook: StoredWebhook, entry: DeliveredEntry, signal: AbortSignal): Promise<EndpointAnswer | null> {
+  async send(tenantId: string, webhook: StoredWebhook, entry: DeliveredEntry, signal: AbortSignal): Promise<EndpointResponse | null> {
     const { journal, webhooks, client, now } = this.#options;
     const row = await journal.find(tenantId, entry.sequence);
     // A journal that was restored from a backup may have another entry with this number.
@@ -116,7 +116,7 @@ export class WebhookSender {
   }
 
   /** Stores a failed attempt. Returns the time of the next one; null if there is none. */
-  async #fail(tenantId: string, { id, webhookId, failures }: StoredDelivery, answer: EndpointAnswer): Promise<number | null> {
+  async #fail(tenantId: string, { id, webhookId, failures }: StoredDelivery, answer: EndpointResponse): Promise<number | null> {
     const { storage, webhooks, now } = this.#options;
     const webhook = await webhooks.read(tenantId, webhookId);
     if (webhook === null) return null;
@@ -154,7 +154,7 @@ export function deliverLater({ id: webhookId, createdBy: userId }: StoredWebhook
 }
 
 /** Returns the statements that store a success. Everything that waits for an endpoint that was down is sent at once. */
-export function afterSuccess({ id: webhookId, failures }: StoredWebhook, delivery: StoredDelivery, answer: EndpointAnswer): Statement[] {
+export function afterSuccess({ id: webhookId, failures }: StoredWebhook, delivery: StoredDelivery, answer: EndpointResponse): Statement[] {
   return [
     storeAttempt(delivery.id, answer),
     storeOutcome(delivery.id, { state: "succeeded" }),

@@ -5,7 +5,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { notFolder, OpenFolder } from "../../core/util/open-folder.ts";
 
 /** Maximum number of symlinks in one path, as on Linux. */
-const MAX_LINKS = 40;
+const MAX_SYMLINKS = 40;
 /** Maximum number of folders that are opened for one path, including those in the targets of its symlinks. */
 const MAX_STEPS = 4096;
 /** Maximum number of attempts to open a folder that another process keeps replacing. */
@@ -88,7 +88,7 @@ export class PathWalk {
     const location = folder.entry(name);
     const facts = await lstat(location).catch(nullIfMissing);
     if (!follows || !facts?.isSymbolicLink()) return { folder, name, location, path: this.#relative(join(folder.path, name)), facts };
-    if (++this.#links > MAX_LINKS) throw outside();
+    if (++this.#links > MAX_SYMLINKS) throw outside();
     // If it is no longer a symlink, look at it again.
     const target = await readlink(location).catch((error: NodeJS.ErrnoException) =>
       error.code === "EINVAL" ? null : nullIfMissing(error),

@@ -174,7 +174,7 @@ export function peopleModule(context: ModuleContext, { parts, verifier, identity
     operations: {
       apiKeys: new ApiKeysOperations({ ...keys, directory: apiKeys, access, changes, now }),
       roomTokens,
-      invitations: new InvitationsOperations({ invitations, roles, mail: invitationMailer(config), hasAccounts }),
+      invitations: new InvitationsOperations({ invitations, roles, sendEmail: invitationMailer(config), hasAccounts }),
       roles: new RolesOperations({ store: roles, changes, roleChanges }),
       members: new MembersOperations({ service, members, departures, roles }),
       users: new UsersOperations(members, identity),

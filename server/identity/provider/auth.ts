@@ -255,9 +255,9 @@ async function sessionTokenOf({ context, getSignedCookie }: GenericEndpointConte
 }
 
 /** Sends email without waiting for its delivery: the time of a response must not reveal who has an account. */
-function inBackground(send: SendEmail, onProblem: AuthOptions["onProblem"]): (mail: Email) => void {
-  return (mail) => {
-    send(mail).catch((error: Error) => onProblem("error", `An email could not be sent: ${error.message}`));
+function inBackground(send: SendEmail, onProblem: AuthOptions["onProblem"]): (email: Email) => void {
+  return (email) => {
+    send(email).catch((error: Error) => onProblem("error", `An email could not be sent: ${error.message}`));
   };
 }
 

@@ -10,7 +10,7 @@ export interface Email {
   readonly messageId?: string;
 }
 
-export type SendEmail = (mail: Email) => Promise<void>;
+export type SendEmail = (email: Email) => Promise<void>;
 
 /** Time limits of a delivery, in ms. */
 const TIMEOUTS = { connectionTimeout: 10_000, greetingTimeout: 10_000, socketTimeout: 20_000 };
@@ -18,8 +18,8 @@ const TIMEOUTS = { connectionTimeout: 10_000, greetingTimeout: 10_000, socketTim
 /** Returns a function that sends email by an SMTP server. */
 export function emailSender(smtpUrl: string, from: string): SendEmail {
   const transport = createTransport({ url: smtpUrl, ...TIMEOUTS });
-  return async ({ to, ...mail }) => {
+  return async ({ to, ...email }) => {
     // As an object, because a string can hold several addresses.
-    await transport.sendMail({ from, to: { name: "", address: to }, ...mail });
+    await transport.sendMail({ from, to: { name: "", address: to }, ...email });
   };
 }

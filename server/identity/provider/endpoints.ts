@@ -6,7 +6,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { SocialService } from "../../core/config/social-sign-in.ts";
 import { freeAddress } from "./address-claims.ts";
 import type { IdentityDatabase } from "./database.ts";
-import { type GatewayLink, NoAnswerError } from "./gateway-link.ts";
+import { type GatewayLink, NoResponseError } from "./gateway-link.ts";
 import type { SignedInPerson, SsoProvider } from "./protocol.ts";
 import { SSO_REQUIRED, TOKEN_LIFETIME_S } from "./protocol.ts";
 import type { RefreshTokens } from "./refresh-tokens.ts";
@@ -274,7 +274,7 @@ export async function askGateway<Answer>(ask: () => Promise<Answer>): Promise<An
   try {
     return await ask();
   } catch (error) {
-    if (!(error instanceof NoAnswerError)) throw error;
+    if (!(error instanceof NoResponseError)) throw error;
     throw new APIError("SERVICE_UNAVAILABLE", { code: "UNAVAILABLE", message: "The gateway is busy. Retry later." });
   }
 }

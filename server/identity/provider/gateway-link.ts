@@ -6,11 +6,11 @@ import type { FromIdentity, IdentityCalls, IdentityQuestions, ToIdentity } from 
  * Timeout of a call to the gateway while somebody waits for it, in ms. A call may create a tenant or need the database of a
  * cluster, and a busy machine must only delay a sign-in. It is below the 30 s for which the gateway waits for this process.
  */
-const ANSWER_MS = 20_000;
+const RESPONSE_MS = 20_000;
 
 /** The gateway did not respond in time. */
-export class NoAnswerError extends Error {
-  override readonly name = "NoAnswerError";
+export class NoResponseError extends Error {
+  override readonly name = "NoResponseError";
 }
 
 /** The channel to the gateway. */
@@ -20,7 +20,7 @@ export class GatewayLink {
   constructor() {
     process.on("message", (message: ToIdentity) => {
       if (message.type === "answer") this.#waiting.take(message.id)?.resolve(message.answer);
-      else if (message.type === "no-answer") this.#waiting.take(message.id)?.reject(new NoAnswerError("The gateway could not answer."));
+      else if (message.type === "no-answer") this.#waiting.take(message.id)?.reject(new NoResponseError("The gateway could not answer."));
     });
   }
 
@@ -43,16 +43,16 @@ export class GatewayLink {
     if (process.connected) process.send?.(message);
   }
 
-  /** @throws NoAnswerError */
+  /** @throws NoResponseError */
   async ask<Kind extends keyof IdentityQuestions>(
     type: Kind,
     question: IdentityQuestions[Kind]["question"],
-    answerMs = ANSWER_MS,
+    answerMs = RESPONSE_MS,
   ): Promise<IdentityQuestions[Kind]["answer"]> {
     let cancel: (() => void) | undefined;
     try {
       return await this.#waiting.call(null, (id) => {
-        const giveUp = () => this.#waiting.take(id)?.reject(new NoAnswerError(`The gateway did not answer within ${answerMs / 1000} s.`));
+        const giveUp = () => this.#waiting.take(id)?.reject(new NoResponseError(`The gateway did not answer within ${answerMs / 1000} s.`));
         cancel = startTimeout(answerMs, giveUp);
         this.send({ type, id, ...question } as FromIdentity);
       });

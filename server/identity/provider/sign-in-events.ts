@@ -1,6 +1,6 @@
 import type { BetterAuthPlugin, GenericEndpointContext } from "better-auth";
 import { createAuthMiddleware, isAPIError } from "better-auth/api";
-import { type GatewayLink, NoAnswerError } from "./gateway-link.ts";
+import { type GatewayLink, NoResponseError } from "./gateway-link.ts";
 import { ADDRESS_HEADER, type SignInEvent } from "./protocol.ts";
 import { CODE_PATHS, type SessionOrigin } from "./session-origins.ts";
 import { type AccountStore, statement } from "./store/account-store.ts";
@@ -73,7 +73,7 @@ export class SignInEvents {
       }
     } catch (error) {
       // The gateway logs its own failures.
-      if (!(error instanceof NoAnswerError)) this.#onError(error);
+      if (!(error instanceof NoResponseError)) this.#onError(error);
       setTimeout(() => this.send(), RETRY_MS).unref();
     } finally {
       this.#isSending = false;

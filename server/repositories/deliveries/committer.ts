@@ -61,8 +61,8 @@ export class Committer {
     if (runsHooks) await session.workspace.filesPlaced("");
     // The receipt comes from the store, because hooks control what git in the workspace reports.
     const created = (await checkpoints.take(tenantId, session))?.head ?? null;
-    const isRefused = outcome.status === "rejected" && outcome.reason instanceof GatewayError && outcome.reason.code === "CONFLICT";
-    if (created === null || created === before.head || isRefused) {
+    const isRejected = outcome.status === "rejected" && outcome.reason instanceof GatewayError && outcome.reason.code === "CONFLICT";
+    if (created === null || created === before.head || isRejected) {
       throw outcome.status === "rejected" ? outcome.reason : new GatewayError("INVALID_STATE", "A hook has undone the commit.");
     }
     const commit = (await conventions?.signCommit(created, before, author.email)) ?? created;

@@ -83,8 +83,8 @@ export class RepositoryTrust {
 
   /** Withholds what lacks consent before an agent starts, and reports that. Runs after cloning, before anything reads the workspace. */
   readonly provide: LaunchSettingsSource = async (starting, earlier) => {
-    const { awaitsConsent, ...said } = await this.#provide(starting, earlier);
-    return { awaitsConsent, ...(!runsForkCode(starting, awaitsConsent) && said) };
+    const { awaitsConsent, ...report } = await this.#provide(starting, earlier);
+    return { awaitsConsent, ...(!runsForkCode(starting, awaitsConsent) && report) };
   };
 
   /** Repeats that for a fork's pull request, whose set-up command can write settings, and reports the result. Follows that command. */

@@ -7,7 +7,7 @@ import { readFiles } from "../folders/read-files.ts";
 import { filtered } from "../setup/repository-files.ts";
 import { ALL_ENTRIES, isAmong, isSettings, programsIn, redirectsKey } from "./program-files.ts";
 import type { TrustedBase } from "./trusted-base.ts";
-import { LINK_MODE, type Substitute, WithheldFiles } from "./withheld-files.ts";
+import { type Substitute, SYMLINK_MODE, WithheldFiles } from "./withheld-files.ts";
 
 /** The grounds on which the files of a workspace are judged. */
 export interface ReviewRules {
@@ -65,7 +65,7 @@ export async function reviewWorkspace(place: GitPlace, rules: ReviewRules, signa
     if (own.has(path) || (!uncommitted.has(path) && entry?.id === trusted?.id && entry?.mode === trusted?.mode)) continue;
     const content = entry !== undefined || uncommitted.has(path) ? await contentOf(path) : undefined;
     const lines = content === undefined ? null : await programsIn(path, content);
-    const before = trusted === undefined ? null : await programsIn(path, trusted.mode === LINK_MODE ? null : trusted.content);
+    const before = trusted === undefined ? null : await programsIn(path, trusted.mode === SYMLINK_MODE ? null : trusted.content);
     if (lines === null && before === null && !(trusted !== undefined && isSettings(path))) continue;
     const [added, removed] = [new Set(lines).difference(new Set(before)), new Set(before).difference(new Set(lines))];
     const changes = [...[...added].map((line) => `+ ${line}`), ...[...removed].map((line) => `- ${line}`)];

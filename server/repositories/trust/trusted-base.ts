@@ -7,7 +7,7 @@ import { headOf } from "../remotes/mirror-git.ts";
 import { listRecords, pathOf, readEntries, type TreeFile } from "../remotes/remote-paths.ts";
 import { filtered } from "../setup/repository-files.ts";
 import { isAmong, programsIn, runBy } from "./program-files.ts";
-import { LINK_MODE } from "./withheld-files.ts";
+import { SYMLINK_MODE } from "./withheld-files.ts";
 
 /** The settings for agents in the base of a pull request. */
 export interface TrustedBase {
@@ -48,7 +48,7 @@ export async function readBase(mirror: string, source: SessionSource, entries: r
   const isSetting = (path: string) => isAmong([...linked], path);
   while ((await read(isSetting)) > 0) {
     for (const [path, { mode, content }] of files) {
-      if (mode === LINK_MODE) linked.add(`/${posix.join(posix.dirname(path), String(content)).replace(/\/$/, "")}`);
+      if (mode === SYMLINK_MODE) linked.add(`/${posix.join(posix.dirname(path), String(content)).replace(/\/$/, "")}`);
     }
   }
   if (source.forkCommit === undefined) return { concerns: isSetting, files };

@@ -29,7 +29,7 @@ export interface Substitute {
   readonly content: Buffer;
 }
 
-export const LINK_MODE = "120000";
+export const SYMLINK_MODE = "120000";
 const PATTERNS = ".git/info/sparse-checkout";
 const HEADER = "# Diminuendo keeps these files out until somebody accepts them.\n/*\n";
 /** Without the second setting, git would take a substitute for an edit. */
@@ -184,7 +184,7 @@ export class WithheldFiles {
   async #write(path: string, { mode, content }: Substitute): Promise<void> {
     const { workspace } = this.#place;
     await removeTreeInside(workspace, path);
-    if (mode !== LINK_MODE) return writeWorkspaceFile(workspace, path, content, mode.endsWith("755") ? 0o755 : 0o644);
+    if (mode !== SYMLINK_MODE) return writeWorkspaceFile(workspace, path, content, mode.endsWith("755") ? 0o755 : 0o644);
     await withEntry(workspace, path, { follows: "none", createsFolders: true }, ({ location }) => symlink(content, location));
   }
 

@@ -12,7 +12,7 @@ export interface SilenceWatchOptions {
 /** Detects an agent that is silent for too long within a turn. Time in which the process was suspended does not count. */
 export class SilenceWatch {
   readonly #options: SilenceWatchOptions;
-  #heardAt = performance.now();
+  #lastContactAt = performance.now();
   #stopWaiting: (() => void) | undefined;
 
   constructor(options: SilenceWatchOptions) {
@@ -22,7 +22,7 @@ export class SilenceWatch {
 
   /** Restarts the measurement after activity of the agent. */
   reset(): void {
-    this.#heardAt = performance.now();
+    this.#lastContactAt = performance.now();
   }
 
   stop(): void {
@@ -32,7 +32,7 @@ export class SilenceWatch {
   #wait(ms: number): void {
     this.#stopWaiting = startTimeout(ms, () => {
       const { silenceMs, isWaiting, onSilent } = this.#options;
-      const silent = performance.now() - this.#heardAt;
+      const silent = performance.now() - this.#lastContactAt;
       const isSilent = !isWaiting() && silent >= silenceMs;
       this.#wait(isWaiting() || isSilent ? silenceMs : silenceMs - silent);
       if (isSilent) onSilent();

@@ -47,7 +47,7 @@ export class OwnerCalls {
   }
 
   /**
-   * Returns a function that runs an operation at the owner of its session. Request and result must be JSON. It is retried if the response
+   * Returns a function that runs an operation wherever its session is. Request and result must be JSON. It runs again if the response
    * was lost.
    */
   define<Request, Result>(

@@ -107,7 +107,7 @@ export class SessionMemory {
     for (const session of await this.list()) {
       const { tenantId, id } = session.log;
       const usedAt = this.#usedAt.get(sessionKey(tenantId, id));
-      if (usedAt !== undefined && performance.now() - usedAt >= restMs && this.#rests(session)) releasing.push(this.release(tenantId, id));
+      if (usedAt !== undefined && performance.now() - usedAt >= restMs && this.#isIdle(session)) releasing.push(this.release(tenantId, id));
     }
     await Promise.all(releasing);
   }
@@ -141,7 +141,7 @@ export class SessionMemory {
       .catch((error: unknown) => logger.warn({ tenantId, sessionId, error }, "releasing a session failed"));
   }
 
-  #rests(session: SessionRuntime): boolean {
+  #isIdle(session: SessionRuntime): boolean {
     return this.isUnused(session) && this.#services.broadcaster.participants(session.log.id).size === 0;
   }
 
@@ -159,7 +159,7 @@ export class SessionMemory {
       const session = await loading.catch(() => undefined);
       if (this.#sessions.size <= MAX_CACHED_SESSIONS) return;
       if (session === undefined || this.#sessions.get(key) !== loading) continue;
-      if (this.#rests(session)) void this.release(session.log.tenantId, session.log.id);
+      if (this.#isIdle(session)) void this.release(session.log.tenantId, session.log.id);
     }
   }
 }

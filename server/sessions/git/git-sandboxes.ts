@@ -99,8 +99,8 @@ export class GitSandboxes {
 
   /** Whether work runs in a sandbox of a session. */
   isInUse(sessionId: string): boolean {
-    const [folder, resting] = [this.#options.layout.session(sessionId), this.#kept.get(sessionId)?.place.scratch];
-    return [...this.#used].some((scratch) => scratch !== resting && dirname(scratch) === folder);
+    const [folder, idle] = [this.#options.layout.session(sessionId), this.#kept.get(sessionId)?.place.scratch];
+    return [...this.#used].some((scratch) => scratch !== idle && dirname(scratch) === folder);
   }
 
   /** Calls a function with a new sandbox. Afterwards ends its processes, and removes its scratch folder and those of killed gateways. */

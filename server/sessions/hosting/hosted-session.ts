@@ -9,7 +9,7 @@ import type {
   AgentInstance,
   AgentRuntime,
   BackgroundResult,
-  ConfigAnswer,
+  ConfigResponse,
   Conversation,
   McpToken,
 } from "../../agents/runtime/agent-runtime.ts";
@@ -347,7 +347,7 @@ export class HostedSession {
       conversation,
       startInBackground: (command) => this.#call("startInBackground", [randomUUID(), command]) as Promise<BackgroundResult>,
       mcpToken: (request) => this.#call("mcpToken", [request]) as Promise<McpToken>,
-      readConfig: (key) => this.#call("readConfig", [key]) as Promise<ConfigAnswer>,
+      readConfig: (key) => this.#call("readConfig", [key]) as Promise<ConfigResponse>,
       isAllowed: (...args) => this.#call("isAllowed", args) as Promise<boolean>,
       keepFile: (bytes) => keepFileOfAgent(layout, sessionId, bytes, (message, error) => this.#warn(message, error)),
       warn: (message, detail) => this.#options.send({ type: "warn", sessionId, message, detail }),

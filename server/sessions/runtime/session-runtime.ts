@@ -4,7 +4,7 @@ import type { DurableEventBody } from "../../../generated/gateway/serializers.ts
 import type { AgentCommand, StateSnapshot, TurnUsage } from "../../../generated/gateway/types.ts";
 import { withTimeout } from "../../../packages/async/timeout.ts";
 import type { DrivenAgent } from "../../agents/driven-agent.ts";
-import type { BackgroundResult, ConfigAnswer, McpToken, McpTokenRequest } from "../../agents/runtime/agent-runtime.ts";
+import type { BackgroundResult, ConfigResponse, McpToken, McpTokenRequest } from "../../agents/runtime/agent-runtime.ts";
 import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
 import { uncoveredAgents } from "../../billing/budget.ts";
 import { TurnCharges, type TurnCredits } from "../../billing/turn-charges.ts";
@@ -62,7 +62,7 @@ export interface RuntimeHooks extends ApprovalHooks {
   /** Starts a command that an agent runs in the background. */
   readonly startInBackground: (session: SessionRuntime, processId: string, command: string) => Promise<BackgroundResult>;
   /** See `ReadConfig`. */
-  readonly readConfig: (tenantId: string, sessionId: string, key: string | null) => Promise<ConfigAnswer>;
+  readonly readConfig: (tenantId: string, sessionId: string, key: string | null) => Promise<ConfigResponse>;
   /** See `AgentContext.mcpToken`. */
   readonly mcpToken: (tenantId: string, session: SessionRecord, request: McpTokenRequest) => Promise<McpToken>;
 }
@@ -258,7 +258,7 @@ export class SessionRuntime {
     });
   }
 
-  #readConfig(key: string | null): Promise<ConfigAnswer> {
+  #readConfig(key: string | null): Promise<ConfigResponse> {
     return this.#services.hooks.readConfig(this.log.tenantId, this.record.id, key);
   }
 

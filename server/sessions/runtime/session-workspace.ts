@@ -117,11 +117,11 @@ export class SessionWorkspace {
   /** See `UnstoredListener`. */
   async reportUnstored(isUnstored: boolean, isAwaited: boolean): Promise<void> {
     const { record, log, deletion } = this.#session;
-    const isNews = isUnstored !== (record.hasUnstoredFiles ?? false) || (isAwaited && this.#warnedSeq !== log.lastSeq);
-    if (deletion !== null || !(isNews || isAwaited)) return;
+    const needsEvent = isUnstored !== (record.hasUnstoredFiles ?? false) || (isAwaited && this.#warnedSeq !== log.lastSeq);
+    if (deletion !== null || !(needsEvent || isAwaited)) return;
     try {
       if (this.#options.services.placement.hasOlderOwner) this.#reportBesideOlderGateway(isUnstored, isAwaited);
-      else if (isNews) this.#session.append([{ type: isUnstored ? "files_unstored" : "files_stored" }]);
+      else if (needsEvent) this.#session.append([{ type: isUnstored ? "files_unstored" : "files_stored" }]);
       if (isUnstored) this.#warnedSeq = log.lastSeq;
       if (isAwaited) await log.whenPersisted();
     } catch (error) {

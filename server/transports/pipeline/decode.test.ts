@@ -10,7 +10,7 @@ const bytes = (value: unknown) => Buffer.from(typeof value === "string" ? value 
 /** The code that a frame is rejected with, or the type of the message that it is. */
 function verdict(frame: Buffer, isBinary = false): string {
   const decoded = decode(frame, isBinary);
-  return "refusal" in decoded ? decoded.refusal.code : decoded.row.type;
+  return "rejection" in decoded ? decoded.rejection.code : decoded.row.type;
 }
 
 /** Metadata that makes the whole message so many levels deep. */
@@ -79,10 +79,10 @@ test("an error repeats of a broken message only what is valid by itself", () => 
 test("the field that breaks a rule is named by a JSON Pointer", () => {
   const decoded = decode(bytes({ type: "run_turn", sessionId: SESSION, text: "hi", whenBusy: "later" }), false);
   expect(decoded).toMatchObject({
-    refusal: { data: { details: [{ path: "/whenBusy", message: "must be one of reject, queue, interrupt" }] } },
+    rejection: { data: { details: [{ path: "/whenBusy", message: "must be one of reject, queue, interrupt" }] } },
   });
   const missing = decode(bytes({ type: "run_turn", sessionId: SESSION }), false);
-  expect(missing).toMatchObject({ refusal: { data: { details: [{ path: "/text", message: "is required" }] } } });
+  expect(missing).toMatchObject({ rejection: { data: { details: [{ path: "/text", message: "is required" }] } } });
 });
 
 test("no bytes at all make decoding throw", () => {
@@ -107,11 +107,11 @@ test("nesting is measured in one pass, without recursion, however deep", () => {
 test("JSON may have as many values as the limit says, and the error for one more has the ref", () => {
   const frame = (values: number) => bytes({ type: "ping", extra: Array(values - 3).fill(0), ref: "last" });
   expect(verdict(frame(LIMITS.jsonValues))).toBe("ping");
-  expect(decode(frame(LIMITS.jsonValues + 1), false)).toMatchObject({ refusal: { code: "INVALID_JSON" }, ref: "last" });
+  expect(decode(frame(LIMITS.jsonValues + 1), false)).toMatchObject({ rejection: { code: "INVALID_JSON" }, ref: "last" });
 });
 
 test("an error repeats a ref and a type up to their limits, and a valid session ID", () => {
-  const echoed = (frame: Buffer) => ({ ...decode(frame, false), refusal: undefined });
+  const echoed = (frame: Buffer) => ({ ...decode(frame, false), rejection: undefined });
   const [ref, type] = ["💡".repeat(64), "x".repeat(64)];
   expect(echoed(bytes({ type, ref, sessionId: SESSION }))).toEqual({ messageType: type, ref, sessionId: SESSION });
   expect(echoed(bytes({ ref: "" }))).toEqual({});
@@ -128,7 +128,7 @@ test.each([
   ['{"type":"ping"', "not valid JSON"],
   ["[]", "must be a JSON object"],
 ])("a small and a large frame are rejected for the same reason: %#", async (text, reason) => {
-  const refusal = { refusal: { message: expect.stringContaining(reason) } };
-  expect(decode(Buffer.from(text, "latin1"), false)).toMatchObject(refusal);
-  expect(await decodeLarge(Buffer.from(text + " ".repeat(SMALL_JSON), "latin1"))).toMatchObject(refusal);
+  const rejection = { rejection: { message: expect.stringContaining(reason) } };
+  expect(decode(Buffer.from(text, "latin1"), false)).toMatchObject(rejection);
+  expect(await decodeLarge(Buffer.from(text + " ".repeat(SMALL_JSON), "latin1"))).toMatchObject(rejection);
 });

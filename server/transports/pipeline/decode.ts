@@ -18,7 +18,7 @@ export interface DecodedMessage {
 
 /** An invalid frame, with the valid fields that the error echoes so that the client can match it to its message. */
 export interface Undecodable {
-  refusal: GatewayError;
+  rejection: GatewayError;
   ref?: string;
   messageType?: string;
   sessionId?: string;
@@ -38,7 +38,7 @@ const SALVAGED_BYTES = 128 * 1024;
  * @param isBinary whether it is a binary frame; those are rejected
  */
 export function decode(frame: Buffer, isBinary: boolean): DecodedMessage | Undecodable {
-  if (isBinary) return { refusal: new GatewayError("INVALID_MESSAGE", "Binary frames are not supported. Send messages as text frames.") };
+  if (isBinary) return { rejection: new GatewayError("INVALID_MESSAGE", "Binary frames are not supported. Send messages as text frames.") };
   return toMessage(frame, parseJson(frame));
 }
 
@@ -50,9 +50,9 @@ export async function decodeLarge(frame: Buffer): Promise<DecodedMessage | Undec
 }
 
 function toMessage(frame: Buffer, value: unknown): DecodedMessage | Undecodable {
-  if (value instanceof GatewayError) return { refusal: value, ...echo(salvage(frame)) };
+  if (value instanceof GatewayError) return { rejection: value, ...echo(salvage(frame)) };
   if (typeof value !== "object" || value === null || Array.isArray(value)) {
-    return { refusal: new GatewayError("INVALID_MESSAGE", "A message must be a JSON object.") };
+    return { rejection: new GatewayError("INVALID_MESSAGE", "A message must be a JSON object.") };
   }
   return check(value as Record<string, unknown>);
 }
@@ -105,16 +105,16 @@ function check(value: Record<string, unknown>): DecodedMessage | Undecodable {
   const { type } = value;
   const row = typeof type === "string" && Object.hasOwn(MESSAGES, type) ? MESSAGES[type as MessageType] : undefined;
   if (row === undefined) {
-    const refusal = new GatewayError("INVALID_MESSAGE", "The message type is unknown.", {
+    const rejection = new GatewayError("INVALID_MESSAGE", "The message type is unknown.", {
       details: [{ path: "/type", message: type === undefined ? "is required" : "is not the type of a client message" }],
     });
-    return { refusal, ...echo(value) };
+    return { rejection, ...echo(value) };
   }
   if (!validateExact(row.validate, value)) {
-    const refusal = new GatewayError("INVALID_MESSAGE", "The message does not match its schema.", {
+    const rejection = new GatewayError("INVALID_MESSAGE", "The message does not match its schema.", {
       details: explain(row.validate.errors),
     });
-    return { refusal, ...echo(value) };
+    return { rejection, ...echo(value) };
   }
   return { row, message: value as DecodedMessage["message"] };
 }

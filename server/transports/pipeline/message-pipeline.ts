@@ -84,7 +84,7 @@ export class MessagePipeline<Connection extends MessageConnection> {
     const rateLimit = connection.admit(type, arrivedAt, "row" in decoded ? decoded.message : undefined);
     const span = this.#options.tracing.start(`ws ${type}`, { "diminuendo.message": type, "diminuendo.client_id": connection.clientId });
     const outcome =
-      "refusal" in decoded ? this.#reject(connection, rateLimit, decoded) : await this.#route(connection, rateLimit, frame, decoded);
+      "rejection" in decoded ? this.#reject(connection, rateLimit, decoded) : await this.#route(connection, rateLimit, frame, decoded);
     span.end(outcome === "ok" ? undefined : outcome);
     this.#options.metrics?.recordMessage({ type, outcome, durationMs: performance.now() - start });
     if (rateLimit.kind === "flooding") connection.close(CLOSE_CODES.FLOODING, "The connection exceeded the message rate for too long.");
@@ -100,8 +100,8 @@ export class MessagePipeline<Connection extends MessageConnection> {
     return router
       .route(connection, frame, decoded, () => this.#handle(connection, rateLimit, decoded))
       .catch((error: unknown) => {
-        const refusal = toGatewayError(error, () => this.#logFor(connection, decoded.message));
-        return this.#sendError(connection, refusal, addresseeOf(decoded.message));
+        const rejection = toGatewayError(error, () => this.#logFor(connection, decoded.message));
+        return this.#sendError(connection, rejection, addresseeOf(decoded.message));
       });
   }
 
@@ -136,12 +136,12 @@ export class MessagePipeline<Connection extends MessageConnection> {
       return "ok";
     } catch (error) {
       if (error instanceof OwnedElsewhereError && this.#options.router !== undefined) throw error;
-      const refusal = toGatewayError(error, logger);
+      const rejection = toGatewayError(error, logger);
       const { membership, address, clientId } = connection;
-      if (refusal.code === "FORBIDDEN" && membership !== null) {
+      if (rejection.code === "FORBIDDEN" && membership !== null) {
         this.#options.denials.add({ membership, address, correlationId: clientId, action: message.type });
       }
-      return this.#sendError(connection, refusal, addresseeOf(message));
+      return this.#sendError(connection, rejection, addresseeOf(message));
     }
   }
 
@@ -154,13 +154,13 @@ export class MessagePipeline<Connection extends MessageConnection> {
     });
   }
 
-  #reject(connection: Connection, rateLimit: RateLimitResult, { refusal, ...addressee }: Undecodable): string {
+  #reject(connection: Connection, rateLimit: RateLimitResult, { rejection, ...addressee }: Undecodable): string {
     try {
       checkLimit(rateLimit);
     } catch (limited) {
       return this.#sendError(connection, limited as GatewayError, addressee);
     }
-    return this.#sendError(connection, refusal, addressee);
+    return this.#sendError(connection, rejection, addressee);
   }
 
   #sendError(connection: Connection, { code, message, data }: GatewayError, addressee: Addressee): string {

@@ -48,7 +48,7 @@ export class ClientConnection implements Subscriber, WatchedConnection, AccessHo
   /** The member that it belongs to; null before it is authenticated. */
   membership: Membership | null = null;
   /** Time of the last data from the client, on the clock of `performance.now()`. */
-  lastHeard: number;
+  lastReceivedAt: number;
   rooms: RoomSeat | null = null;
   /** Null until one of its messages is passed on to another gateway. */
   relays: Relays | null = null;
@@ -70,11 +70,11 @@ export class ClientConnection implements Subscriber, WatchedConnection, AccessHo
     this.address = address;
     this.#webSocket = webSocket;
     this.#socket = socket;
-    this.lastHeard = performance.now();
+    this.lastReceivedAt = performance.now();
   }
 
   forgive(ms: number): void {
-    this.lastHeard = Math.min(this.lastHeard + ms, performance.now());
+    this.lastReceivedAt = Math.min(this.lastReceivedAt + ms, performance.now());
   }
 
   get isOpen(): boolean {

@@ -65,7 +65,7 @@ function onMessage(this: WebSocket, frame: unknown, isBinary: boolean): void {
 
 function onPong(this: WebSocket): void {
   const { connection } = this as GatewaySocket;
-  if (connection !== undefined) connection.lastHeard = performance.now();
+  if (connection !== undefined) connection.lastReceivedAt = performance.now();
 }
 
 function onClose(this: WebSocket, code: number): void {

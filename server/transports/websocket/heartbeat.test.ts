@@ -71,11 +71,11 @@ test("a heartbeat comes once in every interval, however often the silence is loo
 function watched() {
   const clock = { now: 0 };
   const connection = {
-    lastHeard: 0,
+    lastReceivedAt: 0,
     takesHeartbeats: true,
     closed: 0,
     forgive(ms: number) {
-      connection.lastHeard += ms;
+      connection.lastReceivedAt += ms;
     },
     sendFrame: () => undefined,
     close: () => void connection.closed++,
@@ -113,7 +113,7 @@ test("what has arrived is read before anyone is closed for silence", async () =>
   for (let silent = 0; silent < LIMITS.silenceTimeout - TICK; silent += TICK) tick(TICK);
   await setImmediate();
   tick(TICK);
-  connection.lastHeard = clock.now;
+  connection.lastReceivedAt = clock.now;
   await setImmediate();
   expect(connection.closed).toBe(0);
 });

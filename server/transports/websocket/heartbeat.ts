@@ -13,7 +13,7 @@ const PING = Buffer.from([0x89, 0x00]);
 /** A connection whose liveness is monitored. */
 export interface WatchedConnection {
   /** Time of the last data from the client, on the clock of `performance.now()`. */
-  readonly lastHeard: number;
+  readonly lastReceivedAt: number;
   /** Whether it receives `heartbeat` messages beside the pings of WebSocket. */
   readonly takesHeartbeats: boolean;
   /** Subtracts time in which the gateway could not read from the silence of the client. */
@@ -81,7 +81,7 @@ export class Heartbeat {
   #silent(): WatchedConnection[] {
     const deadline = this.#clock() - LIMITS.silenceTimeout;
     const silent: WatchedConnection[] = [];
-    for (const connection of this.#groupOf.keys()) if (connection.lastHeard <= deadline) silent.push(connection);
+    for (const connection of this.#groupOf.keys()) if (connection.lastReceivedAt <= deadline) silent.push(connection);
     return silent;
   }
 

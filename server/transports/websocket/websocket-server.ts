@@ -118,7 +118,7 @@ export class GatewayWebSocketServer implements SocketOwner, WebSocketEndpoint {
   received(socket: GatewaySocket, connection: ClientConnection, frame: Buffer, isBinary: boolean): void {
     if (!connection.isOpen) return;
     const arrivedAt = performance.now();
-    connection.lastHeard = arrivedAt;
+    connection.lastReceivedAt = arrivedAt;
     let queue = this.#queues.get(connection);
     if (queue === undefined) {
       queue = new MessageQueue(socket);

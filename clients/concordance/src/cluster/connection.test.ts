@@ -15,7 +15,7 @@ async function waitingCall(node: ScriptedNode): Promise<{ connection: Connection
   const waiter: Waiter = {
     deadline: Number.POSITIVE_INFINITY,
     answered: () => resolve("answered"),
-    refused: () => resolve("refused"),
+    rejected: () => resolve("refused"),
     lost: () => resolve("lost"),
     expired: () => resolve("expired"),
   };

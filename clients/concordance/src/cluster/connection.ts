@@ -14,7 +14,7 @@ export interface Waiter {
   /** Time at which the call expires, by `performance.now()`. */
   readonly deadline: number;
   answered(result: object): void;
-  refused(error: ConcordanceError): void;
+  rejected(error: ConcordanceError): void;
   /** The connection was lost. Whether the call took effect is unknown. */
   lost(reason: ConnectionError): void;
   /** The call has expired. Whether it took effect is unknown. */
@@ -183,7 +183,7 @@ export class Connection {
       if (waiter === undefined) return;
       this.#waiters.delete(incoming.id);
       if (incoming.kind === "result") waiter.answered(incoming.result);
-      else waiter.refused(incoming.error);
+      else waiter.rejected(incoming.error);
     }
   }
 

@@ -160,7 +160,7 @@ function requestStatus(node: Node, onStatus: (status: ClusterStatus) => void): v
       done();
       if (isStatus(status)) onStatus(status);
     },
-    refused: done,
+    rejected: done,
     lost: done,
     expired: done,
   });

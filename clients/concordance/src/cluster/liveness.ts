@@ -2,7 +2,7 @@
 const PING_BUSY_MS = 1000;
 const PING_IDLE_MS = 5000;
 /** Time in which a ping must be answered, in ms. */
-const ANSWER_MS = 2000;
+const RESPONSE_MS = 2000;
 /**
  * Maximum time counted between two checks, in ms, so that a suspended process does not take its own delay for the node's silence.
  */
@@ -41,7 +41,7 @@ export class LivenessMonitor {
     this.#silentMs += counted;
     if (this.#unansweredMs !== null) {
       this.#unansweredMs += counted;
-      return this.#unansweredMs >= ANSWER_MS ? "dead" : "nothing";
+      return this.#unansweredMs >= RESPONSE_MS ? "dead" : "nothing";
     }
     if (this.#silentMs < (isBusy ? PING_BUSY_MS : PING_IDLE_MS)) return "nothing";
     this.#unansweredMs = 0;

@@ -85,7 +85,7 @@ export class Subscription implements RoutedSubscription {
     connection.send("watch/subscribe", params, {
       deadline: performance.now() + this.#connections.router.timeoutMs,
       answered: (result) => current(() => this.#confirmed(result as Subscribed)),
-      refused: (error) => current(() => this.#rejected(error, connection)),
+      rejected: (error) => current(() => this.#rejected(error, connection)),
       // `Listener.lost` handles it.
       lost: () => undefined,
       expired: () => current(() => this.#subscribeAgain()),
@@ -213,7 +213,7 @@ export class Subscription implements RoutedSubscription {
 const IGNORE_ANSWER = {
   deadline: Number.POSITIVE_INFINITY,
   answered: () => undefined,
-  refused: () => undefined,
+  rejected: () => undefined,
   lost: () => undefined,
   expired: () => undefined,
 };

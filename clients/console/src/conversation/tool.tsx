@@ -129,16 +129,16 @@ function Result({ tool, permission, work, summary }: Summarized & Pick<ToolProps
   // A tool works only from the permission on.
   const took = permission === undefined ? (tool.durationMs ?? 0) : (tool.endedAt ?? 0) - permission.ts;
   const time = took >= SHORT_MS && duration(took);
-  const said =
+  const resultText =
     work !== undefined && !hasFailed && !tool.inBackground ? counted(work.length, "step") : result === "done" && time ? "" : result;
   const facts = [time, kind === "plan" && approval ? approval.replace("allowed", "approved") : approval].filter(Boolean);
   // That nobody was asked is never cut.
   const isUnasked = permission === undefined ? tool.allowedByRule : permission.byPolicy;
-  const look = hasFailed ? "bad" : said.length > SHORT_LENGTH ? "aside" : "";
+  const look = hasFailed ? "bad" : resultText.length > SHORT_LENGTH ? "aside" : "";
   return (
     <>
       {isRunning(tool) && <span class="unseen">Running</span>}
-      {said !== "" && <span class={`call-result ${look}`}>{visibleText(said)}</span>}
+      {resultText !== "" && <span class={`call-result ${look}`}>{visibleText(resultText)}</span>}
       {added + removed > 0 && <Counts added={added} removed={removed} />}
       {facts.length > 0 && <span class={isUnasked ? "call-result" : "call-result aside"}>{facts.join(" · ")}</span>}
     </>

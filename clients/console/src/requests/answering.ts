@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { type Answer, GatewayError, type PendingRequest } from "#sdk";
 import { client } from "../gateway/client.ts";
 import { untilAnswered } from "../gateway/reconnection.ts";
-import { elementPlace, RestingPlace } from "./resting-place.ts";
+import { elementPlace, StablePosition } from "./resting-place.ts";
 
 /** Interval at which the place of a card is checked, in ms. */
 const CHECK_MS = 100;
@@ -21,7 +21,7 @@ export interface Answering {
 /** Answers a request. */
 export function useAnswering({ sessionId, requestId }: Pick<PendingRequest, "sessionId" | "requestId">): Answering {
   const card = useRef<HTMLElement>(null);
-  const place = useRef(new RestingPlace());
+  const place = useRef(new StablePosition());
   const [isSending, setSending] = useState(false);
   const [problem, setProblem] = useState<string | null>(null);
   const isSettled = () => card.current !== null && place.current.isAt(`${requestId} ${elementPlace(card.current)}`, performance.now());

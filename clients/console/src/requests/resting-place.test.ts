@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { READING_MS, RestingPlace } from "./resting-place.ts";
+import { READING_MS, StablePosition } from "./resting-place.ts";
 
 test("a request can be answered only after it has stayed in one place for a while", () => {
-  const place = new RestingPlace();
+  const place = new StablePosition();
   expect(place.isAt("top", 0)).toBe(false);
   expect(place.isAt("top", READING_MS - 1)).toBe(false);
   expect(place.isAt("top", READING_MS)).toBe(true);

@@ -2,7 +2,7 @@
 export const READING_MS = 500;
 
 /** Place of a card on the page, and the time since when it has been there. */
-export class RestingPlace {
+export class StablePosition {
   #place = "";
   #since = Number.NEGATIVE_INFINITY;
 

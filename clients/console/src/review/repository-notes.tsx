@@ -53,14 +53,14 @@ export function RepositoryNotes({ session, view, showsChanges }: RepositoryNotes
   const last = view.turns.at(-1);
   const isReported = last?.end?.type === "turn_error" && last.end.message === originOf(session)?.message;
   const { pullRequest } = session;
-  const hasNews =
+  const hasUpdate =
     pullRequest !== undefined && (hasNewFeedback(pullRequest) || (view.activeTurn === null && waitingNotes(pullRequest).length > 0));
   return (
     <div class="workspace-lines">
       {!isReported && <CloneNote session={session} />}
       {isReviewer(session) && <Link to={{ page: "changes", sessionId: session.attemptOf ?? "" }}>Back to the reviewed work</Link>}
       {!showsChanges && <ReviewCard session={session} view={view} isBrief />}
-      {hasNews && <PullRequestCard session={session} pullRequest={pullRequest} isBrief />}
+      {hasUpdate && <PullRequestCard session={session} pullRequest={pullRequest} isBrief />}
     </div>
   );
 }

@@ -17,7 +17,7 @@ import { GitIcon } from "./git-icons.tsx";
 import { HostLink } from "./pull-request/host-link.tsx";
 import { shortHash } from "./session-origin.ts";
 
-const PULL_REQUEST_NEWS = { open: "was opened", closed: "was closed", merged: "was merged" };
+const PULL_REQUEST_CHANGES = { open: "was opened", closed: "was closed", merged: "was merged" };
 
 interface WorkspaceLinesProps {
   readonly events: readonly WorkspaceEvent[];
@@ -87,7 +87,7 @@ function Line({ event, events }: { event: Exclude<ShownEvent, ProcessStarted>; e
         <p class="note">
           <GitIcon name="pullRequest" />
           <span>
-            <HostLink url={url}>Pull request #{number}</HostLink> {PULL_REQUEST_NEWS[state]}
+            <HostLink url={url}>Pull request #{number}</HostLink> {PULL_REQUEST_CHANGES[state]}
           </span>
         </p>
       );

@@ -36,7 +36,7 @@ class SilenceLimits:
 
 
 class WatchedConnection(Protocol):
-    """The connection as used by an AnswerWatch."""
+    """The connection as used by an ResponseWatch."""
 
     @property
     def last_data(self) -> float:
@@ -56,7 +56,7 @@ class WatchedConnection(Protocol):
         ...
 
 
-class AnswerWatch:
+class ResponseWatch:
     """Detects a connection that died without being closed: a call is waiting, nothing is received, and a ping is not answered. No
     timer runs while no call is waiting.
     """

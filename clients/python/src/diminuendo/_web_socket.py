@@ -24,7 +24,7 @@ class SocketOwner(Protocol):
 
     def socket_opened(self) -> None: ...
 
-    def socket_heard(self, data: str | bytes) -> None: ...
+    def socket_received(self, data: str | bytes) -> None: ...
 
     def socket_closed(self, code: int, reason: str) -> None:
         """The connection was closed. No further events follow."""
@@ -133,7 +133,7 @@ class WebSocket:
         try:
             self._owner.socket_opened()
             async for data in connection:
-                self._owner.socket_heard(data)
+                self._owner.socket_received(data)
         except ConnectionClosed:
             # The close code and reason are reported below.
             pass

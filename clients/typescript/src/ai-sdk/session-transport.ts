@@ -102,8 +102,8 @@ export class SessionTransport implements ChatTransport<ChatMessage> {
       shown = messages;
       this.#isStale = false;
       // Resuming also reports a failure. Once for each state, because a chat that rejects the response would cause a loop.
-      const hasNews = failure !== null || (this.#unfinishedTurnId() !== undefined && !awaitsApproval(view));
-      if (!hasNews || state === resumed) return;
+      const hasUpdate = failure !== null || (this.#unfinishedTurnId() !== undefined && !awaitsApproval(view));
+      if (!hasUpdate || state === resumed) return;
       resumed = state;
       void chat.resumeStream();
     };

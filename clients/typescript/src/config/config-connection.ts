@@ -1,6 +1,6 @@
 import { LIMITS } from "../generated/limits.ts";
 import type { SilenceLimits } from "../shared/answer-watch.ts";
-import { AnswerWatch } from "../shared/answer-watch.ts";
+import { ResponseWatch } from "../shared/answer-watch.ts";
 import { ConnectionLostError } from "../shared/errors.ts";
 import type { ConnectionOwner, LinkedConnection } from "../shared/link.ts";
 import { ReceivedBytes } from "../shared/received-bytes.ts";
@@ -47,7 +47,7 @@ export class ConfigConnection implements LinkedConnection, CallSender {
   readonly #owner: ConnectionOwner<RpcMessage>;
   readonly #socket: WebSocket;
   readonly #bytes: ReceivedBytes;
-  readonly #watch: AnswerWatch;
+  readonly #watch: ResponseWatch;
   readonly #authentications = new Map<unknown, PromiseWithResolvers<void>>();
   /** Timer of the handshake, then of the probes. */
   #timer: ReturnType<typeof setTimeout>;
@@ -61,7 +61,7 @@ export class ConfigConnection implements LinkedConnection, CallSender {
     this.#owner = owner;
     this.#socket = new options.WebSocket(options.url);
     this.#bytes = new ReceivedBytes(this.#socket);
-    this.#watch = new AnswerWatch(options.silenceLimits, {
+    this.#watch = new ResponseWatch(options.silenceLimits, {
       isAwaited: () => options.isAwaited() || this.#authentications.size > 0,
       received: () => this.#bytes.count,
       buffered: () => this.#socket.bufferedAmount,

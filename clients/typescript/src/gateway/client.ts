@@ -205,9 +205,9 @@ class JoinedSessions {
     if (event.type === "state_snapshot") this.#joined(event);
     const handles = "sessionId" in event && event.sessionId !== undefined ? this.#byId.get(event.sessionId) : undefined;
     if (handles === undefined) return true;
-    let isNews = !isDurable(event);
-    for (const handle of [...handles]) isNews = handle.receive(event, size) || isNews;
-    return isNews;
+    let isNew = !isDurable(event);
+    for (const handle of [...handles]) isNew = handle.receive(event, size) || isNew;
+    return isNew;
   }
 
   /** This client has queued a turn. The gateway notifies only the others. */

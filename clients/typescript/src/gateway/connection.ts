@@ -2,7 +2,7 @@ import type { ServerEvent } from "../generated/events.ts";
 import type { Authenticate, Ping } from "../generated/types.ts";
 import { PROTOCOL_VERSION, SUBPROTOCOL_PREFIX } from "../generated/versions.ts";
 import type { SilenceLimits } from "../shared/answer-watch.ts";
-import { AnswerWatch, STANDSTILL_MS } from "../shared/answer-watch.ts";
+import { ResponseWatch, STANDSTILL_MS } from "../shared/answer-watch.ts";
 import { GatewayError, VersionMismatchError } from "../shared/errors.ts";
 import type { ConnectionOwner, LinkedConnection } from "../shared/link.ts";
 import { ReceivedBytes } from "../shared/received-bytes.ts";
@@ -42,7 +42,7 @@ export class Connection implements LinkedConnection {
   readonly #owner: ConnectionOwner<ServerEvent>;
   readonly #socket: WebSocket;
   readonly #bytes: ReceivedBytes;
-  readonly #watch: AnswerWatch;
+  readonly #watch: ResponseWatch;
   /** Timer of the handshake, then of the heartbeat. */
   #timer: ReturnType<typeof setTimeout>;
   readonly #isVisitor: boolean;
@@ -60,7 +60,7 @@ export class Connection implements LinkedConnection {
     this.#isVisitor = options.token?.startsWith(ROOM_TOKEN_PREFIX) ?? false;
     this.#socket = new options.WebSocket(options.url, [`${SUBPROTOCOL_PREFIX}${PROTOCOL_VERSION}`]);
     this.#bytes = new ReceivedBytes(this.#socket);
-    this.#watch = new AnswerWatch(options.silenceLimits, {
+    this.#watch = new ResponseWatch(options.silenceLimits, {
       isAwaited: options.isAwaited,
       received: () => this.#bytes.count,
       buffered: () => this.#socket.bufferedAmount,

@@ -17,24 +17,24 @@ export class KnownQueue {
   #turns: readonly QueuedTurn[];
   /** `seq` of the last event that the snapshot includes. Replayed events up to it concern an earlier queue. */
   #snapshotSeq: number;
-  #hasNews: boolean;
+  #hasChanged: boolean;
 
   constructor({ session, queuedTurns = [], replayFrom, lastSeq }: StateSnapshot) {
     this.#sessionId = session.id;
     this.#turns = queuedTurns;
     this.#snapshotSeq = lastSeq;
-    this.#hasNews = queuedTurns.length > 0 && replayFrom <= lastSeq;
+    this.#hasChanged = queuedTurns.length > 0 && replayFrom <= lastSeq;
   }
 
   rejoined({ queuedTurns = [], lastSeq }: StateSnapshot): void {
-    this.#hasNews ||= this.#turns.length + queuedTurns.length > 0;
+    this.#hasChanged ||= this.#turns.length + queuedTurns.length > 0;
     this.#turns = queuedTurns;
     this.#snapshotSeq = lastSeq;
   }
 
   queued({ turn, position }: Pick<TurnQueued, "turn" | "position">): void {
     const turns = withQueued(this.#turns, turn, position);
-    this.#hasNews ||= turns !== this.#turns;
+    this.#hasChanged ||= turns !== this.#turns;
     this.#turns = turns;
   }
 
@@ -46,8 +46,8 @@ export class KnownQueue {
 
   /** Returns the change that is due after an event, once; null if there is none, or if the replay has not reached the snapshot. */
   takeChange(seq: number): QueueChange | null {
-    if (!this.#hasNews || seq < this.#snapshotSeq) return null;
-    this.#hasNews = false;
+    if (!this.#hasChanged || seq < this.#snapshotSeq) return null;
+    this.#hasChanged = false;
     return { type: "queue", sessionId: this.#sessionId, seq, turns: this.#turns };
   }
 }

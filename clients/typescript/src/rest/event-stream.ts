@@ -17,7 +17,7 @@ export type StreamItem = Yielded<SessionStreamEvent>;
 export type ActivityItem = Yielded<ActivityStreamEvent>;
 
 const SILENT = "The event stream has gone silent.";
-const NEVER_HEARD = "Nothing was received. A proxy or a `fetch` may buffer the response, or all connections are in use.";
+const NOTHING_RECEIVED = "Nothing was received. A proxy or a `fetch` may buffer the response, or all connections are in use.";
 
 /**
  * Follows a session over server-sent events. Yields each event exactly once and in order, including across reconnects. Ends when
@@ -132,7 +132,7 @@ export async function* followStream<Item extends { readonly type: string }>(
         failure = error as Error;
       } else if (error instanceof NoTokenError) failure = error;
       // An attempt that the time limit has cut short shows less than the one before.
-      else if (hasStarted || failure === null) failure = new ConnectionLostError(hasStarted ? SILENT : NEVER_HEARD);
+      else if (hasStarted || failure === null) failure = new ConnectionLostError(hasStarted ? SILENT : NOTHING_RECEIVED);
       waitMs = askedDelay(error);
     } finally {
       clearTimeout(late);

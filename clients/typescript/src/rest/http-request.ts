@@ -1,5 +1,5 @@
 import { eventJson } from "../generated/event-json.ts";
-import { discard, foreignAnswer } from "../shared/foreign-answer.ts";
+import { discard, foreignResponse } from "../shared/foreign-answer.ts";
 import type { RestFiles, Route } from "./rest-caller.ts";
 
 const MAX_REDIRECTS = 5;
@@ -113,7 +113,7 @@ export async function fetchEndpoint(fetch: typeof globalThis.fetch, request: End
     await discard(response);
     const location = response.headers.get("location");
     const target = location !== null && URL.canParse(location, url) ? new URL(location, url) : null;
-    if (target === null || redirects === MAX_REDIRECTS || !mayFollow(request, status, target)) throw foreignAnswer(response, url);
+    if (target === null || redirects === MAX_REDIRECTS || !mayFollow(request, status, target)) throw foreignResponse(response, url);
     url = target.href;
   }
 }

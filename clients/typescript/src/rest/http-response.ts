@@ -1,5 +1,5 @@
 import { ConnectionLostError, UnexpectedAnswerError } from "../shared/errors.ts";
-import { discard, foreignAnswer, isProblem, PROBLEM_TYPE, retryAfterOf } from "../shared/foreign-answer.ts";
+import { discard, foreignResponse, isProblem, PROBLEM_TYPE, retryAfterOf } from "../shared/foreign-answer.ts";
 import type { Answer, Route } from "./rest-caller.ts";
 import { RestError } from "./rest-errors.ts";
 import { PROGRESS_TYPE } from "./waiting.ts";
@@ -39,7 +39,7 @@ export async function readError(response: Response): Promise<Error> {
     return new RestError(retryAfterMs === undefined ? problem : { ...problem, retryAfterMs });
   }
   await discard(response);
-  return foreignAnswer(response);
+  return foreignResponse(response);
 }
 
 /** Whether a response is a web page of another server, such as the sign-in page of a proxy, and not a file of the gateway. */

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { ScriptedGateway, SESSION_ID } from "../../../testing/scripted-gateway.ts";
 import { nextState, stopClock, testClient, until } from "../testing/test-client.ts";
-import { AnswerWatch, SilenceLimits } from "./answer-watch.ts";
+import { ResponseWatch, SilenceLimits } from "./answer-watch.ts";
 
 test("an answer that takes long to arrive is a sign of life, though nothing else comes meanwhile", async () => {
   const gateway = await ScriptedGateway.start();
@@ -25,7 +25,7 @@ test("a call that follows an answered one is given up as soon as any other", () 
   onTestFinished(() => void vi.useRealTimers());
   const events: string[] = [];
   let received = 0;
-  const watch = new AnswerWatch(new SilenceLimits(5000, 4000), {
+  const watch = new ResponseWatch(new SilenceLimits(5000, 4000), {
     isAwaited: () => true,
     received: () => received,
     buffered: () => 0,

@@ -6,7 +6,7 @@ export const STANDSTILL_MS = 1000;
 /** Maximum number of times that the grace period doubles. */
 const MAX_GRACE_DOUBLINGS = 3;
 
-/** The connection as an AnswerWatch uses it. */
+/** The connection as an ResponseWatch uses it. */
 export interface WatchPorts {
   /** Whether a call is waiting for its response. */
   isAwaited(): boolean;
@@ -24,7 +24,7 @@ export interface WatchPorts {
  * Detects a connection that died without being closed: a call is waiting, nothing is received, and a ping is not answered. Any
  * received message proves that the connection is alive, and so do bytes of a partial one. No timer runs while no call is waiting.
  */
-export class AnswerWatch {
+export class ResponseWatch {
   readonly #silenceLimits: SilenceLimits;
   readonly #ports: WatchPorts;
   #timer: ReturnType<typeof setTimeout> | undefined;

@@ -1,5 +1,5 @@
 import { GatewayError } from "./errors.ts";
-import { discard, foreignAnswer, isProblem, isTemporaryStatus, PROBLEM_TYPE } from "./foreign-answer.ts";
+import { discard, foreignResponse, isProblem, isTemporaryStatus, PROBLEM_TYPE } from "./foreign-answer.ts";
 import type { Disconnect } from "./reconnect.ts";
 import { unsentOf } from "./unsent.ts";
 
@@ -19,7 +19,7 @@ export async function explainFailedUpgrade(url: string): Promise<Disconnect | nu
   try {
     const response = await fetch(target, { redirect: "manual", signal });
     if ((await problemCodeOf(response)) === null) {
-      const error = foreignAnswer(response, target);
+      const error = foreignResponse(response, target);
       return { error, reconnect: "soon", retryAfterMs: error.retryAfterMs ?? 0, isMisdirected: !isTemporaryStatus(error.status) };
     }
     // A gateway has answered. It rejects a plain request for a WebSocket also at the right path.

@@ -18,7 +18,7 @@ export function isTemporaryStatus(status: number): boolean {
 }
 
 /** Returns the error for a response that is not from the gateway. @param url URL of the request, to resolve a redirect */
-export function foreignAnswer({ status, ok, type, headers }: Response, url?: string): UnexpectedAnswerError {
+export function foreignResponse({ status, ok, type, headers }: Response, url?: string): UnexpectedAnswerError {
   const location = headers.get("location");
   const advice = isTemporaryStatus(status) ? "" : " Check the URL of the gateway.";
   let what = `HTTP ${status} ${ok ? "is not an answer of this endpoint" : "without an error of the gateway"}`;

@@ -301,15 +301,15 @@ export class ToolCalls {
     const { toolCallId, known, emitted, terminal } = call;
     const { content = [], output } = known;
     // The final event contains these.
-    if (failure === null || isSaidBy(failure, content)) emitted.content = content;
+    if (failure === null || isOnlyContent(failure, content)) emitted.content = content;
     if (failure === null || output === failure) emitted.output = output;
     this.#change(call);
     if (terminal?.exit !== undefined)
       this.#emit({ type: "terminal.complete", terminalId: terminal.terminalId, toolCallId, ...terminal.exit });
     this.#open.delete(toolCallId);
     this.#ended.add(toolCallId);
-    const said = toolContentText(content);
-    this.work.record(known.title ?? call.toolName, failure ?? said);
+    const contentText = toolContentText(content);
+    this.work.record(known.title ?? call.toolName, failure ?? contentText);
     if (failure !== null) {
       this.#emit({ type: "tool_error", toolCallId, message: failure });
       return;
@@ -317,7 +317,7 @@ export class ToolCalls {
     this.#emit({
       type: "tool_result",
       toolCallId,
-      output: output ?? (said || null),
+      output: output ?? (contentText || null),
       ...(content.length === 0 ? {} : { content }),
       durationMs: Math.max(0, Math.round(this.#now() - call.startedAt)),
       ...(call.inBackground && { inBackground: true }),
@@ -385,14 +385,14 @@ function isKnown(input: unknown): boolean {
 }
 
 /** Whether the content consists only of the error message. */
-function isSaidBy(failure: string, content: readonly ToolContent[]): boolean {
+function isOnlyContent(failure: string, content: readonly ToolContent[]): boolean {
   return content.every((item) => item.type === "text" && item.media === undefined) && toolContentText(content) === failure;
 }
 
 /** Returns the reason for a failed tool call, as far as the agent has reported one. */
 function failureMessage({ content = [], output }: Reported, exit: ReportedExit = {}): string {
-  const said = toolContentText(content);
-  if (said !== "") return said;
+  const contentText = toolContentText(content);
+  if (contentText !== "") return contentText;
   if (typeof output === "string" && output !== "") return output;
   return textField(output, "error") ?? textField(output, "message") ?? failureOfExit(exit) ?? "The tool failed.";
 }

@@ -3,7 +3,7 @@ import { outgoingFetch } from "../../../../packages/network/fetch.ts";
 import { parsedLargeJson } from "../../../core/util/json.ts";
 
 /** Time in which Ollama must describe its models, in ms. */
-const ANSWER_MS = 3_000;
+const RESPONSE_MS = 3_000;
 /** Time in which Ollama must load a model, in ms. Node.js closes connections that are silent for longer. */
 const LOAD_MS = 295_000;
 
@@ -68,7 +68,7 @@ export class OllamaApi {
     return Details.parse(await this.#call("show", { model }));
   }
 
-  async #call(path: string, body?: object, timeoutMs = ANSWER_MS): Promise<unknown> {
+  async #call(path: string, body?: object, timeoutMs = RESPONSE_MS): Promise<unknown> {
     const post = body === undefined ? {} : { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(body) };
     const response = await this.#fetch(`${this.#url}/api/${path}`, { ...post, redirect: "error", signal: AbortSignal.timeout(timeoutMs) });
     const answer = await parsedLargeJson(await response.text());

@@ -46,35 +46,35 @@ function explainFailure(cause: unknown, { endpoint, messages }: Pick<ModelReques
   if (cause instanceof BrokenCircuitError) {
     return failure("AGENT_UNAVAILABLE", "The model's endpoint has failed several times in a row. Try again in a few seconds.");
   }
-  const said = [endpoint.key, ...(endpoint.secrets ?? [])].reduce(withoutKey, endpointMessage(cause));
-  const rejection = (isRejected: boolean) => quoting("The model's endpoint rejects the request", said, isRejected);
+  const detail = [endpoint.key, ...(endpoint.secrets ?? [])].reduce(withoutKey, endpointMessage(cause));
+  const rejection = (isRejected: boolean) => quoting("The model's endpoint rejects the request", detail, isRejected);
   if (cause instanceof RejectionError) return rejection(true);
   // Other bodies are pages of proxies, which do not help the user.
   const hasReason = !APICallError.isInstance(cause) || reasonIn(parsedJson(cause.responseBody ?? "")) !== undefined;
   const explained = (code: ModelFailure["code"], summary: string): ModelFailure => ({
-    ...failure(code, hasReason ? `${summary} Reason: ${said}` : summary),
+    ...failure(code, hasReason ? `${summary} Reason: ${detail}` : summary),
     summary,
   });
   const response = endpointError(cause);
   const limit = response && endpointLimit(response, Date.now());
   if (limit !== null) {
-    return { ...explained(...LIMIT_FAILURES[limit.reason]), limit: hasReason ? { ...limit, message: safeMessage(said) } : limit };
+    return { ...explained(...LIMIT_FAILURES[limit.reason]), limit: hasReason ? { ...limit, message: safeMessage(detail) } : limit };
   }
-  if (!APICallError.isInstance(cause)) return quoting("The model's endpoint broke off its answer", said, blamesContent(said));
+  if (!APICallError.isInstance(cause)) return quoting("The model's endpoint broke off its answer", detail, blamesContent(detail));
   const { statusCode: status } = cause;
   if (status === undefined) {
     return failure("AGENT_UNAVAILABLE", "The model's endpoint cannot be reached. Check its `url`, and whether its server is running.");
   }
-  if (status === 403 && FILTERED.test(said)) return rejection(true);
-  if (status === 401 || status === 403 || (status === 400 && blamesKey(said))) {
+  if (status === 403 && FILTERED.test(detail)) return rejection(true);
+  if (status === 401 || status === 403 || (status === 400 && blamesKey(detail))) {
     const remedy = endpoint.key === null ? "It requires a key: set `apiKey`." : "Check the key that `apiKey` names.";
     return { ...failure("AGENT_UNAVAILABLE", `The model's endpoint does not accept the key. ${remedy}`), pause: { reason: "signIn" } };
   }
   if (status >= SERVER_ERROR) {
-    const isRejected = status === SERVER_ERROR && mayBlameContent(hasReason ? said : undefined, hasImages(messages));
+    const isRejected = status === SERVER_ERROR && mayBlameContent(hasReason ? detail : undefined, hasImages(messages));
     return { ...explained("AGENT_UNAVAILABLE", `The model's endpoint has failed with HTTP status ${status}.`), isRejected };
   }
-  if (status >= 400) return rejection(INVALID.has(status) || blamesContent(said));
+  if (status >= 400) return rejection(INVALID.has(status) || blamesContent(detail));
   return failure("AGENT_FAILED", "The model's endpoint broke off its answer.");
 }
 
@@ -82,10 +82,10 @@ function failure(code: ModelFailure["code"], message: string): ModelFailure {
   return { code, message: safeMessage(message), isTooLong: false, isRejected: false };
 }
 
-function quoting(lead: string, said: string, isRejected: boolean): ModelFailure {
-  const isTooLong = TOO_LONG.test(said);
+function quoting(lead: string, detail: string, isRejected: boolean): ModelFailure {
+  const isTooLong = TOO_LONG.test(detail);
   const summary = `${lead}. Check \`model\`, \`api\` and \`url\`. A turn shows the endpoint's reason.`;
-  return { ...failure("AGENT_FAILED", `${lead}: ${said}`), summary, isTooLong, isRejected: isRejected && !isTooLong };
+  return { ...failure("AGENT_FAILED", `${lead}: ${detail}`), summary, isTooLong, isRejected: isRejected && !isTooLong };
 }
 
 /** Returns the endpoint's own error message. */

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import type { ConfigAnswer } from "../../runtime/agent-runtime.ts";
+import type { ConfigResponse } from "../../runtime/agent-runtime.ts";
 import { testTools } from "../testing/test-tools.ts";
 
 test("a model gets read_config once its session has values, and reads the current ones without permission", async () => {
-  let answer: ConfigAnswer = { json: "{}" };
+  let answer: ConfigResponse = { json: "{}" };
   const readConfig = async (key: string | null) => (key === null ? answer : { json: JSON.stringify(`value of ${key}`) });
   const { tools, call } = await testTools({ groups: ["mcp"], contextTokens: 200, readConfig });
   expect(await tools.list(true)).toEqual([]);

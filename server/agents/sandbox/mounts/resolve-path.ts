@@ -4,7 +4,7 @@ import { join, resolve, sep } from "node:path";
 import type { MountStep } from "./mount-plan.ts";
 
 /** Maximum number of symbolic links in a path, as in Linux. */
-const MAX_LINKS = 40;
+const MAX_SYMLINKS = 40;
 
 export interface ResolvedPath {
   /** The path without symbolic links. */
@@ -31,7 +31,7 @@ export function resolvePath(path: string): ResolvedPath | null {
     for (let name = names.shift(); name !== undefined; name = names.shift()) {
       const next = join(real, name);
       if (!lstatSync(next).isSymbolicLink()) real = next;
-      else if (links.length === MAX_LINKS) return null;
+      else if (links.length === MAX_SYMLINKS) return null;
       else {
         const linksTo = resolve(real, readlinkSync(next));
         links.push({ kind: "link", target: next, linksTo });

@@ -119,7 +119,7 @@ export class ProxyServer {
       for (const connection of [outer, request.socket]) connection.destroy();
     });
     const [answer] = (await once(outgoing, "response")) as [IncomingMessage];
-    checkProxyAnswer(route, answer);
+    checkProxyResponse(route, answer);
     // Node.js chooses the framing that the client understands.
     const { "transfer-encoding": _framing, ...headers } = endToEndHeaders(answer);
     response.writeHead(answer.statusCode ?? 502, answer.statusMessage, { ...headers, connection: "close" }).flushHeaders();
@@ -132,13 +132,13 @@ export class ProxyServer {
     const { outgoing, route } = await this.#open(request, { ...headers, connection: "upgrade", upgrade: request.headers.upgrade ?? "" });
     const answered = Promise.race([once(outgoing, "upgrade"), once(outgoing.end(), "response")]);
     const [answer, outer, outerHead] = (await answered) as [IncomingMessage, Socket?, Buffer?];
-    checkProxyAnswer(route, answer);
-    const { "transfer-encoding": _encoding, ...answerHeaders } = endToEndHeaders(answer);
+    checkProxyResponse(route, answer);
+    const { "transfer-encoding": _encoding, ...responseHeaders } = endToEndHeaders(answer);
     if (outer === undefined) {
-      inner.write(responseHead(answer, { ...answerHeaders, connection: ["close"] }));
+      inner.write(responseHead(answer, { ...responseHeaders, connection: ["close"] }));
       return void pipeline(answer, inner.resume()).catch(() => undefined);
     }
-    inner.write(responseHead(answer, { ...answerHeaders, connection: ["upgrade"], upgrade: [answer.headers.upgrade ?? ""] }));
+    inner.write(responseHead(answer, { ...responseHeaders, connection: ["upgrade"], upgrade: [answer.headers.upgrade ?? ""] }));
     inner.write(outerHead);
     outer.allowHalfOpen = true;
     outer.write(head);
@@ -186,7 +186,7 @@ function requestTarget({ url: text = "" }: IncomingMessage): Target | null {
 }
 
 /** @throws OperatorProxyError if the operator's proxy asks for credentials, which programs in the sandbox cannot supply */
-function checkProxyAnswer({ proxy }: Route, answer: IncomingMessage): void {
+function checkProxyResponse({ proxy }: Route, answer: IncomingMessage): void {
   if (proxy === null || answer.statusCode !== 407) return;
   answer.destroy();
   throw new OperatorProxyError("The operator's proxy rejects the gateway's credentials (HTTP 407).");

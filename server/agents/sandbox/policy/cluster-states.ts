@@ -5,7 +5,7 @@ import type { SandboxPolicy } from "./sandbox-policy.ts";
 
 const CALL = "sandbox.states";
 /** Time for which the list of agents waits for another gateway, in ms. */
-const ANSWER_MS = 1000;
+const RESPONSE_MS = 1000;
 
 type States = ReturnType<SandboxPolicy["states"]>;
 
@@ -18,7 +18,9 @@ export function clusterStates(
   return async () => {
     const states = new Map(policy.states());
     const unknown: States = [...states.keys()].map((type) => [type, { state: "active", exceptions: [EXCEPTIONS.unknownGateway] }]);
-    const calls = gateways.others.map((peer) => gateways.call<States>(peer, CALL, {}, AbortSignal.timeout(ANSWER_MS)).catch(() => unknown));
+    const calls = gateways.others.map((peer) =>
+      gateways.call<States>(peer, CALL, {}, AbortSignal.timeout(RESPONSE_MS)).catch(() => unknown),
+    );
     for (const [agentType, other] of (await Promise.all(calls)).flat()) {
       const known = states.get(agentType);
       if (known?.state === "active") states.set(agentType, other.state === "active" ? merged(known, other) : fromOtherGateway(other));

@@ -7,7 +7,7 @@ import type { Finding } from "../../../core/observability/finding.ts";
 import { isRecord } from "../../../core/util/objects.ts";
 
 /** Time limit for the response of a program that uses the port, in ms. Longer than the checks of `/ready` take. */
-const ANSWER_MS = 4000;
+const RESPONSE_MS = 4000;
 /** Addresses that stand for all interfaces. */
 const EVERYWHERE: Readonly<Record<string, string>> = { "0.0.0.0": "127.0.0.1", "::": "::1" };
 
@@ -52,7 +52,7 @@ async function listeningProblem(host: string, port: number): Promise<string | nu
 /** Returns the state of the gateway at an address; null if another program responds, or none. */
 async function readinessOf(url: string): Promise<Readiness | null> {
   try {
-    const response = await directFetch(`${url}/ready`, { signal: AbortSignal.timeout(ANSWER_MS), redirect: "error" });
+    const response = await directFetch(`${url}/ready`, { signal: AbortSignal.timeout(RESPONSE_MS), redirect: "error" });
     const body: unknown = await response.json();
     return isRecord(body) && Array.isArray(body["checks"]) ? (body as unknown as Readiness) : null;
   } catch {

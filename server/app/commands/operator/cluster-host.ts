@@ -2,12 +2,12 @@ import type { Cluster } from "../../../cluster/cluster.ts";
 import type { PlatformDatabase } from "../../../core/platform/platform-database.ts";
 import { PostgresAccounts } from "../../../identity/provider/store/postgres-accounts.ts";
 import { CommandFailure } from "../command-failure.ts";
-import type { OperatorAnswer, OperatorRequest } from "./commands.ts";
+import type { OperatorRequest, OperatorResponse } from "./commands.ts";
 import { COMMANDS } from "./commands.ts";
 import { checkedTenant, type Host } from "./host.ts";
 
 /** Runs a command of `diminuendo operator` in a gateway of a cluster, so that its changes reach all gateways. */
-export async function answerOperator(cluster: Cluster, platform: PlatformDatabase, request: OperatorRequest): Promise<OperatorAnswer> {
+export async function answerOperator(cluster: Cluster, platform: PlatformDatabase, request: OperatorRequest): Promise<OperatorResponse> {
   const command = COMMANDS.get(request.name);
   if (command === undefined) return { failure: "The gateway does not know this command. Use the version that it runs." };
   try {

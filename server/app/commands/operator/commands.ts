@@ -35,7 +35,7 @@ export interface OperatorRequest extends OperatorArguments {
 }
 
 /** Response of a gateway that has run a command. A failure is the message for the operator. */
-export type OperatorAnswer = { readonly outcome: Outcome } | { readonly failure: string };
+export type OperatorResponse = { readonly outcome: Outcome } | { readonly failure: string };
 
 /** Result of a command. */
 export interface Outcome {

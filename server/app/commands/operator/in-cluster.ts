@@ -6,7 +6,7 @@ import type { Env } from "../../../core/config/variables.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { Unreachable } from "../../../core/util/gateways.ts";
 import { CommandFailure } from "../command-failure.ts";
-import type { OperatorAnswer, OperatorRequest, Outcome } from "./commands.ts";
+import type { OperatorRequest, OperatorResponse, Outcome } from "./commands.ts";
 
 /**
  * Runs a command for the cluster of `DATABASE_URL`.
@@ -32,7 +32,7 @@ function checked<Config>(env: Env, read: (env: Env, problems: string[]) => Confi
 }
 
 async function atGateway(config: ClusterAccess, request: OperatorRequest): Promise<Outcome> {
-  const answer = await withDatabase(config, (query) => callAnyGateway<OperatorAnswer>(query, config, "operator", request));
+  const answer = await withDatabase(config, (query) => callAnyGateway<OperatorResponse>(query, config, "operator", request));
   if ("failure" in answer) throw new CommandFailure(answer.failure);
   return answer.outcome;
 }

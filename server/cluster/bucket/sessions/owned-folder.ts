@@ -137,16 +137,16 @@ export class OwnedFolder {
   async store(isThorough: boolean, isAwaited: () => boolean = () => false): Promise<void> {
     const [announced, { writer, seq }, storedAt] = [this.#announced, this.activity(), Date.now()];
     if (writer !== null) await this.#markUnstored();
-    const rests = () => writer === null && announced === this.#announced && this.activity().writer === null;
+    const isIdle = () => writer === null && announced === this.#announced && this.activity().writer === null;
     const readsAll = isThorough || (this.#row.unstoredIn !== null && writer === null);
     const position = () => (this.#row.isLost ? {} : { seq, storedAt });
-    const progress = (): Partial<StateRow> => ({ ...position(), ...(rests() && { unstoredIn: null }) });
+    const progress = (): Partial<StateRow> => ({ ...position(), ...(isIdle() && { unstoredIn: null }) });
     // Reading the dependencies takes seconds, for which neither the other changes nor an acknowledgement must wait.
     if (readsAll && this.#selection?.rebuildable.some(hasDependencies)) {
-      await this.#upload(false, rests, position);
-      if (!isThorough && (isAwaited() || !rests())) return;
+      await this.#upload(false, isIdle, position);
+      if (!isThorough && (isAwaited() || !isIdle())) return;
     }
-    const hasChanged = await this.#upload(readsAll, rests, progress);
+    const hasChanged = await this.#upload(readsAll, isIdle, progress);
     if (!hasChanged && this.#row.unstoredIn !== null) await this.#write(progress);
     if (!this.#row.isLost) this.#storedUntil = { seq, storedAt };
   }
@@ -179,11 +179,11 @@ export class OwnedFolder {
   }
 
   /** Returns false if the bucket has the present state already. */
-  async #upload(isThorough: boolean, rests: () => boolean, progress: () => Partial<StateRow>): Promise<boolean> {
+  async #upload(isThorough: boolean, isIdle: () => boolean, progress: () => Partial<StateRow>): Promise<boolean> {
     const [{ layout, query, objects, mirrors }, id, { tenantId }] = [this.#services, this.#sessionId, this];
     const scan = await FolderScan.of(layout, id);
     if (scan === null) return this.#assertIntact().then(() => false);
-    const [selection, found] = await this.#list(scan, isThorough, rests());
+    const [selection, found] = await this.#list(scan, isThorough, isIdle());
     if (found.changed.length === 0 && found.stamps.size === this.#stamps.size) return false;
     // Sessions of agents that use no files cost no object.
     if (this.#row.state === null && found.stamps.size === 1 && found.stamps.has("workspace")) return false;
@@ -197,7 +197,7 @@ export class OwnedFolder {
         checkpoints: layout.checkpoints(id),
         manifest,
         listing,
-        rests,
+        isIdle,
         file,
       });
       const hasChanged = segment !== null || isShortened;
@@ -215,13 +215,13 @@ export class OwnedFolder {
     });
   }
 
-  async #list(scan: FolderScan, isThorough: boolean, rests: boolean): Promise<[Selection, Listing]> {
+  async #list(scan: FolderScan, isThorough: boolean, isIdle: boolean): Promise<[Selection, Listing]> {
     const last = this.#selection;
-    if (last !== null && rests && !isThorough && performance.now() < this.#listedUntil) {
+    if (last !== null && isIdle && !isThorough && performance.now() < this.#listedUntil) {
       const glanced = await scan.glance(this.#stamps, last.omits);
       if (glanced !== null) return [last, glanced];
     }
-    this.#listedUntil = rests ? performance.now() + LISTING_LIFE_MS : 0;
+    this.#listedUntil = isIdle ? performance.now() + LISTING_LIFE_MS : 0;
     const omitted = last?.rebuildable ?? [];
     const selection = await selectFiles(this.#services.layout, this.#sessionId, isThorough ? [] : omitted);
     if (selection.rebuildable.join() !== omitted.join() && this.#stamps.has(SETUP_FILES)) this.#stamps.set(SETUP_FILES, "");

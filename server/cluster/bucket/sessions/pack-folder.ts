@@ -16,7 +16,7 @@ export interface Packing {
   /** A listing against stamps that hold for the manifest. */
   readonly listing: Listing;
   /** Whether no turn, command or person has been at work since that listing began. */
-  readonly rests?: () => boolean;
+  readonly isIdle?: () => boolean;
   /** Path for the new segment. */
   readonly file: string;
 }
@@ -51,7 +51,7 @@ export async function packFolder(packing: Packing): Promise<{ segment: Segment |
     for (const path of manifest.entries.keys()) if (!stamps.has(path) && writer.setEntry(path, null)) paths.push(path);
     const isSettled = paths.length === 0 || (pass >= PASSES.enough && !paths.some((path) => OF_GIT.test(path)));
     if (isSettled) return { segment: await writer.finish(), stamps };
-    const glanced = packing.rests?.() ? await scan.glance(stamps, selection.omits) : null;
+    const glanced = packing.isIdle?.() ? await scan.glance(stamps, selection.omits) : null;
     ({ stamps, changed } = glanced ?? (await scan.list(stamps, selection.omits)));
   }
   throw new Error("The repository kept changing while it was read.");

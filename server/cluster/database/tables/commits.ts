@@ -156,7 +156,7 @@ export const COMMIT_FUNCTIONS = [RUN_STATEMENTS, COMMIT_CHANGES].join("\n");
  * Keeps the transactions that follow the snapshots beside them; a cluster without data keeps neither table. An older gateway that has
  * checked the version just before fails without the column `snapshot`. `changes` is never empty, so that a gateway has a row to start from.
  */
-export const CHANGES_AS_NEWS = `
+export const CHANGES_AS_NOTIFICATIONS = `
   CREATE TABLE snapshot_changes (number bigint PRIMARY KEY, body text NOT NULL);
   INSERT INTO snapshot_changes
     SELECT snapshot, '[{"kind":"snapshot","state":' || snapshot_state || '}]' FROM cluster WHERE snapshot > 0

@@ -39,7 +39,7 @@ type Changes = { readonly [Name in keyof StoredPost]?: StoredPost[Name] | undefi
 
 /** Time after which a request has had its effect or will have none, in ms. GitHub ends requests after 10 s. */
 const SETTLE_MS = 15_000;
-const REFUSALS: readonly ErrorCode[] = ["INTEGRATION_NOT_CONNECTED", "INTEGRATION_REFUSED", "INVALID_MESSAGE", "NOT_FOUND"];
+const REJECTIONS: readonly ErrorCode[] = ["INTEGRATION_NOT_CONNECTED", "INTEGRATION_REFUSED", "INVALID_MESSAGE", "NOT_FOUND"];
 
 /**
  * One attempt to post the result of a run. GitHub has no keys for repeated requests. So the time of each request is stored before it is sent,
@@ -120,7 +120,7 @@ export class PostAttempt {
     try {
       return await (kind === "comment" ? issue.comment(body) : issue.review(body, input.reviewed));
     } catch (error) {
-      if (isRefusal(error)) await this.store({ sentAt: undefined });
+      if (isRejection(error)) await this.store({ sentAt: undefined });
       throw error;
     }
   }
@@ -150,7 +150,7 @@ export class PostAttempt {
 }
 
 /** Whether a request is known to have had no effect. After a timeout or a status of 500 and above, GitHub may have carried it out. */
-function isRefusal(error: unknown): boolean {
+function isRejection(error: unknown): boolean {
   if (!(error instanceof GatewayError)) return false;
-  return error.code === "INTEGRATION_UNAVAILABLE" ? error.data.retryAfterMs !== undefined : REFUSALS.includes(error.code);
+  return error.code === "INTEGRATION_UNAVAILABLE" ? error.data.retryAfterMs !== undefined : REJECTIONS.includes(error.code);
 }

@@ -66,8 +66,8 @@ export function planPost(
   if (repository === undefined || number === undefined) return skipped("No webhook about an issue or pull request has started the run.");
   if (github.number === undefined && kind === "review" && !subject.isPullRequest)
     return skipped("The webhook is about an issue, which cannot be reviewed.");
-  const refused = `The agent named labels that the automation does not permit: ${others.join(", ")}`;
-  const message = others.length === 0 ? undefined : shortened(refused, SCALARS.ErrorMessage.maxLength);
+  const rejection = `The agent named labels that the automation does not permit: ${others.join(", ")}`;
+  const message = others.length === 0 ? undefined : shortened(rejection, SCALARS.ErrorMessage.maxLength);
   if (text === "") return skipped("The agent has not answered.");
   if (kind === undefined && labels.length === 0) return skipped(message ?? "The agent has chosen no label.");
   const reviewed = kind === "review" && github.number === undefined ? subject.commit : undefined;

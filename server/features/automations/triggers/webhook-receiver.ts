@@ -27,12 +27,12 @@ export interface WebhookReceiverOptions extends Pick<ModuleContext, "storage" | 
 }
 
 /** Answer to the request of another service. */
-export interface WebhookAnswer {
+export interface WebhookResponse {
   readonly status: number;
   readonly body: string;
 }
 
-const ACCEPTED: WebhookAnswer = { status: 202, body: "" };
+const ACCEPTED: WebhookResponse = { status: 202, body: "" };
 
 /** Headers that prompts may use. Others can contain secrets. */
 const SHOWN_HEADER = /^(?:x-(?!.*(?:signature|token|secret|forwarded|real-ip))|webhook-(?!signature)|user-agent$)/;
@@ -51,7 +51,7 @@ export class WebhookReceiver {
    * @throws GatewayError NOT_FOUND for a wrong URL; AUTH_FAILED for a wrong signature; INVALID_STATE if the automation is paused;
    *   RATE_LIMITED if its queue is full; INVALID_JSON if its JSON exceeds a limit
    */
-  async receive(automationId: string, secret: string, request: SignedRequest): Promise<WebhookAnswer> {
+  async receive(automationId: string, secret: string, request: SignedRequest): Promise<WebhookResponse> {
     const { storage, runs, now } = this.#options;
     const { tenantId, automation, secrets } = await this.#find(automationId, secret);
     const trigger = automation.definition.triggers.find(({ type }) => type === "webhook");

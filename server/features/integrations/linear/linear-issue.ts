@@ -109,8 +109,8 @@ export function messagesOf(issue: LinearIssue, trigger: LinearTrigger, hasSessio
 }
 
 function issueText({ identifier, title, description, url }: LinearIssue, comments: readonly Comment[]): string {
-  const said = comments.map(({ user, body }) => `${user?.name}: ${body}`);
-  const parts = [`${identifier}: ${title}`, description ?? "", ...(said.length === 0 ? [] : ["Comments:", ...said]), url];
+  const quotes = comments.map(({ user, body }) => `${user?.name}: ${body}`);
+  const parts = [`${identifier}: ${title}`, description ?? "", ...(quotes.length === 0 ? [] : ["Comments:", ...quotes]), url];
   return parts.filter((part) => part !== "").join("\n\n");
 }
 

@@ -49,12 +49,12 @@ function serve(socket: WebSocket, { receive, onState, signal }: SocketModeOption
   const { promise, resolve, reject } = Promise.withResolvers<void>();
   const end = () => socket.terminate();
   let silence = setTimeout(end, SILENCE_MS);
-  const hear = () => {
+  const markAlive = () => {
     clearTimeout(silence);
     silence = setTimeout(end, SILENCE_MS);
   };
   signal.addEventListener("abort", end);
-  socket.on("ping", hear);
+  socket.on("ping", markAlive);
   socket.on("error", reject);
   socket.on("close", (code) => {
     clearTimeout(silence);
@@ -62,7 +62,7 @@ function serve(socket: WebSocket, { receive, onState, signal }: SocketModeOption
     reject(new Error(`Slack has closed the connection with code ${code}.`));
   });
   socket.on("message", (data) => {
-    hear();
+    markAlive();
     const message = parsedJson(String(data));
     if (!isRecord(message)) return;
     const { type, envelope_id: envelopeId, payload, reason } = message;

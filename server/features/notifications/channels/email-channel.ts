@@ -13,7 +13,7 @@ export interface EmailChannelOptions extends Pick<ModuleContext, "config" | "log
 /** Notifies people by email. */
 export class EmailChannel implements Channel {
   readonly #options: EmailChannelOptions;
-  #sendMail: SendEmail | null = null;
+  #sendEmail: SendEmail | null = null;
 
   constructor(options: EmailChannelOptions) {
     this.#options = options;
@@ -33,13 +33,13 @@ export class EmailChannel implements Channel {
     const { mail, publicUrl } = config;
     const address = await this.addressOf(to);
     if (mail === null || publicUrl === null || address === null) return 0;
-    if (this.#sendMail === null) {
+    if (this.#sendEmail === null) {
       const { emailSender } = await import("../../../identity/provider/email.ts");
-      this.#sendMail = emailSender(mail.smtpUrl, mail.from);
+      this.#sendEmail = emailSender(mail.smtpUrl, mail.from);
     }
     const email = await emailOf(to.tenantId, address, message, publicUrl);
     try {
-      await this.#sendMail(email);
+      await this.#sendEmail(email);
     } catch (error) {
       logger.warn({ tenantId: to.tenantId, error }, "sending a notification email failed");
       throw new GatewayError("INTEGRATION_UNAVAILABLE", "The mail server rejected the email. The gateway's log has its response.");

@@ -12,7 +12,7 @@ import { findRequest } from "./open-request.ts";
 export interface RemindersOptions {
   readonly sessions: Pick<BackgroundSessions, "summary">;
   readonly members: Pick<MemberDirectory, "read" | "list">;
-  readonly delivery: Pick<DeliveryService, "tell">;
+  readonly delivery: Pick<DeliveryService, "notify">;
   /** Time for which an agent waits before anybody is notified, in ms. */
   readonly delayMs: number;
 }
@@ -74,7 +74,7 @@ export class Reminders {
       subject: `sessions/${sessionId}`,
       key: requestId,
     };
-    return (await Promise.all(recipients.map((userId) => delivery.tell(tenantId, { ...item, userId })))).flat();
+    return (await Promise.all(recipients.map((userId) => delivery.notify(tenantId, { ...item, userId })))).flat();
   }
 }
 

@@ -42,7 +42,7 @@ export class AgentListener {
   readonly #closing = new AbortController();
   #filter: EventFilter = { names: [], since: 0, answerEvent: "", admitsVisitors: false };
   #subscriptions: readonly (() => void)[] = [];
-  #hasNews = false;
+  #hasUnread = false;
   #isReading = false;
 
   constructor(options: AgentListenerOptions) {
@@ -73,7 +73,7 @@ export class AgentListener {
   }
 
   #wake(): void {
-    this.#hasNews = true;
+    this.#hasUnread = true;
     if (!this.#isReading) void this.#readAll();
   }
 
@@ -82,15 +82,15 @@ export class AgentListener {
     const { tenantId, key, store, logger } = this.#options;
     const { signal } = this.#closing;
     this.#isReading = true;
-    while (this.#hasNews && !signal.aborted) {
-      this.#hasNews = false;
+    while (this.#hasUnread && !signal.aborted) {
+      this.#hasUnread = false;
       let pause = PAUSE_MS;
       try {
         await store.change(tenantId, key, (progress) => this.#read(progress));
       } catch (error) {
         if (signal.aborted) break;
         logger.warn({ error }, "reading the events of a room for an agent failed");
-        this.#hasNews = true;
+        this.#hasUnread = true;
         pause = RETRY_MS;
       }
       await delay(pause, undefined, { ref: false });

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../../../generated/concordance/limits.ts";
-import type { ConfigAnswer } from "../../../agents/runtime/agent-runtime.ts";
+import type { ConfigResponse } from "../../../agents/runtime/agent-runtime.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { noEntry } from "../config-errors.ts";
 import type { ConfigStore } from "../config-store.ts";
@@ -9,7 +9,7 @@ import { isOwnKey } from "../scopes.ts";
 const TOO_LARGE = `The values exceed ${LIMITS.valueBytes} bytes together. Read them by key.`;
 
 /** Implements `ReadConfig`. The agent chooses only the key, so it reaches no other namespace than that of its session. */
-export async function readForAgent(store: ConfigStore, tenantId: string, sessionId: string, key: string | null): Promise<ConfigAnswer> {
+export async function readForAgent(store: ConfigStore, tenantId: string, sessionId: string, key: string | null): Promise<ConfigResponse> {
   const namespace = sessionNamespace(tenantId, sessionId);
   try {
     const tenant = (await store.mayHaveEntries()) ? await store.tenant(tenantId) : null;

@@ -19,7 +19,7 @@ function limiter() {
       return "right";
     };
     return limiter
-      .hear(address, run, (error) => error === WRONG)
+      .run(address, run, (error) => error === WRONG)
       .catch((error: { code?: string; message: string; data?: { retryAfterMs?: number } }) =>
         error.code === undefined ? error.message : `${error.code} ${error.data?.retryAfterMs}`,
       );
@@ -106,7 +106,7 @@ test("failures count on other gateways from their beginning, and at most 50 in a
   const [here, there] = [new AttemptLimiter(() => now, stub({ publish, subscribe })), new AttemptLimiter(() => 7, stub({ subscribe }))];
   const fail = (limiter: AttemptLimiter, address: string) =>
     limiter
-      .hear(
+      .run(
         address,
         () => Promise.reject(WRONG),
         () => true,

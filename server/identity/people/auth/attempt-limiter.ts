@@ -49,7 +49,7 @@ export class AttemptLimiter {
    * @param isFault returns whether an error is caused by the caller and counts as a failed attempt
    * @throws GatewayError AUTH_RATE_LIMITED in place of that error if too many attempts of the address have failed
    */
-  async hear<T>(address: string, attempt: () => Promise<T>, isFault: (error: unknown) => boolean): Promise<T> {
+  async run<T>(address: string, attempt: () => Promise<T>, isFault: (error: unknown) => boolean): Promise<T> {
     const begun = this.#now();
     try {
       return await attempt();

@@ -15,7 +15,7 @@ export interface InvitationsOperationsOptions {
   readonly invitations: Invitations;
   readonly roles: Pick<RoleStore, "grant">;
   /** Null without an SMTP server. */
-  readonly mail: SendInvitation | null;
+  readonly sendEmail: SendInvitation | null;
   /** Whether people have accounts at the gateway, whose tokens do not show whether the address is confirmed. */
   readonly hasAccounts: boolean;
 }
@@ -49,10 +49,10 @@ export class InvitationsOperations implements rest.InvitationsOperations<Call> {
 
   /** Emails an invitation that is for an address. Returns whether the SMTP server has accepted it. */
   async #deliver({ email, role, expires_at: expiresAt }: InvitationRow, link: string, call: Call): Promise<boolean> {
-    if (email === null || this.#options.mail === null) return false;
+    if (email === null || this.#options.sendEmail === null) return false;
     const { tenantId, userId, email: ownEmail, hasUnverifiedEmail } = call.membership;
     try {
-      await this.#options.mail({ email, inviter: (!hasUnverifiedEmail && ownEmail) || userId, tenantId, role, expiresAt, link });
+      await this.#options.sendEmail({ email, inviter: (!hasUnverifiedEmail && ownEmail) || userId, tenantId, role, expiresAt, link });
       return true;
     } catch (error) {
       call.logger.warn({ error }, "sending an invitation email failed");

@@ -42,13 +42,13 @@ export class SsoRegistry {
    * Reads the providers from the gateway. Ends the sessions of those that are gone, and moves the links of accounts to them to
    * `former_link`: another issuer may give the same ID to another person, and the account still belongs to its subject.
    *
-   * @throws NoAnswerError
+   * @throws NoResponseError
    */
   refresh(): Promise<void> {
     return this.#reading.run();
   }
 
-  /** Returns a provider after the changes that the gateway has announced. Asks it only if the last read has failed. @throws NoAnswerError */
+  /** Returns a provider after the changes that the gateway has announced. Asks it only if the last read has failed. @throws NoResponseError */
   async current(id: string): Promise<SsoProvider | undefined> {
     await this.#reading.settled();
     if (!this.#isRead) await this.refresh();

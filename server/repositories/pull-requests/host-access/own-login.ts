@@ -7,7 +7,7 @@ import { asUser, runScript, type Setting, settingValue } from "../../folders/use
 import { isSameRepository, serverLocation, withoutEnding } from "../../git-address.ts";
 
 /** Time in which a program has to answer, in ms. */
-const ANSWER_MS = 15_000;
+const RESPONSE_MS = 15_000;
 const NO_PROMPT = [["credential.interactive", "false"]];
 /** Nobody can answer a prompt. */
 const UNATTENDED = {
@@ -106,7 +106,7 @@ export function askProgram(script: string, host: string, ...args: string[]): Pro
 }
 
 async function answerOf(run: (signal: AbortSignal) => ReturnType<Git["run"]>): Promise<string> {
-  const signal = AbortSignal.timeout(ANSWER_MS);
+  const signal = AbortSignal.timeout(RESPONSE_MS);
   const answer = await run(signal).catch((error: unknown) => {
     if (signal.aborted || error instanceof GitError) return null;
     throw error;
@@ -140,6 +140,8 @@ async function sshHost(git: Git, settings: readonly Setting[], { username, hostn
   const destination = /^\w/.test(username) ? `${username}@${hostname}` : hostname;
   // The user's `Match exec` can pass it to a shell.
   if (/[^\w.@%+-]/.test(destination)) return hostname.toLowerCase();
-  const answer = await runScript(git, RESOLVE_ALIAS, [command, destination], { signal: AbortSignal.timeout(ANSWER_MS) }).catch(() => null);
+  const answer = await runScript(git, RESOLVE_ALIAS, [command, destination], { signal: AbortSignal.timeout(RESPONSE_MS) }).catch(
+    () => null,
+  );
   return (/^hostname ([\w.-]+)$/m.exec(answer?.output.toString() ?? "")?.[1] ?? hostname).toLowerCase();
 }

@@ -66,13 +66,13 @@ export class TurnWriter {
       this.#writeText(true);
     }
     if (isNext) this.#messageId = messageId;
-    const said = (isNext && this.#hasSpoken ? BETWEEN_MESSAGES : "") + text;
+    const delta = (isNext && this.#hasSpoken ? BETWEEN_MESSAGES : "") + text;
     this.#hasSpoken = true;
     if (media === undefined) {
-      this.#text.add(said);
+      this.#text.add(delta);
       this.#schedule("text", this.#text.isFull);
     } else {
-      this.#append(limitEvent({ type: "text_delta", ...this.#message(), text: said, media }));
+      this.#append(limitEvent({ type: "text_delta", ...this.#message(), text: delta, media }));
     }
   }
 

@@ -28,7 +28,7 @@ type Reason = "archived" | "ended" | "chosen" | number;
 const DELAYS_MS = [0, 250, 1000, 2000, 5000, 15_000, 60_000, 600_000, 3_600_000];
 /** Waits for the brief work that follows a checkpoint or the exit of an agent, in ms. */
 const BRIEF_DELAYS_MS = [0, 50, 250, 1000, 2000];
-const RESTING = "SELECT id, archived, updated_at FROM sessions WHERE updated_at <= ? ORDER BY updated_at";
+const IDLE_SESSIONS = "SELECT id, archived, updated_at FROM sessions WHERE updated_at <= ? ORDER BY updated_at";
 
 /** Decides when workspaces are reduced, one at a time. */
 export class WorkspaceReducer {
@@ -117,7 +117,9 @@ export class WorkspaceReducer {
     const isInGrace = (updatedAt: number) => updatedAt < since && now() < since + LIMITS.workspaceIdle;
     for (const tenantId of await directory.tenants()) {
       if (this.#closed.signal.aborted) return;
-      const reading = storage.query<{ id: string; archived: number; updated_at: number }>({ kind: "registry", tenantId }, RESTING, [now()]);
+      const reading = storage.query<{ id: string; archived: number; updated_at: number }>({ kind: "registry", tenantId }, IDLE_SESSIONS, [
+        now(),
+      ]);
       for (const { id, archived, updated_at } of (await reading.catch((error: unknown) => this.#warn({ tenantId, error }))) ?? []) {
         await yieldIfBusy();
         if (isInGrace(updated_at) || this.#failed.has(id) || !this.#hasFiles(id)) continue;
@@ -152,15 +154,15 @@ export class WorkspaceReducer {
     const isCloned = (record.source?.state ?? "ready") === "ready";
     if (record.inPlaceFolder !== null || !isCloned || session.workspace.lacksFolder || !this.#hasFiles(id)) return true;
     if (typeof reason === "number" && Math.max(workspaces.usedAt(id), record.archived ? 0 : record.updatedAt) > reason) return true;
-    if (!this.#rests(session, reason)) return false;
+    if (!this.#isIdle(session, reason)) return false;
     const checkpoint = await git.checkpoints.take(tenantId, session, signal);
     if (checkpoint === null) return true;
     const { lastSeq } = session.log;
     await session.log.whenCommitted(lastSeq);
     // Brief work follows a new checkpoint. That counts as use, so a sweep would not return for a whole idle period.
-    await retryBriefly(async () => signal.aborted || this.#rests(session, reason));
+    await retryBriefly(async () => signal.aborted || this.#isIdle(session, reason));
     if ((await directory.loaded(tenantId, id)) !== session) return false;
-    if (session.log.lastSeq !== lastSeq || !this.#rests(session, reason) || signal.aborted) return false;
+    if (session.log.lastSeq !== lastSeq || !this.#isIdle(session, reason) || signal.aborted) return false;
     this.#current = id;
     session.runningRequests++;
     const reducing = workspaces.reduce(tenantId, record, checkpoint.id).finally(() => session.runningRequests--);
@@ -170,7 +172,7 @@ export class WorkspaceReducer {
   /** Stops an idle agent. Returns whether the session is idle then. */
   async #settle(session: SessionRuntime, reason: Reason): Promise<boolean> {
     if (!this.#isWanted(session, reason) || session.isBusy || !(await session.slot.stopIfIdle())) return false;
-    return retryBriefly(async () => this.#rests(session, reason));
+    return retryBriefly(async () => this.#isIdle(session, reason));
   }
 
   #isWanted({ record }: SessionRuntime, reason: Reason): boolean {
@@ -179,7 +181,7 @@ export class WorkspaceReducer {
     );
   }
 
-  #rests(session: SessionRuntime, reason: Reason): boolean {
+  #isIdle(session: SessionRuntime, reason: Reason): boolean {
     const { directory, git } = this.#options;
     return (
       this.#isWanted(session, reason) && session.deletion === null && directory.isUnused(session) && !git.sandboxes.isInUse(session.log.id)

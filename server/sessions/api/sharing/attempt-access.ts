@@ -49,8 +49,8 @@ export class AttemptAccess {
 
   constructor(options: AttemptAccessOptions) {
     this.#options = options;
-    options.storage.onNotification("session.access_inherited", (news, { tenantId }) => {
-      this.#applyHere(tenantId, news).catch((error: unknown) => options.logger.warn({ tenantId, error }, "updating an attempt failed"));
+    options.storage.onNotification("session.access_inherited", (update, { tenantId }) => {
+      this.#applyHere(tenantId, update).catch((error: unknown) => options.logger.warn({ tenantId, error }, "updating an attempt failed"));
     });
   }
 
@@ -126,9 +126,9 @@ export class AttemptAccess {
     const after = { ...before, ...access };
     const isChanged = changesAccess(before, after);
     if (!isChanged && before.attemptOf !== null) return [];
-    const news = { sessionId: after.id, access, before: readersOf(before), readers: readersOf(after) };
+    const update = { sessionId: after.id, access, before: readersOf(before), readers: readersOf(after) };
     const statements: Statement[] = [
-      { ...setSessionFields(after.id, access), notification: { type: "session.access_inherited", ...news } },
+      { ...setSessionFields(after.id, access), notification: { type: "session.access_inherited", ...update } },
       ...(isChanged ? [changeEntry(actor, before, after)] : []),
       ...(await this.#options.accessChanges.statementsFor(tenantId, after)),
       ...forDeletedAttempts(after),

@@ -68,7 +68,7 @@ class PromptReader {
   take(block: ContentBlock, index: number): void {
     switch (block.type) {
       case "text":
-        this.#say(block.text);
+        this.#addText(block.text);
         break;
       case "resource_link":
         this.#linked(block, index);
@@ -94,7 +94,7 @@ class PromptReader {
     return { text, attachments: this.#attachments };
   }
 
-  #say(text: string): void {
+  #addText(text: string): void {
     if (text === "") return;
     if (this.#endsInLink) this.#text += BEGINS.test(text) ? " " : "";
     else if (this.#text !== "") this.#text += "\n";

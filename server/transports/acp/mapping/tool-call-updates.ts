@@ -227,8 +227,8 @@ export class ToolCallUpdates {
   #asked(event: PermissionRequested, ownsTerminals: boolean): SessionUpdate[] {
     const { turnId, toolCallId, title: _, ...shown } = event;
     if (toolCallId !== undefined) {
-      const isNews = "input" in event || event.locations !== undefined || event.content !== undefined;
-      return isNews ? this.#change({ ...shown, turnId, toolCallId }, ownsTerminals) : [];
+      const hasUpdate = "input" in event || event.locations !== undefined || event.content !== undefined;
+      return hasUpdate ? this.#change({ ...shown, turnId, toolCallId }, ownsTerminals) : [];
     }
     const id = askedToolCallId(event);
     this.#open.set(id, { toolName: event.title });

@@ -15,7 +15,7 @@ const CLOSE_TIMEOUT_MS = 2000;
 export class AcpSocket implements AcpChannel, WatchedConnection {
   readonly address: string;
   readonly takesHeartbeats = false;
-  #lastHeard = performance.now();
+  #lastReceivedAt = performance.now();
   readonly #webSocket: WebSocket;
   readonly #socket: Socket;
   #isClosed = false;
@@ -35,17 +35,17 @@ export class AcpSocket implements AcpChannel, WatchedConnection {
   }
 
   /** While reading is paused, the connection cannot time out. */
-  get lastHeard(): number {
-    return this.#isPaused ? performance.now() : this.#lastHeard;
+  get lastReceivedAt(): number {
+    return this.#isPaused ? performance.now() : this.#lastReceivedAt;
   }
 
   forgive(ms: number): void {
-    this.#lastHeard = Math.min(this.#lastHeard + ms, performance.now());
+    this.#lastReceivedAt = Math.min(this.#lastReceivedAt + ms, performance.now());
   }
 
   /** Records that data was received from the client. */
-  heard(): void {
-    this.#lastHeard = performance.now();
+  markAlive(): void {
+    this.#lastReceivedAt = performance.now();
   }
 
   get isOpen(): boolean {
@@ -79,7 +79,7 @@ export class AcpSocket implements AcpChannel, WatchedConnection {
 
   resume(): void {
     this.#isPaused = false;
-    this.heard();
+    this.markAlive();
     if (!this.hasQueue) this.#webSocket.resume();
   }
 

@@ -73,12 +73,12 @@ export class AcpWebSocketBinding implements WebSocketEndpoint {
       if (channel.isOpen) void gateway.receive(connection, message);
     };
     webSocket.on("message", (frame: Buffer, isBinary) => {
-      channel.heard();
+      channel.markAlive();
       if (!channel.isOpen) return;
       if (frame.length <= SMALL_JSON && !channel.hasQueue) receive(isBinary ? BINARY : readRpcMessage(frame));
       else channel.enqueue(async () => receive(isBinary ? BINARY : await readRpcMessageInSlices(frame)));
     });
-    webSocket.on("pong", () => channel.heard());
+    webSocket.on("pong", () => channel.markAlive());
     // The `close` event that follows does all cleanup.
     webSocket.on("error", () => undefined);
     webSocket.on("close", () => {

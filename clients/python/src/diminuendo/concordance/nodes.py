@@ -99,7 +99,7 @@ class Nodes:
         if self._leader == address and self._has_other(address):
             # Ask the others for the new leader.
             self._leader = None
-        self._tell(problem)
+        self._notify(problem)
 
     def learn(self, addresses: Sequence[str]) -> None:
         """Updates the member addresses from a cluster's status."""
@@ -128,9 +128,9 @@ class Nodes:
             self._addresses.append(leader)
         if leader != self._leader:
             self._leader = leader
-            self._tell(None)
+            self._notify(None)
 
-    def _tell(self, problem: Exception | None) -> None:
+    def _notify(self, problem: Exception | None) -> None:
         if self._on_state is not None:
             self._on_state(ClusterState(self._leader, problem))
 

@@ -96,7 +96,7 @@ class StreamConnection:
         if not self._opening.done():
             self._opening.set_result(None)
 
-    def socket_heard(self, data: str | bytes) -> None:
+    def socket_received(self, data: str | bytes) -> None:
         message = read_rpc_message(data) or {}
         id = message.get("id")
         answer = self._answers.get(id) if isinstance(id, int) else None

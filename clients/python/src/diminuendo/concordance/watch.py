@@ -79,9 +79,9 @@ class Watch:
         self._ending: asyncio.Future[None] = asyncio.get_running_loop().create_future()
         self._task = asyncio.ensure_future(self._live())
         self._task.add_done_callback(lambda _: options.forget(self))
-        self._telling = None if on_change is None else asyncio.ensure_future(self._tell(on_change))
+        self._notifying = None if on_change is None else asyncio.ensure_future(self._notify(on_change))
         # Callers need not await these: the loop reports errors as well.
-        for future in (self._opening, self._ending, self._telling):
+        for future in (self._opening, self._ending, self._notifying):
             if future is not None:
                 future.add_done_callback(lambda done: done.cancelled() or done.exception())
 
@@ -99,7 +99,7 @@ class Watch:
 
     async def ended(self) -> None:
         """Returns when the watch was closed. Raises the error that ended it, which may come from `on_change`."""
-        await asyncio.shield(self._ending if self._telling is None else self._telling)
+        await asyncio.shield(self._ending if self._notifying is None else self._notifying)
 
     def close(self) -> None:
         """Closes the watch and discards changes that were not read."""
@@ -125,7 +125,7 @@ class Watch:
     async def __aexit__(self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None) -> None:
         self.close()
 
-    async def _tell(self, on_change: OnChange) -> None:
+    async def _notify(self, on_change: OnChange) -> None:
         try:
             async for change in self:
                 outcome = on_change(change)
@@ -193,7 +193,7 @@ class Watch:
             async with asyncio.timeout(self._options.timeout):
                 self._begun(await _answer(connection))
             async for data in connection:
-                await self._hear(data)
+                await self._receive(data)
         finally:
             with suppress(OSError, WebSocketException):
                 await connection.close()
@@ -217,7 +217,7 @@ class Watch:
         if not self._opening.done():
             self._opening.set_result(None)
 
-    async def _hear(self, data: str | bytes) -> None:
+    async def _receive(self, data: str | bytes) -> None:
         message = read_rpc_message(data)
         if message is None:
             raise ConnectionError("The node sent an invalid message.")

@@ -8,7 +8,7 @@ from typing import Any
 
 from websockets.http11 import Response
 
-from .._answer_watch import AnswerWatch, SilenceLimits
+from .._answer_watch import ResponseWatch, SilenceLimits
 from .._failed_upgrade import failed_upgrade
 from .._generated.gateway.limits import HEARTBEAT_INTERVAL
 from .._link import ConnectionOwner
@@ -58,14 +58,14 @@ class ConfigConnection:
         self._is_awaited = is_awaited
         self._authentications: dict[str, asyncio.Future[None]] = {}
         self._last_authentication = 0
-        self._beginning: asyncio.Task[None] | None = None
+        self._starting: asyncio.Task[None] | None = None
         self._is_open = False
         self._is_over = False
         self._last_received_at = 0.0
         self._socket = WebSocket(options.url, self)
         self._timer = asyncio.get_running_loop().call_later(options.handshake_timeout, self._handshake_is_late)
         """Timer of the handshake, then of the probes."""
-        self._watch = AnswerWatch(self, options.silence_limits)
+        self._watch = ResponseWatch(self, options.silence_limits)
 
     @property
     def last_data(self) -> float:
@@ -115,9 +115,9 @@ class ConfigConnection:
             self._lose(ConnectionError(f"Connection timed out: no data received for {silent:.0f} s."), "at-once")
 
     def socket_opened(self) -> None:
-        self._beginning = asyncio.ensure_future(self._begin())
+        self._starting = asyncio.ensure_future(self._begin())
 
-    def socket_heard(self, data: str | bytes) -> None:
+    def socket_received(self, data: str | bytes) -> None:
         if self._is_over:
             return
         self._last_received_at = time.monotonic()

@@ -39,13 +39,13 @@ class ConfigSubscription:
         """Changes received before the start revision is known; None once it is known."""
         self._stage: Literal["idle", "asked", "live"] = "idle"
         self._is_over = False
-        self._telling: asyncio.Task[None] | None = None
+        self._notifying: asyncio.Task[None] | None = None
         # Callers need not await these: loops report errors as well, and with `on_update` so does `ended`.
         for future in (self._opening, self._ending):
             future.add_done_callback(lambda done: done.cancelled() or done.exception())
         if on_update is not None:
-            self._telling = asyncio.ensure_future(self._tell(on_update))
-            self._telling.add_done_callback(lambda done: done.cancelled() or done.exception())
+            self._notifying = asyncio.ensure_future(self._notify(on_update))
+            self._notifying.add_done_callback(lambda done: done.cancelled() or done.exception())
 
     async def opened(self) -> None:
         """Returns when the subscription is active: it delivers every later change. Raises if it ends before."""
@@ -53,7 +53,7 @@ class ConfigSubscription:
 
     async def ended(self) -> None:
         """Returns when the subscription was closed. Raises the error that ended it, which may come from `on_update`."""
-        await asyncio.shield(self._ending if self._telling is None else self._telling)
+        await asyncio.shield(self._ending if self._notifying is None else self._notifying)
 
     def close(self) -> None:
         """Closes the subscription and discards unread changes."""
@@ -131,7 +131,7 @@ class ConfigSubscription:
             self._ending.set_exception(error)
         self._on_close(self)
 
-    async def _tell(self, on_update: OnUpdate) -> None:
+    async def _notify(self, on_update: OnUpdate) -> None:
         try:
             async for update in self._queue:
                 outcome = on_update(update)

@@ -9,7 +9,7 @@ from typing import Any
 
 from websockets.http11 import Response
 
-from .._answer_watch import AnswerWatch, SilenceLimits
+from .._answer_watch import ResponseWatch, SilenceLimits
 from .._failed_upgrade import failed_upgrade
 from .._generated.gateway.sockets import PROTOCOL_VERSION, SUBPROTOCOL_PREFIX
 from .._link import ConnectionOwner
@@ -69,7 +69,7 @@ class Connection:
         self._socket = WebSocket(options.url, self, subprotocols=[f"{SUBPROTOCOL_PREFIX}{PROTOCOL_VERSION}"])
         self._timer = asyncio.get_running_loop().call_later(options.handshake_timeout, self._handshake_is_late)
         """Timer of the handshake, then of the heartbeat."""
-        self._watch = AnswerWatch(self, options.silence_limits)
+        self._watch = ResponseWatch(self, options.silence_limits)
 
     @property
     def last_data(self) -> float:
@@ -100,7 +100,7 @@ class Connection:
     def socket_opened(self) -> None:
         """Nothing to do: the gateway sends the first message."""
 
-    def socket_heard(self, data: str | bytes) -> None:
+    def socket_received(self, data: str | bytes) -> None:
         if self._is_over:
             return
         self._last_received_at = time.monotonic()

@@ -37,10 +37,10 @@ class JoinedSessions:
         sessions = self._by_id.get(event.get("sessionId", ""))
         if sessions is None:
             return True
-        is_news = not is_durable(event)
+        is_new = not is_durable(event)
         for session in list(sessions):
-            is_news = session.receive(event, size) or is_news
-        return is_news
+            is_new = session.receive(event, size) or is_new
+        return is_new
 
     def connected(self) -> None:
         """A new connection is open: rejoins all sessions."""

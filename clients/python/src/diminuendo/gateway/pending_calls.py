@@ -83,7 +83,7 @@ class PendingCalls:
         self._last_ref += 1
         ref = str(self._last_ref)
         text = json_text({**fields, "type": type, "ref": ref})
-        problem = self._refusal(type, fields, text, is_urgent or is_droppable)
+        problem = self._rejection(type, fields, text, is_urgent or is_droppable)
         if problem is not None:
             answer.set_exception(problem)
             return answer
@@ -165,7 +165,7 @@ class PendingCalls:
             return
         call.answer.set_result(event)
 
-    def _refusal(self, type: MessageType, fields: Mapping[str, Any], text: str, is_urgent: bool) -> DiminuendoError | None:
+    def _rejection(self, type: MessageType, fields: Mapping[str, Any], text: str, is_urgent: bool) -> DiminuendoError | None:
         if type == "trigger":
             for name, limit in (("data", ROOM_DATA_BYTES), ("meta", ROOM_META_BYTES)):
                 if len(text) * 4 > limit and len(json_text(fields.get(name)).encode()) > limit:

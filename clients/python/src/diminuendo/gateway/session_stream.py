@@ -26,7 +26,7 @@ class SessionStream:
         self._on_delivery = on_delivery
         """Called with each item before it is delivered."""
         self._listeners = Listeners()
-        self._heard: LogLoop | None = None
+        self._listener_loop: LogLoop | None = None
         """Reader for the listeners; None before the first one was added."""
         self._notices: deque[tuple[Position, Notice]] = deque()
         """Notices not delivered yet, each with the position of the event before it."""
@@ -39,11 +39,11 @@ class SessionStream:
 
     @property
     def has_readers(self) -> bool:
-        return self._has_loops or self._heard is not None
+        return self._has_loops or self._listener_loop is not None
 
     def on(self, type: str, listener: Listener) -> Callable[[], None]:
-        if self._heard is None:
-            self._heard = LogLoop(self._log, self._unread, lambda _, item: self._on_delivery(item))
+        if self._listener_loop is None:
+            self._listener_loop = LogLoop(self._log, self._unread, lambda _, item: self._on_delivery(item))
             # Let the caller add further listeners before the first item is delivered.
             asyncio.get_running_loop().call_soon(self._listen)
         return self._listeners.on(type, listener)
@@ -54,7 +54,7 @@ class SessionStream:
 
     def notify(self, notice: Notice) -> None:
         """Delivers a notice to the listeners after all earlier events."""
-        if self._heard is None and self._notices and self._notices[-1][1]["type"] == notice["type"]:
+        if self._listener_loop is None and self._notices and self._notices[-1][1]["type"] == notice["type"]:
             # Only the latest one is accurate.
             self._notices.pop()
         self._notices.append((self._log.position, notice))
@@ -62,11 +62,11 @@ class SessionStream:
 
     def emit(self) -> None:
         """Delivers new events to the listeners."""
-        if self._heard is None or not self._is_listening or self._is_emitting:
+        if self._listener_loop is None or not self._is_listening or self._is_emitting:
             return
         self._is_emitting = True
         try:
-            self._emit_from(self._heard)
+            self._emit_from(self._listener_loop)
         finally:
             self._is_emitting = False
 
@@ -84,27 +84,27 @@ class SessionStream:
         self._unread = max(self._unread, position)
         self._on_delivery(item)
 
-    def _emit_from(self, heard: LogLoop) -> None:
+    def _emit_from(self, loop: LogLoop) -> None:
         while not self._is_over:
-            if self._notices and self._notices[0][0] <= heard.position:
+            if self._notices and self._notices[0][0] <= loop.position:
                 _, notice = self._notices.popleft()
                 self._listeners.emit(notice["type"], notice)
                 continue
-            item = heard.take()
+            item = loop.take()
             if item is None:
                 break
             self._listeners.emit(item["type"], item)
         if self._is_over or self._catching_up is not None:
             return
-        if heard.is_behind:
-            self._catching_up = asyncio.ensure_future(self._catch_up(heard))
+        if loop.is_behind:
+            self._catching_up = asyncio.ensure_future(self._catch_up(loop))
         elif self._log.end is not None:
             self._finish(self._log.end)
 
-    async def _catch_up(self, heard: LogLoop) -> None:
+    async def _catch_up(self, loop: LogLoop) -> None:
         try:
-            while heard.is_behind and not self._is_over:
-                await heard.read_again()
+            while loop.is_behind and not self._is_over:
+                await loop.read_again()
                 self.emit()
         except Exception as error:
             self._finish(self._log.end or Ended(error))

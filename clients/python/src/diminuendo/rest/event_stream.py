@@ -28,7 +28,7 @@ READING_TIME = 1.0
 LAST_EVENT_ID = "last-event-id"
 MEDIA_TYPE = "text/event-stream"
 SILENT = "The event stream has gone silent."
-NEVER_HEARD = "Nothing was received. A proxy or the httpx client may buffer the response, or all connections are in use."
+NOTHING_RECEIVED = "Nothing was received. A proxy or the httpx client may buffer the response, or all connections are in use."
 
 
 class StreamOpener(Protocol):
@@ -135,7 +135,7 @@ class EventStream:
             except TimeoutError:
                 # An attempt that the time limit has cut short shows less than the one before.
                 if self._has_started or self._failure is None:
-                    self._failure = ConnectionLostError(SILENT if self._has_started else NEVER_HEARD)
+                    self._failure = ConnectionLostError(SILENT if self._has_started else NOTHING_RECEIVED)
             except RestError as error:
                 if not is_passing(error):
                     raise
@@ -184,11 +184,11 @@ class EventStream:
     def _take(self, event: ServerSentEvent) -> bool:
         """Handles an event. Returns whether it is new."""
         if event.event == "state_snapshot":
-            self._go_on_from(event.data["replayFrom"] - 1, event.data["epoch"])
+            self._resume_from(event.data["replayFrom"] - 1, event.data["epoch"])
         elif event.event == "room_joined":
             self._query["epoch"] = event.data["epoch"]
             if event.data["resume"] != "continued":
-                self._go_on_from(event.data["lastSeq"] if event.data["resume"] == "live" else 0, None)
+                self._resume_from(event.data["lastSeq"] if event.data["resume"] == "live" else 0, None)
         elif event.event in ("session_synced", "activity_synced", "room_synced"):
             # Not at the snapshot, which is also sent if the log cannot be read.
             self._works()
@@ -216,10 +216,10 @@ class EventStream:
             if self.session_id is not None and self._last_id is not None and event.data["seq"] > self._last_id + 1:
                 raise ConnectionLostError("The event stream has skipped an event.")
             self._works()
-            self._go_on_from(event.data["seq"], None)
+            self._resume_from(event.data["seq"], None)
         return True
 
-    def _go_on_from(self, seq: int, epoch: str | None) -> None:
+    def _resume_from(self, seq: int, epoch: str | None) -> None:
         self._last_id = seq
         self._headers[LAST_EVENT_ID] = str(seq)
         if epoch is not None:

@@ -117,21 +117,21 @@ type PushedRepository = FoundRepository & { readonly pushed_at: string | null };
  * that GitHub rejects, for example a suspended one, fails the list only if all do.
  */
 export async function installedRepositories(installations: readonly Installation[]): Promise<FoundRepository[]> {
-  const refusals: GatewayError[] = [];
-  const withoutRefusal = (error: unknown) => {
+  const rejections: GatewayError[] = [];
+  const withoutRejection = (error: unknown) => {
     if (!(error instanceof GatewayError) || error.code === "INTEGRATION_UNAVAILABLE") throw error;
-    refusals.push(error.code === "INTEGRATION_REFUSED" ? error : notInstalledAnywhere());
+    rejections.push(error.code === "INTEGRATION_REFUSED" ? error : notInstalledAnywhere());
     return [];
   };
   const lists: PushedRepository[][] = [];
   for (let start = 0; start < installations.length; start += CONCURRENT_INSTALLATIONS) {
     lists.push(
       ...(await Promise.all(
-        installations.slice(start, start + CONCURRENT_INSTALLATIONS).map((each) => readRepositories(each).catch(withoutRefusal)),
+        installations.slice(start, start + CONCURRENT_INSTALLATIONS).map((each) => readRepositories(each).catch(withoutRejection)),
       )),
     );
   }
-  if (refusals.length === installations.length) throw refusals[0] ?? notInstalledAnywhere();
+  if (rejections.length === installations.length) throw rejections[0] ?? notInstalledAnywhere();
   return lists.flat().sort((one, other) => (other.pushed_at ?? "").localeCompare(one.pushed_at ?? ""));
 }
 
