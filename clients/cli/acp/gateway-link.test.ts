@@ -2,7 +2,7 @@ import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
 import { type WebSocket, WebSocketServer } from "ws";
-import { SilenceLimits } from "#sdk/shared/answer-watch";
+import { SilenceLimits } from "#sdk/shared/response-watch";
 import { GatewayLink } from "./gateway-link.ts";
 import type { LinkLoss } from "./link-loss.ts";
 

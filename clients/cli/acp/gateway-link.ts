@@ -1,7 +1,7 @@
 import type { ClientRequest, IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
 import { WebSocket } from "ws";
-import { ResponseWatch, SilenceLimits } from "#sdk/shared/answer-watch";
+import { ResponseWatch, SilenceLimits } from "#sdk/shared/response-watch";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { outgoingSocketOptions } from "../../../packages/network/agents.ts";
 import { afterClose, afterError, afterFailure, afterStatus, type LinkLoss } from "./link-loss.ts";

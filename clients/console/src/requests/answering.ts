@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { type Answer, GatewayError, type PendingRequest } from "#sdk";
 import { client } from "../gateway/client.ts";
 import { untilAnswered } from "../gateway/reconnection.ts";
-import { elementPlace, StablePosition } from "./resting-place.ts";
+import { elementPlace, StablePosition } from "./stable-position.ts";
 
 /** Interval at which the place of a card is checked, in ms. */
 const CHECK_MS = 100;

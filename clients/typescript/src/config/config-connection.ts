@@ -1,10 +1,10 @@
 import { LIMITS } from "../generated/limits.ts";
-import type { SilenceLimits } from "../shared/answer-watch.ts";
-import { ResponseWatch } from "../shared/answer-watch.ts";
 import { ConnectionLostError } from "../shared/errors.ts";
 import type { ConnectionOwner, LinkedConnection } from "../shared/link.ts";
 import { ReceivedBytes } from "../shared/received-bytes.ts";
 import { type Disconnect, reconnectAfter } from "../shared/reconnect.ts";
+import type { SilenceLimits } from "../shared/response-watch.ts";
+import { ResponseWatch } from "../shared/response-watch.ts";
 import type { CallSender } from "./config-calls.ts";
 import { ConfigError, toConfigError } from "./config-errors.ts";
 import { encodeCall, type RpcMessage, readRpcMessage } from "./rpc-message.ts";

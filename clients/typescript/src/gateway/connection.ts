@@ -1,12 +1,12 @@
 import type { ServerEvent } from "../generated/events.ts";
 import type { Authenticate, Ping } from "../generated/types.ts";
 import { PROTOCOL_VERSION, SUBPROTOCOL_PREFIX } from "../generated/versions.ts";
-import type { SilenceLimits } from "../shared/answer-watch.ts";
-import { ResponseWatch, STANDSTILL_MS } from "../shared/answer-watch.ts";
 import { GatewayError, VersionMismatchError } from "../shared/errors.ts";
 import type { ConnectionOwner, LinkedConnection } from "../shared/link.ts";
 import { ReceivedBytes } from "../shared/received-bytes.ts";
 import { type Disconnect, reconnectAfter } from "../shared/reconnect.ts";
+import type { SilenceLimits } from "../shared/response-watch.ts";
+import { ResponseWatch, STANDSTILL_MS } from "../shared/response-watch.ts";
 import { Pacer } from "./pacer.ts";
 
 /** `ref` of the handshake's message. Those of calls are numbers. */

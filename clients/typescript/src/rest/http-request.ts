@@ -1,5 +1,5 @@
 import { eventJson } from "../generated/event-json.ts";
-import { discard, foreignResponse } from "../shared/foreign-answer.ts";
+import { discard, foreignResponse } from "../shared/foreign-response.ts";
 import type { RestFiles, Route } from "./rest-caller.ts";
 
 const MAX_REDIRECTS = 5;

@@ -1,5 +1,5 @@
 import { ConnectionLostError, UnexpectedAnswerError } from "../shared/errors.ts";
-import { discard, foreignResponse, isProblem, PROBLEM_TYPE, retryAfterOf } from "../shared/foreign-answer.ts";
+import { discard, foreignResponse, isProblem, PROBLEM_TYPE, retryAfterOf } from "../shared/foreign-response.ts";
 import type { Answer, Route } from "./rest-caller.ts";
 import { RestError } from "./rest-errors.ts";
 import { PROGRESS_TYPE } from "./waiting.ts";

@@ -1,6 +1,6 @@
 import type { ErrorCode } from "../generated/types.ts";
 import { ConnectionLostError, GatewayError, UnexpectedAnswerError } from "../shared/errors.ts";
-import { isTemporaryStatus, TOO_MANY } from "../shared/foreign-answer.ts";
+import { isTemporaryStatus, TOO_MANY } from "../shared/foreign-response.ts";
 import { MAX_TIMER_MS } from "../shared/time-limit.ts";
 import { readError } from "./http-response.ts";
 import { RestError } from "./rest-errors.ts";

@@ -1,6 +1,6 @@
-import { SilenceLimits } from "./answer-watch.ts";
 import { explainFailedUpgrade } from "./failed-upgrade.ts";
 import { type Backoff, type Disconnect, resolveBackoff } from "./reconnect.ts";
+import { SilenceLimits } from "./response-watch.ts";
 import { timeLimit } from "./time-limit.ts";
 import type { TokenSource } from "./token.ts";
 import { webSocketUrl } from "./url.ts";

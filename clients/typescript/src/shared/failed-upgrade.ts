@@ -1,5 +1,5 @@
 import { GatewayError } from "./errors.ts";
-import { discard, foreignResponse, isProblem, isTemporaryStatus, PROBLEM_TYPE } from "./foreign-answer.ts";
+import { discard, foreignResponse, isProblem, isTemporaryStatus, PROBLEM_TYPE } from "./foreign-response.ts";
 import type { Disconnect } from "./reconnect.ts";
 import { unsentOf } from "./unsent.ts";
 

@@ -7,13 +7,13 @@ from functools import partial
 from types import TracebackType
 from typing import Any, Self
 
-from .._answer_watch import SilenceLimits
 from .._generated.gateway.config_methods import CONFIG_UPDATE, ConfigMethods, Method
 from .._generated.gateway.sockets import ACP_PATH
 from .._generated.gateway.types import ConfigItem, ConfigOperation, ConfigScope, ConfigValue, ConfigWritten
 from .._link import ClientState, ConnectionOwner, Link, StateChange
 from .._listeners import Listener, Listeners
 from .._reconnect import Backoff, backoff
+from .._response_watch import SilenceLimits
 from .._token import TokenRenewal, TokenSource
 from .._url import web_socket_url
 from .._web_socket import farewells

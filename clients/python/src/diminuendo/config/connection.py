@@ -8,11 +8,11 @@ from typing import Any
 
 from websockets.http11 import Response
 
-from .._answer_watch import ResponseWatch, SilenceLimits
 from .._failed_upgrade import failed_upgrade
 from .._generated.gateway.limits import HEARTBEAT_INTERVAL
 from .._link import ConnectionOwner
 from .._reconnect import Disconnect, Reconnect, reconnect_after
+from .._response_watch import ResponseWatch, SilenceLimits
 from .._rpc_message import call_text, read_rpc_message
 from .._web_socket import WebSocket
 from ..errors import ConnectionLostError

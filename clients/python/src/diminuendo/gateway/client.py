@@ -6,7 +6,6 @@ from collections.abc import Callable, Mapping
 from types import TracebackType
 from typing import Any, Self
 
-from .._answer_watch import SilenceLimits
 from .._generated.gateway.calls import MessageType
 from .._generated.gateway.gateway_methods import GatewayMethods
 from .._generated.gateway.sockets import WS_PATH
@@ -14,6 +13,7 @@ from .._generated.gateway.types import StateSnapshot
 from .._link import ClientState, ConnectionOwner, Link, StateChange
 from .._listeners import Listener, Listeners
 from .._reconnect import Backoff, backoff
+from .._response_watch import SilenceLimits
 from .._token import TokenRenewal, TokenSource
 from .._url import web_socket_url
 from .._web_socket import farewells

@@ -9,11 +9,11 @@ from typing import Any
 
 from websockets.http11 import Response
 
-from .._answer_watch import ResponseWatch, SilenceLimits
 from .._failed_upgrade import failed_upgrade
 from .._generated.gateway.sockets import PROTOCOL_VERSION, SUBPROTOCOL_PREFIX
 from .._link import ConnectionOwner
 from .._reconnect import Disconnect, Reconnect, reconnect_after
+from .._response_watch import ResponseWatch, SilenceLimits
 from .._web_socket import WebSocket
 from ..errors import GatewayError, VersionMismatchError
 from .pacer import Pacer

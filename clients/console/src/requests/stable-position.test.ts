@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { READING_MS, StablePosition } from "./resting-place.ts";
+import { READING_MS, StablePosition } from "./stable-position.ts";
 
 test("a request can be answered only after it has stayed in one place for a while", () => {
   const place = new StablePosition();

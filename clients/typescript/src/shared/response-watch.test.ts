@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { ScriptedGateway, SESSION_ID } from "../../../testing/scripted-gateway.ts";
 import { nextState, stopClock, testClient, until } from "../testing/test-client.ts";
-import { ResponseWatch, SilenceLimits } from "./answer-watch.ts";
+import { ResponseWatch, SilenceLimits } from "./response-watch.ts";
 
 test("an answer that takes long to arrive is a sign of life, though nothing else comes meanwhile", async () => {
   const gateway = await ScriptedGateway.start();
