@@ -1014,7 +1014,7 @@ func (s *SessionCommitsService) Create(ctx context.Context, sessionID string, bo
 // user's hooks. Fails with `CONFLICT`, and changes nothing, if
 // work in the folder would be lost; each detail names a file, at most 100. Its path is `/body/how` if the cause is in the folder, and
 // `/body/commit` if the agent can remove it. A detail for `/body/replaces` names the commit by which the caller can confirm that a branch
-// is replaced. Fails with `INVALID_STATE` if the repository is no folder.
+// is replaced. Fails with `INVALID_STATE` if the repository is not a folder.
 //
 // `POST /api/v1/sessions/{sessionId}/deliveries`. Requires `session:write`.
 func (s *SessionCommitsService) Deliver(ctx context.Context, sessionID string, body NewDelivery, options ...CallOption) (*DeliveryReceipt, error) {
@@ -1027,7 +1027,7 @@ type SessionDraftsService struct{ client *Client }
 // Create drafts a commit message, and the title and description of a pull request. The session's agent writes them from the diff and the
 // conversation, in the style of the repository's log. It does so outside of the conversation and without tools. Its usage is charged to
 // the caller, once for each state of the work. If it fails, the response has plain texts and a `problem`. Fails with `INVALID_STATE` if
-// the workspace is no git repository.
+// the workspace is not a git repository.
 //
 // `POST /api/v1/sessions/{sessionId}/drafts`. Requires `session:write` and `session:read`.
 func (s *SessionDraftsService) Create(ctx context.Context, sessionID string, body NewDraft, options ...CallOption) (*Draft, error) {
@@ -1302,7 +1302,7 @@ func (s *ComparisonsService) Stop(ctx context.Context, comparisonID string, opti
 // ReviewsService has the endpoints of Client.Reviews.
 type ReviewsService struct{ client *Client }
 
-// Create starts a review. The reviewer gets a copy of the present files, the user's prompts and the diff, but nothing that the author has said.
+// Create starts a review. The reviewer gets a copy of the present files, the user's prompts and the diff, but none of the author's messages.
 // Fails with `INVALID_STATE` if another review is running, if the session has no changes in a git repository, or if it began
 // from a pull request and the reviewer has no sandbox.
 //
@@ -1311,7 +1311,7 @@ func (s *ReviewsService) Create(ctx context.Context, sessionID string, body NewR
 	return fetch[*Review](ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/reviews", path: []any{sessionID}, body: body, statuses: []int{201}, mode: modeSlow, options: options})
 }
 
-// Estimate estimates a review. Fails with `INVALID_STATE` if the workspace is no git repository, or if the review needs a sandbox and has none.
+// Estimate estimates a review. Fails with `INVALID_STATE` if the workspace is not a git repository, or if a required sandbox is missing.
 //
 // `GET /api/v1/sessions/{sessionId}/review-estimate`. Requires `session:create` and `session:read`.
 func (s *ReviewsService) Estimate(ctx context.Context, sessionID string, params ReviewsEstimateParams, options ...CallOption) (*ReviewEstimate, error) {
@@ -2645,7 +2645,7 @@ func (s *InvitationsService) ListAll(ctx context.Context, params InvitationsList
 	return items[*Invitation](ctx, s.client, &call{route: "GET /api/v1/invitations", params: params, statuses: []int{200}, options: options})
 }
 
-// Create invites somebody. Emails the link if the invitation is for an email address and the gateway has a mail server. The response is not
+// Create invites somebody. Emails the link if the invitation is for an email address and the gateway has an SMTP server. The response is not
 // stored, so a repeated request creates another invitation. Fails with `CONFLICT` beyond `openInvitations`.
 //
 // `POST /api/v1/invitations`. Requires `member:write`.
@@ -2970,7 +2970,7 @@ func (s *StorageService) Read(ctx context.Context, params StorageReadParams, opt
 	return fetch[*StorageUsage](ctx, s.client, &call{route: "GET /api/v1/storage", params: params, statuses: []int{200}, options: options})
 }
 
-// Free frees the space of resting sessions. Stops their idle agents, and reduces their workspaces to what cannot be rebuilt. A workspace is
+// Free frees the space of idle sessions. Stops their idle agents, and reduces their workspaces to what cannot be rebuilt. A workspace is
 // restored when it is needed. Turns, terminals and the background work of agents are never interrupted.
 //
 // `POST /api/v1/storage/free`. Requires `session:archive`.

@@ -538,7 +538,7 @@ const (
 //
 //   - `pending`, `running`: it has not ended.
 //   - `passed`, `failed`: the result of the test command.
-//   - `incompatible`: the tests fail only because they use names that this code does not have. This is no verdict on the code.
+//   - `incompatible`: the tests fail only because they use names that this code does not have. This is not a verdict on the code.
 //   - `timed_out`: the command exceeded the repository's `testTimeLimitMs`.
 //   - `error`: the command could not run, for example because the set-up failed, or its failure did not repeat.
 //   - `cancelled`: it was stopped, or one of its attempts did not complete.
@@ -1494,7 +1494,7 @@ type Cost struct {
 // TurnFile: A file that a turn has changed.
 type TurnFile struct {
 	// Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the
-	// path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.
+	// path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a symlink.
 	Path string `json:"path"`
 	// Change over the turn and its corrections. Values: `created`, `modified`, `deleted`.
 	Change string `json:"change"`
@@ -3378,7 +3378,7 @@ type FileChanged struct {
 	// Turn ID, assigned by the gateway.
 	TurnID string `json:"turnId"`
 	// Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the
-	// path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.
+	// path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a symlink.
 	Path string `json:"path"`
 	// Version of the file. For a deleted file, its last version.
 	Iteration int64 `json:"iteration"`
@@ -3406,7 +3406,7 @@ func (v *FileChanged) GetType() string { return v.Type }
 
 func (v *FileChanged) GetSeq() int64 { return v.Seq }
 
-// FileBaseline: Version of a file that no event of its own has reported, because the file was placed in the workspace outside of a turn. Its number is
+// FileBaseline: Version of a file that no separate event has reported, because the file was placed in the workspace outside of a turn. Its number is
 // one less than `iteration`, or `iteration` if the file was deleted.
 type FileBaseline struct {
 	// Size in bytes.
@@ -3583,7 +3583,7 @@ type AgentNotice struct {
 	// Details or advice in plain text.
 	Description *string `json:"description,omitzero"`
 	// Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
-	// connection, and `description` says how it can be permitted. A turn has one such notice for each of at most five hosts, and one
+	// connection, and `description` explains how it can be permitted. A turn has one such notice for each of at most five hosts, and one
 	// without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
 	// the gateway's machine. `LEFT_OUT`: the agent works without files or commands of its repository, for lack of consent.
 	Code *string `json:"code,omitzero"`
@@ -3702,7 +3702,7 @@ type FileRestored struct {
 	// Time of the event, in Unix milliseconds.
 	Ts int64 `json:"ts"`
 	// Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the
-	// path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.
+	// path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a symlink.
 	Path string `json:"path"`
 	// Number of the new version, which has the content of the earlier one. For a deleted file, its last version.
 	Iteration int64 `json:"iteration"`
@@ -3735,7 +3735,7 @@ type FileSaved struct {
 	// Time of the event, in Unix milliseconds.
 	Ts int64 `json:"ts"`
 	// Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the
-	// path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.
+	// path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a symlink.
 	Path string `json:"path"`
 	// Number of the new version.
 	Iteration int64 `json:"iteration"`
@@ -3849,9 +3849,9 @@ func (v *CheckpointCreated) GetSeq() int64 { return v.Seq }
 // SkippedPath: A path that a checkpoint does not contain.
 type SkippedPath struct {
 	// Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the
-	// path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.
+	// path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a symlink.
 	Path string `json:"path"`
-	// `size`: the file exceeds `checkpointFileBytes`, or is `unreadable`. `repository`: the folder is a repository of its own, and no
+	// `size`: the file exceeds `checkpointFileBytes`, or is `unreadable`. `repository`: the folder is a separate repository, and no
 	// submodule. `submodule`: the folder is a submodule with uncommitted changes, and the checkpoint has only its commit.
 	Reason string `json:"reason"`
 	// Present if the permissions of the file forbid reading it. Show this instead of `reason`.
@@ -5082,9 +5082,9 @@ type FilePage struct {
 // FileEntry: An entry of a folder.
 type FileEntry struct {
 	// Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the
-	// path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.
+	// path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a symlink.
 	Path string `json:"path"`
-	// Type of the entry. Links are not followed. Values: `file`, `directory`, `link`.
+	// Type of the entry. Symlinks are not followed. Values: `file`, `directory`, `link`.
 	Type string `json:"type"`
 	// Size in bytes; 0 for a directory.
 	Size int64 `json:"size"`
@@ -5117,7 +5117,7 @@ type SessionFilesContentParams struct {
 // FileContents: Content of a file.
 type FileContents struct {
 	// Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the
-	// path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.
+	// path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a symlink.
 	Path string `json:"path"`
 	// Content of the file, encoded as given by `encoding`.
 	Content string `json:"content"`
@@ -5145,7 +5145,7 @@ type SessionFilesSaveParams struct {
 
 // SavedFile: A workspace file after it was saved.
 type SavedFile struct {
-	// Path of the file that was written. It differs from the requested path if that leads through a link.
+	// Path of the file that was written. It differs from the requested path if that leads through a symlink.
 	Path string `json:"path"`
 	// Size in bytes.
 	Size int64 `json:"size"`
@@ -5322,7 +5322,7 @@ type ProcessNotice struct {
 	// Details or advice in plain text.
 	Description *string `json:"description,omitzero"`
 	// Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
-	// connection, and `description` says how it can be permitted. A turn has one such notice for each of at most five hosts, and one
+	// connection, and `description` explains how it can be permitted. A turn has one such notice for each of at most five hosts, and one
 	// without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
 	// the gateway's machine. `LEFT_OUT`: the agent works without files or commands of its repository, for lack of consent.
 	Code *string `json:"code,omitzero"`
@@ -6242,7 +6242,7 @@ type PullRequestMerge struct {
 type ThreadReply struct {
 	// ID of a thread or failed check of a pull request. It changes with the content, for example with a reply.
 	ThreadID string `json:"threadId"`
-	// Text in Markdown. A reply to a comment on the whole pull request may become a comment of its own.
+	// Text in Markdown. A reply to a comment on the whole pull request may become a separate comment.
 	Body *string `json:"body,omitzero"`
 	// If true, also resolves the thread, which must have `canResolve`. Default: `false`.
 	Resolve *bool `json:"resolve,omitzero"`
@@ -6350,7 +6350,7 @@ type TestRun struct {
 	//
 	//   - `pending`, `running`: it has not ended.
 	//   - `passed`, `failed`: the result of the test command.
-	//   - `incompatible`: the tests fail only because they use names that this code does not have. This is no verdict on the code.
+	//   - `incompatible`: the tests fail only because they use names that this code does not have. This is not a verdict on the code.
 	//   - `timed_out`: the command exceeded the repository's `testTimeLimitMs`.
 	//   - `error`: the command could not run, for example because the set-up failed, or its failure did not repeat.
 	//   - `cancelled`: it was stopped, or one of its attempts did not complete.
@@ -6404,7 +6404,7 @@ type Attempt struct {
 // TestChange: A test file that an attempt has changed.
 type TestChange struct {
 	// Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the
-	// path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.
+	// path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a symlink.
 	Path string `json:"path"`
 	// Kind of change. `extended` only adds to the file; `modified` also changes or removes existing lines. Values: `created`, `extended`, `modified`, `deleted`, `renamed`.
 	Change string `json:"change"`
@@ -6626,7 +6626,7 @@ type Finding struct {
 // FindingTest: The reviewer's test of a finding, with its results.
 type FindingTest struct {
 	// Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the
-	// path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.
+	// path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a symlink.
 	Path string `json:"path"`
 	// Content of the file, as the reviewer wrote it.
 	Source string `json:"source"`
@@ -6644,7 +6644,7 @@ type FindingRun struct {
 	//   - `failed`: a test of the file has failed, by an assertion or by an error from the tested code.
 	//   - `passed`: it has run and passed.
 	//   - `incompatible`: it names something that these files do not have.
-	//   - `inconclusive`: it does not load, fails by an error of its own, is flaky, or has not run.
+	//   - `inconclusive`: it does not load, fails because of an error in the test, is flaky, or has not run.
 	Outcome string `json:"outcome"`
 	// Reason why the test has neither failed nor passed. After a fix, also a warning that other tests now fail.
 	Message *string `json:"message,omitzero"`
@@ -7724,7 +7724,7 @@ type QuietHours struct {
 
 // ReachableChannels: State of the channels by which the caller can be reached.
 type ReachableChannels struct {
-	// Address that emails are sent to; null if there is no mail server, or the person has no confirmed address.
+	// Address that emails are sent to; null if there is no SMTP server, or the person has no confirmed address.
 	Email *string `json:"email"`
 	// Number of browsers that have registered for push messages.
 	PushDevices int64 `json:"pushDevices"`
@@ -8257,7 +8257,7 @@ type RoomSynced struct {
 func (v *RoomSynced) GetType() string { return v.Type }
 
 // RoomPresence: People have entered or left a room. Changes that follow each other quickly are reported together. Somebody whose last connection is lost
-// leaves after `roomAbsence`, so a short break is no change. A change can repeat what `room_joined` has reported.
+// leaves after `roomAbsence`, so a short break is not a change. A change can repeat what `room_joined` has reported.
 type RoomPresence struct {
 	// Always `room_presence`.
 	Type string `json:"type" zero:"room_presence"`
@@ -9078,7 +9078,7 @@ type InvitationWithToken struct {
 	Token string `json:"token"`
 	// Address of the page that accepts the invitation.
 	Link string `json:"link"`
-	// Whether the mail server of the gateway has accepted an email with the link to `email`. If not, pass the link on to the invited person.
+	// Whether the gateway's SMTP server has accepted an email with the link to `email`. If not, pass the link on to the invited person.
 	Mailed bool `json:"mailed"`
 }
 
@@ -9135,7 +9135,7 @@ type Integration struct {
 	AgentType *string `json:"agentType,omitzero"`
 	// Project of these sessions.
 	ProjectID *string `json:"projectId,omitzero"`
-	// Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,
+	// Member with whose permissions people act who are not members of the tenant. The caller must have all of these permissions. By default,
 	// such people are rejected.
 	Strangers *string `json:"strangers,omitzero"`
 	// If true, the gateway commits and pushes the changes of these sessions after each finished turn, and opens a pull request. It acts for
@@ -9176,7 +9176,7 @@ type NewIntegration struct {
 	AgentType *string `json:"agentType,omitzero"`
 	// Project of these sessions.
 	ProjectID *string `json:"projectId,omitzero"`
-	// Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,
+	// Member with whose permissions people act who are not members of the tenant. The caller must have all of these permissions. By default,
 	// such people are rejected.
 	Strangers *string `json:"strangers,omitzero"`
 	// If true, the gateway commits and pushes the changes of these sessions after each finished turn, and opens a pull request. It acts for
@@ -9311,7 +9311,7 @@ type WebhookAttempt struct {
 	Status *int64 `json:"status,omitzero"`
 	// Cause of the failure. Absent if the attempt succeeded.
 	Error *string `json:"error,omitzero"`
-	// Beginning of the body of the answer. Absent if it was empty.
+	// First part of the body of the response. Absent if it was empty.
 	Response *string `json:"response,omitzero"`
 }
 
@@ -10359,7 +10359,7 @@ type NewAutomation struct {
 	Triggers []AutomationTrigger `json:"triggers,omitzero"`
 	// Secret of the webhook trigger. Required for every scheme except `none`.
 	WebhookSecret *string `json:"webhookSecret,omitzero"`
-	// By default `queue` if a trigger is an event or a webhook, because each of these brings work of its own; otherwise `skip`.
+	// By default `queue` if a trigger is an event or a webhook, because each of these brings its own work; otherwise `skip`.
 	Overlap *OverlapPolicy `json:"overlap,omitzero"`
 	// Number of failed runs in a row that pause the automation. By default `automationFailures`.
 	MaxFailures *int64 `json:"maxFailures,omitzero"`

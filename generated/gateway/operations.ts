@@ -4264,7 +4264,7 @@ export interface SessionCommitsOperations<Call> {
    * user's hooks. Fails with `CONFLICT`, and changes nothing, if
    * work in the folder would be lost; each detail names a file, at most 100. Its path is `/body/how` if the cause is in the folder, and
    * `/body/commit` if the agent can remove it. A detail for `/body/replaces` names the commit by which the caller can confirm that a branch
-   * is replaced. Fails with `INVALID_STATE` if the repository is no folder.
+   * is replaced. Fails with `INVALID_STATE` if the repository is not a folder.
    */
   readonly deliver: (input: SessionCommitsDeliverInput, call: Call) => Promise<SessionCommitsDeliverResult>;
 }
@@ -4274,7 +4274,7 @@ export interface SessionDraftsOperations<Call> {
    * Drafts a commit message, and the title and description of a pull request. The session's agent writes them from the diff and the
    * conversation, in the style of the repository's log. It does so outside of the conversation and without tools. Its usage is charged to
    * the caller, once for each state of the work. If it fails, the response has plain texts and a `problem`. Fails with `INVALID_STATE` if
-   * the workspace is no git repository.
+   * the workspace is not a git repository.
    */
   readonly create: (input: SessionDraftsCreateInput, call: Call) => Promise<SessionDraftsCreateResult>;
 }
@@ -4450,13 +4450,13 @@ export interface ComparisonsOperations<Call> {
 
 export interface ReviewsOperations<Call> {
   /**
-   * Starts a review. The reviewer gets a copy of the present files, the user's prompts and the diff, but nothing that the author has said.
+   * Starts a review. The reviewer gets a copy of the present files, the user's prompts and the diff, but none of the author's messages.
    * Fails with `INVALID_STATE` if another review is running, if the session has no changes in a git repository, or if it began
    * from a pull request and the reviewer has no sandbox.
    */
   readonly create: (input: ReviewsCreateInput, call: Call) => Promise<ReviewsCreateResult>;
 
-  /** Estimates a review. Fails with `INVALID_STATE` if the workspace is no git repository, or if the review needs a sandbox and has none. */
+  /** Estimates a review. Fails with `INVALID_STATE` if the workspace is not a git repository, or if a required sandbox is missing. */
   readonly estimate: (input: ReviewsEstimateInput, call: Call) => Promise<ReviewsEstimateResult>;
 
   /** Lists the reviews of a session. The newest comes first. */
@@ -5132,7 +5132,7 @@ export interface InvitationsOperations<Call> {
   readonly list: (input: InvitationsListInput, call: Call) => Promise<InvitationsListResult>;
 
   /**
-   * Invites somebody. Emails the link if the invitation is for an email address and the gateway has a mail server. The response is not
+   * Invites somebody. Emails the link if the invitation is for an email address and the gateway has an SMTP server. The response is not
    * stored, so a repeated request creates another invitation. Fails with `CONFLICT` beyond `openInvitations`.
    */
   readonly create: (input: InvitationsCreateInput, call: Call) => Promise<InvitationsCreateResult>;
@@ -5291,7 +5291,7 @@ export interface StorageOperations<Call> {
   readonly read: (input: StorageReadInput, call: Call) => Promise<StorageReadResult>;
 
   /**
-   * Frees the space of resting sessions. Stops their idle agents, and reduces their workspaces to what cannot be rebuilt. A workspace is
+   * Frees the space of idle sessions. Stops their idle agents, and reduces their workspaces to what cannot be rebuilt. A workspace is
    * restored when it is needed. Turns, terminals and the background work of agents are never interrupted.
    */
   readonly free: (input: StorageFreeInput, call: Call) => Promise<StorageFreeResult>;

@@ -275,7 +275,7 @@ export const SCALARS = {
   WorkerLabel: { pattern: "^[a-z0-9][a-z0-9._=-]*$", maxLength: 63 },
   /**
    * Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the
-   * path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.
+   * path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a symlink.
    */
   WorkspacePath: { maxLength: 4096 },
 } as const;

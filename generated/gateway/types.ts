@@ -831,7 +831,7 @@ export interface AgentNotice {
   description?: string;
   /**
    * Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
-   * connection, and `description` says how it can be permitted. A turn has one such notice for each of at most five hosts, and one
+   * connection, and `description` explains how it can be permitted. A turn has one such notice for each of at most five hosts, and one
    * without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
    * the gateway's machine. `LEFT_OUT`: the agent works without files or commands of its repository, for lack of consent.
    */
@@ -1416,7 +1416,7 @@ export interface ArchivedBaselineFile {
 export interface ArchivedCheckpoints {
   /** IDs of all checkpoints. */
   ids: GitObjectId[];
-  /** Checkpoint that an import restores. Absent if the workspace is no repository any more. */
+  /** Checkpoint that an import restores. Absent if the workspace is not a repository any more. */
   current?: GitObjectId;
   /** Commit with which the changes of the session are compared. */
   base?: GitObjectId;
@@ -1445,7 +1445,7 @@ export interface ArchivedFile {
 export interface ArchivedLink {
   /** Path in the workspace. */
   path: string;
-  /** Content of the link. */
+  /** Content of the symlink. */
   target: string;
 }
 
@@ -3647,7 +3647,7 @@ export interface FileAttachment {
 }
 
 /**
- * Version of a file that no event of its own has reported, because the file was placed in the workspace outside of a turn. Its number is
+ * Version of a file that no separate event has reported, because the file was placed in the workspace outside of a turn. Its number is
  * one less than `iteration`, or `iteration` if the file was deleted.
  */
 export interface FileBaseline {
@@ -3746,7 +3746,7 @@ export interface FileDiff {
 /** An entry of a folder. */
 export interface FileEntry {
   path: WorkspacePath;
-  /** Type of the entry. Links are not followed. */
+  /** Type of the entry. Symlinks are not followed. */
   type: "file" | "directory" | "link";
   /** Size in bytes; 0 for a directory. */
   size: Count;
@@ -4002,7 +4002,7 @@ export interface FindingRun {
    * - `failed`: a test of the file has failed, by an assertion or by an error from the tested code.
    * - `passed`: it has run and passed.
    * - `incompatible`: it names something that these files do not have.
-   * - `inconclusive`: it does not load, fails by an error of its own, is flaky, or has not run.
+   * - `inconclusive`: it does not load, fails because of an error in the test, is flaky, or has not run.
    */
   outcome: "failed" | "passed" | "incompatible" | "inconclusive";
   /** Reason why the test has neither failed nor passed. After a fix, also a warning that other tests now fail. */
@@ -5055,7 +5055,7 @@ export interface Integration {
   /** Project of these sessions. */
   projectId?: ProjectId;
   /**
-   * Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,
+   * Member with whose permissions people act who are not members of the tenant. The caller must have all of these permissions. By default,
    * such people are rejected.
    */
   strangers?: UserId;
@@ -5173,7 +5173,7 @@ export interface InvitationWithToken {
   token: string;
   /** Address of the page that accepts the invitation. */
   link: string;
-  /** Whether the mail server of the gateway has accepted an email with the link to `email`. If not, pass the link on to the invited person. */
+  /** Whether the gateway's SMTP server has accepted an email with the link to `email`. If not, pass the link on to the invited person. */
   mailed: boolean;
 }
 
@@ -6653,7 +6653,7 @@ export interface NewAutomation {
   triggers?: AutomationTriggers;
   /** Secret of the webhook trigger. Required for every scheme except `none`. */
   webhookSecret?: WebhookSecret;
-  /** By default `queue` if a trigger is an event or a webhook, because each of these brings work of its own; otherwise `skip`. */
+  /** By default `queue` if a trigger is an event or a webhook, because each of these brings its own work; otherwise `skip`. */
   overlap?: OverlapPolicy;
   /** Number of failed runs in a row that pause the automation. By default `automationFailures`. */
   maxFailures?: FailureCount;
@@ -6893,7 +6893,7 @@ export interface NewIntegration {
   /** Project of these sessions. */
   projectId?: ProjectId;
   /**
-   * Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,
+   * Member with whose permissions people act who are not members of the tenant. The caller must have all of these permissions. By default,
    * such people are rejected.
    */
   strangers?: UserId;
@@ -7632,7 +7632,7 @@ export interface ProcessNotice {
   description?: string;
   /**
    * Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
-   * connection, and `description` says how it can be permitted. A turn has one such notice for each of at most five hosts, and one
+   * connection, and `description` explains how it can be permitted. A turn has one such notice for each of at most five hosts, and one
    * without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
    * the gateway's machine. `LEFT_OUT`: the agent works without files or commands of its repository, for lack of consent.
    */
@@ -8072,7 +8072,7 @@ export interface QuietHours {
 
 /** State of the channels by which the caller can be reached. */
 export interface ReachableChannels {
-  /** Address that emails are sent to; null if there is no mail server, or the person has no confirmed address. */
+  /** Address that emails are sent to; null if there is no SMTP server, or the person has no confirmed address. */
   email: string | null;
   /** Number of browsers that have registered for push messages. */
   pushDevices: Count;
@@ -9002,7 +9002,7 @@ export interface RoomPatch {
 
 /**
  * People have entered or left a room. Changes that follow each other quickly are reported together. Somebody whose last connection is lost
- * leaves after `roomAbsence`, so a short break is no change. A change can repeat what `room_joined` has reported.
+ * leaves after `roomAbsence`, so a short break is not a change. A change can repeat what `room_joined` has reported.
  */
 export interface RoomPresence {
   type: "room_presence";
@@ -9257,7 +9257,7 @@ export type SandboxState = string | "active" | "off" | "unavailable" | "exempt";
 
 /** A workspace file after it was saved. */
 export interface SavedFile {
-  /** Path of the file that was written. It differs from the requested path if that leads through a link. */
+  /** Path of the file that was written. It differs from the requested path if that leads through a symlink. */
   path: WorkspacePath;
   /** Size in bytes. */
   size: Count;
@@ -10233,7 +10233,7 @@ export type SkillWarning = string;
 export interface SkippedPath {
   path: WorkspacePath;
   /**
-   * `size`: the file exceeds `checkpointFileBytes`, or is `unreadable`. `repository`: the folder is a repository of its own, and no
+   * `size`: the file exceeds `checkpointFileBytes`, or is `unreadable`. `repository`: the folder is a separate repository, and no
    * submodule. `submodule`: the folder is a submodule with uncommitted changes, and the checkpoint has only its commit.
    */
   reason: "size" | "repository" | "submodule";
@@ -10273,7 +10273,7 @@ export interface SocialSignInPage {
   url: string;
 }
 
-/** Beginning of a sign-in at a service. */
+/** Start of a sign-in at a service. */
 export interface SocialSignInRequest {
   /** One of the services that the gateway offers. */
   provider: string;
@@ -10840,7 +10840,7 @@ export type TestRunId = string;
  * Status of a test run.
  * - `pending`, `running`: it has not ended.
  * - `passed`, `failed`: the result of the test command.
- * - `incompatible`: the tests fail only because they use names that this code does not have. This is no verdict on the code.
+ * - `incompatible`: the tests fail only because they use names that this code does not have. This is not a verdict on the code.
  * - `timed_out`: the command exceeded the repository's `testTimeLimitMs`.
  * - `error`: the command could not run, for example because the set-up failed, or its failure did not repeat.
  * - `cancelled`: it was stopped, or one of its attempts did not complete.
@@ -10915,7 +10915,7 @@ export interface ThinkingStart {
 /** Request body for replying to a thread. It needs `body`, `resolve` or both. */
 export interface ThreadReply {
   threadId: FeedbackId;
-  /** Text in Markdown. A reply to a comment on the whole pull request may become a comment of its own. */
+  /** Text in Markdown. A reply to a comment on the whole pull request may become a separate comment. */
   body?: GithubText;
   /** If true, also resolves the thread, which must have `canResolve`. */
   resolve?: boolean;
@@ -11810,7 +11810,7 @@ export interface WebhookAttempt {
   status?: number;
   /** Cause of the failure. Absent if the attempt succeeded. */
   error?: ErrorMessage;
-  /** Beginning of the body of the answer. Absent if it was empty. */
+  /** First part of the body of the response. Absent if it was empty. */
   response?: string;
 }
 
@@ -11983,7 +11983,7 @@ export interface WorkspaceCount {
 
 /**
  * Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the
- * path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.
+ * path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a symlink.
  */
 export type WorkspacePath = string;
 

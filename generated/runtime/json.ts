@@ -41,7 +41,7 @@ export function jsonNumber(value: number): number {
   return value;
 }
 
-/** Serializes a 64-bit integer. Throws for numbers that are no integers, or so large that they may have been rounded. */
+/** Serializes a 64-bit integer. Throws for numbers that are not integers, or so large that they may have been rounded. */
 export function jsonInteger(value: number | bigint): string {
   if (typeof value !== "bigint" && !Number.isSafeInteger(value)) throw notInSpec(value);
   return String(value);

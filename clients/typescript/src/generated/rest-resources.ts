@@ -4061,7 +4061,7 @@ export class SessionCommitsRest {
    * user's hooks. Fails with `CONFLICT`, and changes nothing, if
    * work in the folder would be lost; each detail names a file, at most 100. Its path is `/body/how` if the cause is in the folder, and
    * `/body/commit` if the agent can remove it. A detail for `/body/replaces` names the commit by which the caller can confirm that a branch
-   * is replaced. Fails with `INVALID_STATE` if the repository is no folder.
+   * is replaced. Fails with `INVALID_STATE` if the repository is not a folder.
    *
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/deliveries`.
    */
@@ -4081,7 +4081,7 @@ export class SessionDraftsRest {
    * Drafts a commit message, and the title and description of a pull request. The session's agent writes them from the diff and the
    * conversation, in the style of the repository's log. It does so outside of the conversation and without tools. Its usage is charged to
    * the caller, once for each state of the work. If it fails, the response has plain texts and a `problem`. Fails with `INVALID_STATE` if
-   * the workspace is no git repository.
+   * the workspace is not a git repository.
    *
    * Requires `session:write` and `session:read`. `POST /api/v1/sessions/{sessionId}/drafts`.
    */
@@ -4439,7 +4439,7 @@ export class ReviewsRest {
   }
 
   /**
-   * Starts a review. The reviewer gets a copy of the present files, the user's prompts and the diff, but nothing that the author has said.
+   * Starts a review. The reviewer gets a copy of the present files, the user's prompts and the diff, but none of the author's messages.
    * Fails with `INVALID_STATE` if another review is running, if the session has no changes in a git repository, or if it began
    * from a pull request and the reviewer has no sandbox.
    *
@@ -4450,7 +4450,7 @@ export class ReviewsRest {
   }
 
   /**
-   * Estimates a review. Fails with `INVALID_STATE` if the workspace is no git repository, or if the review needs a sandbox and has none.
+   * Estimates a review. Fails with `INVALID_STATE` if the workspace is not a git repository, or if a required sandbox is missing.
    *
    * Requires `session:create` and `session:read`. `GET /api/v1/sessions/{sessionId}/review-estimate`.
    */
@@ -6099,7 +6099,7 @@ export class InvitationsRest {
   }
 
   /**
-   * Invites somebody. Emails the link if the invitation is for an email address and the gateway has a mail server. The response is not
+   * Invites somebody. Emails the link if the invitation is for an email address and the gateway has an SMTP server. The response is not
    * stored, so a repeated request creates another invitation. Fails with `CONFLICT` beyond `openInvitations`.
    *
    * Requires `member:write`. `POST /api/v1/invitations`.
@@ -6486,7 +6486,7 @@ export class StorageRest {
   }
 
   /**
-   * Frees the space of resting sessions. Stops their idle agents, and reduces their workspaces to what cannot be rebuilt. A workspace is
+   * Frees the space of idle sessions. Stops their idle agents, and reduces their workspaces to what cannot be rebuilt. A workspace is
    * restored when it is needed. Turns, terminals and the background work of agents are never interrupted.
    *
    * Requires `session:archive`. `POST /api/v1/storage/free`.

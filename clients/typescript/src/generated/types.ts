@@ -562,7 +562,7 @@ export interface AgentNotice {
   description?: string;
   /**
    * Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
-   * connection, and `description` says how it can be permitted. A turn has one such notice for each of at most five hosts, and one
+   * connection, and `description` explains how it can be permitted. A turn has one such notice for each of at most five hosts, and one
    * without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
    * the gateway's machine. `LEFT_OUT`: the agent works without files or commands of its repository, for lack of consent.
    */
@@ -2774,7 +2774,7 @@ export interface FileAttachment {
 }
 
 /**
- * Version of a file that no event of its own has reported, because the file was placed in the workspace outside of a turn. Its number is
+ * Version of a file that no separate event has reported, because the file was placed in the workspace outside of a turn. Its number is
  * one less than `iteration`, or `iteration` if the file was deleted.
  */
 export interface FileBaseline {
@@ -2873,7 +2873,7 @@ export interface FileDiff {
 /** An entry of a folder. */
 export interface FileEntry {
   path: WorkspacePath;
-  /** Type of the entry. Links are not followed. */
+  /** Type of the entry. Symlinks are not followed. */
   type: "file" | "directory" | "link";
   /** Size in bytes; 0 for a directory. */
   size: Count;
@@ -3129,7 +3129,7 @@ export interface FindingRun {
    * - `failed`: a test of the file has failed, by an assertion or by an error from the tested code.
    * - `passed`: it has run and passed.
    * - `incompatible`: it names something that these files do not have.
-   * - `inconclusive`: it does not load, fails by an error of its own, is flaky, or has not run.
+   * - `inconclusive`: it does not load, fails because of an error in the test, is flaky, or has not run.
    */
   outcome: "failed" | "passed" | "incompatible" | "inconclusive";
   /** Reason why the test has neither failed nor passed. After a fix, also a warning that other tests now fail. */
@@ -3941,7 +3941,7 @@ export interface Integration {
   /** Project of these sessions. */
   projectId?: ProjectId;
   /**
-   * Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,
+   * Member with whose permissions people act who are not members of the tenant. The caller must have all of these permissions. By default,
    * such people are rejected.
    */
   strangers?: UserId;
@@ -4051,7 +4051,7 @@ export interface InvitationWithToken {
   token: string;
   /** Address of the page that accepts the invitation. */
   link: string;
-  /** Whether the mail server of the gateway has accepted an email with the link to `email`. If not, pass the link on to the invited person. */
+  /** Whether the gateway's SMTP server has accepted an email with the link to `email`. If not, pass the link on to the invited person. */
   mailed: boolean;
 }
 
@@ -5509,7 +5509,7 @@ export interface NewAutomation {
   triggers?: AutomationTriggers;
   /** Secret of the webhook trigger. Required for every scheme except `none`. */
   webhookSecret?: WebhookSecret;
-  /** By default `queue` if a trigger is an event or a webhook, because each of these brings work of its own; otherwise `skip`. */
+  /** By default `queue` if a trigger is an event or a webhook, because each of these brings its own work; otherwise `skip`. */
   overlap?: OverlapPolicy;
   /** Number of failed runs in a row that pause the automation. By default `automationFailures`. */
   maxFailures?: FailureCount;
@@ -5749,7 +5749,7 @@ export interface NewIntegration {
   /** Project of these sessions. */
   projectId?: ProjectId;
   /**
-   * Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,
+   * Member with whose permissions people act who are not members of the tenant. The caller must have all of these permissions. By default,
    * such people are rejected.
    */
   strangers?: UserId;
@@ -6409,7 +6409,7 @@ export interface ProcessNotice {
   description?: string;
   /**
    * Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
-   * connection, and `description` says how it can be permitted. A turn has one such notice for each of at most five hosts, and one
+   * connection, and `description` explains how it can be permitted. A turn has one such notice for each of at most five hosts, and one
    * without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
    * the gateway's machine. `LEFT_OUT`: the agent works without files or commands of its repository, for lack of consent.
    */
@@ -6849,7 +6849,7 @@ export interface QuietHours {
 
 /** State of the channels by which the caller can be reached. */
 export interface ReachableChannels {
-  /** Address that emails are sent to; null if there is no mail server, or the person has no confirmed address. */
+  /** Address that emails are sent to; null if there is no SMTP server, or the person has no confirmed address. */
   email: string | null;
   /** Number of browsers that have registered for push messages. */
   pushDevices: Count;
@@ -7723,7 +7723,7 @@ export interface RoomPatch {
 
 /**
  * People have entered or left a room. Changes that follow each other quickly are reported together. Somebody whose last connection is lost
- * leaves after `roomAbsence`, so a short break is no change. A change can repeat what `room_joined` has reported.
+ * leaves after `roomAbsence`, so a short break is not a change. A change can repeat what `room_joined` has reported.
  */
 export interface RoomPresence {
   type: "room_presence";
@@ -7975,7 +7975,7 @@ export type SandboxState = string | "active" | "off" | "unavailable" | "exempt";
 
 /** A workspace file after it was saved. */
 export interface SavedFile {
-  /** Path of the file that was written. It differs from the requested path if that leads through a link. */
+  /** Path of the file that was written. It differs from the requested path if that leads through a symlink. */
   path: WorkspacePath;
   /** Size in bytes. */
   size: Count;
@@ -8905,7 +8905,7 @@ export type SkillWarning = string;
 export interface SkippedPath {
   path: WorkspacePath;
   /**
-   * `size`: the file exceeds `checkpointFileBytes`, or is `unreadable`. `repository`: the folder is a repository of its own, and no
+   * `size`: the file exceeds `checkpointFileBytes`, or is `unreadable`. `repository`: the folder is a separate repository, and no
    * submodule. `submodule`: the folder is a submodule with uncommitted changes, and the checkpoint has only its commit.
    */
   reason: "size" | "repository" | "submodule";
@@ -9469,7 +9469,7 @@ export type TestRunId = string;
  * Status of a test run.
  * - `pending`, `running`: it has not ended.
  * - `passed`, `failed`: the result of the test command.
- * - `incompatible`: the tests fail only because they use names that this code does not have. This is no verdict on the code.
+ * - `incompatible`: the tests fail only because they use names that this code does not have. This is not a verdict on the code.
  * - `timed_out`: the command exceeded the repository's `testTimeLimitMs`.
  * - `error`: the command could not run, for example because the set-up failed, or its failure did not repeat.
  * - `cancelled`: it was stopped, or one of its attempts did not complete.
@@ -9544,7 +9544,7 @@ export interface ThinkingStart {
 /** Request body for replying to a thread. It needs `body`, `resolve` or both. */
 export interface ThreadReply {
   threadId: FeedbackId;
-  /** Text in Markdown. A reply to a comment on the whole pull request may become a comment of its own. */
+  /** Text in Markdown. A reply to a comment on the whole pull request may become a separate comment. */
   body?: GithubText;
   /** If true, also resolves the thread, which must have `canResolve`. */
   resolve?: boolean;
@@ -10436,7 +10436,7 @@ export interface WebhookAttempt {
   status?: number;
   /** Cause of the failure. Absent if the attempt succeeded. */
   error?: ErrorMessage;
-  /** Beginning of the body of the answer. Absent if it was empty. */
+  /** First part of the body of the response. Absent if it was empty. */
   response?: string;
 }
 
@@ -10609,7 +10609,7 @@ export interface WorkspaceCount {
 
 /**
  * Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the
- * path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.
+ * path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a symlink.
  */
 export type WorkspacePath = string;
 

@@ -11,7 +11,7 @@ public final class ReviewsService {
   ReviewsService(Caller caller) { this.caller = caller; }
 
   /**
-   * Starts a review. The reviewer gets a copy of the present files, the user's prompts and the diff, but nothing that the author has said.
+   * Starts a review. The reviewer gets a copy of the present files, the user's prompts and the diff, but none of the author's messages.
    * Fails with {@code INVALID_STATE} if another review is running, if the session has no changes in a git repository, or if it began
    * from a pull request and the reviewer has no sandbox.
    * <p><code>POST /api/v1/sessions/{sessionId}/reviews</code>. Requires {@code session:create} and {@code session:write} and {@code session:read}.
@@ -21,7 +21,7 @@ public final class ReviewsService {
   }
 
   /**
-   * Estimates a review. Fails with {@code INVALID_STATE} if the workspace is no git repository, or if the review needs a sandbox and has none.
+   * Estimates a review. Fails with {@code INVALID_STATE} if the workspace is not a git repository, or if a required sandbox is missing.
    * <p><code>GET /api/v1/sessions/{sessionId}/review-estimate</code>. Requires {@code session:create} and {@code session:read}.
    */
   public ReviewEstimate estimate(String sessionId, ReviewsEstimateParams params, CallOption... options) {
@@ -29,7 +29,7 @@ public final class ReviewsService {
   }
 
   /**
-   * Estimates a review. Fails with {@code INVALID_STATE} if the workspace is no git repository, or if the review needs a sandbox and has none.
+   * Estimates a review. Fails with {@code INVALID_STATE} if the workspace is not a git repository, or if a required sandbox is missing.
    * <p><code>GET /api/v1/sessions/{sessionId}/review-estimate</code>. Requires {@code session:create} and {@code session:read}.
    */
   public ReviewEstimate estimate(String sessionId, CallOption... options) {

@@ -25,7 +25,7 @@ public final class SessionCommitsService {
    * user's hooks. Fails with {@code CONFLICT}, and changes nothing, if
    * work in the folder would be lost; each detail names a file, at most 100. Its path is {@code /body/how} if the cause is in the folder, and
    * {@code /body/commit} if the agent can remove it. A detail for {@code /body/replaces} names the commit by which the caller can confirm that a branch
-   * is replaced. Fails with {@code INVALID_STATE} if the repository is no folder.
+   * is replaced. Fails with {@code INVALID_STATE} if the repository is not a folder.
    * <p><code>POST /api/v1/sessions/{sessionId}/deliveries</code>. Requires {@code session:write}.
    */
   public DeliveryReceipt deliver(String sessionId, NewDelivery body, CallOption... options) {

@@ -14,7 +14,7 @@ public final class SessionDraftsService {
    * Drafts a commit message, and the title and description of a pull request. The session's agent writes them from the diff and the
    * conversation, in the style of the repository's log. It does so outside of the conversation and without tools. Its usage is charged to
    * the caller, once for each state of the work. If it fails, the response has plain texts and a {@code problem}. Fails with {@code INVALID_STATE} if
-   * the workspace is no git repository.
+   * the workspace is not a git repository.
    * <p><code>POST /api/v1/sessions/{sessionId}/drafts</code>. Requires {@code session:write} and {@code session:read}.
    */
   public Draft create(String sessionId, NewDraft body, CallOption... options) {

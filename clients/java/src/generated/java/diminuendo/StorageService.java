@@ -27,7 +27,7 @@ public final class StorageService {
   }
 
   /**
-   * Frees the space of resting sessions. Stops their idle agents, and reduces their workspaces to what cannot be rebuilt. A workspace is
+   * Frees the space of idle sessions. Stops their idle agents, and reduces their workspaces to what cannot be rebuilt. A workspace is
    * restored when it is needed. Turns, terminals and the background work of agents are never interrupted.
    * <p>{@code POST /api/v1/storage/free}. Requires {@code session:archive}.
    */

@@ -4187,7 +4187,7 @@ class SessionCommitsOperations:
         user's hooks. Fails with `CONFLICT`, and changes nothing, if
         work in the folder would be lost; each detail names a file, at most 100. Its path is `/body/how` if the cause is in the folder, and
         `/body/commit` if the agent can remove it. A detail for `/body/replaces` names the commit by which the caller can confirm that a branch
-        is replaced. Fails with `INVALID_STATE` if the repository is no folder.
+        is replaced. Fails with `INVALID_STATE` if the repository is not a folder.
 
         `POST /api/v1/sessions/{sessionId}/deliveries`. Requires `session:write`.
 
@@ -4248,7 +4248,7 @@ class SessionDraftsOperations:
         """Drafts a commit message, and the title and description of a pull request. The session's agent writes them from the diff and the
         conversation, in the style of the repository's log. It does so outside of the conversation and without tools. Its usage is charged to
         the caller, once for each state of the work. If it fails, the response has plain texts and a `problem`. Fails with `INVALID_STATE` if
-        the workspace is no git repository.
+        the workspace is not a git repository.
 
         `POST /api/v1/sessions/{sessionId}/drafts`. Requires `session:write` and `session:read`.
 
@@ -4841,7 +4841,7 @@ class SessionPullRequestsOperations:
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
           different request, or if the first request is still being processed.
-        - body: Text in Markdown. A reply to a comment on the whole pull request may become a comment of its own.
+        - body: Text in Markdown. A reply to a comment on the whole pull request may become a separate comment.
         - resolve: If true, also resolves the thread, which must have `canResolve`.
         """
         request = Request(
@@ -5500,7 +5500,7 @@ class ReviewsOperations:
         permissions: Optional[Literal["ask", "allow", "reject"]] = None,
         max_cost: Optional[CreditAmount] = None,
     ) -> Versioned[Review]:
-        """Starts a review. The reviewer gets a copy of the present files, the user's prompts and the diff, but nothing that the author has said.
+        """Starts a review. The reviewer gets a copy of the present files, the user's prompts and the diff, but none of the author's messages.
         Fails with `INVALID_STATE` if another review is running, if the session has no changes in a git repository, or if it began
         from a pull request and the reviewer has no sandbox.
 
@@ -5553,7 +5553,7 @@ class ReviewsOperations:
         agent_type: Optional[AgentType] = None,
         take_checkpoint: Optional[bool] = None,
     ) -> ReviewEstimate:
-        """Estimates a review. Fails with `INVALID_STATE` if the workspace is no git repository, or if the review needs a sandbox and has none.
+        """Estimates a review. Fails with `INVALID_STATE` if the workspace is not a git repository, or if a required sandbox is missing.
 
         `GET /api/v1/sessions/{sessionId}/review-estimate`. Requires `session:create` and `session:read`.
 
@@ -11109,7 +11109,7 @@ class InvitationsOperations:
         email: Optional[EmailAddress] = None,
         expires_in_hours: Optional[int] = None,
     ) -> InvitationWithToken:
-        """Invites somebody. Emails the link if the invitation is for an email address and the gateway has a mail server. The response is not
+        """Invites somebody. Emails the link if the invitation is for an email address and the gateway has an SMTP server. The response is not
         stored, so a repeated request creates another invitation. Fails with `CONFLICT` beyond `openInvitations`.
 
         `POST /api/v1/invitations`. Requires `member:write`.
@@ -11295,7 +11295,7 @@ class IntegrationsOperations:
         - app_id: App ID or client ID of a GitHub App. The gateway then acts as this App, with `privateKey` in place of `token`.
         - agent_type: Agent of the sessions that people start at the service. By default that of the project, or the default one of the gateway.
         - project_id: Project of these sessions.
-        - strangers: Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,
+        - strangers: Member with whose permissions people act who are not members of the tenant. The caller must have all of these permissions. By default,
           such people are rejected.
         - pull_requests: If true, the gateway commits and pushes the changes of these sessions after each finished turn, and opens a pull request. It acts for
           the member who has sent the last prompt. Sessions of direct messages are excluded. By default, only people open pull requests.
@@ -12433,7 +12433,7 @@ class StorageOperations:
         idempotency_key: Optional[str] = None,
         session_id: Optional[SessionId] = None,
     ) -> FreedStorage:
-        """Frees the space of resting sessions. Stops their idle agents, and reduces their workspaces to what cannot be rebuilt. A workspace is
+        """Frees the space of idle sessions. Stops their idle agents, and reduces their workspaces to what cannot be rebuilt. A workspace is
         restored when it is needed. Turns, terminals and the background work of agents are never interrupted.
 
         `POST /api/v1/storage/free`. Requires `session:archive`.
@@ -12955,7 +12955,7 @@ class AutomationsOperations:
         - settings: Mode, model and other options of the agent, with which each run begins. They take precedence over those of the project. If the agent does
           not offer a value, runs fail, and the message names the values on offer.
         - webhook_secret: Secret of the webhook trigger. Required for every scheme except `none`.
-        - overlap: By default `queue` if a trigger is an event or a webhook, because each of these brings work of its own; otherwise `skip`.
+        - overlap: By default `queue` if a trigger is an event or a webhook, because each of these brings its own work; otherwise `skip`.
         - max_failures: Number of failed runs in a row that pause the automation. By default `automationFailures`.
         - max_runs_per_day: Maximum number of runs that start on a day in UTC. By default there is no limit.
         - max_cost_per_day: Maximum cost of the runs of a day in UTC, in credits. The run that exceeds it is stopped and fails; further runs stay `queued` until the

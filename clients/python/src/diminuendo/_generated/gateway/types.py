@@ -1065,7 +1065,7 @@ AddressRange: TypeAlias = str
 
 WorkspacePath: TypeAlias = str
 """Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the
-path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.
+path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a symlink.
 """
 
 
@@ -1848,7 +1848,7 @@ FileMode: TypeAlias = Literal[
 
 
 class FileBaseline(TypedDict):
-    """Version of a file that no event of its own has reported, because the file was placed in the workspace outside of a turn. Its number is
+    """Version of a file that no separate event has reported, because the file was placed in the workspace outside of a turn. Its number is
     one less than `iteration`, or `iteration` if the file was deleted.
     """
 
@@ -2072,7 +2072,7 @@ class AgentNotice(TypedDict):
     """Details or advice in plain text."""
     code: NotRequired[str]
     """Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
-    connection, and `description` says how it can be permitted. A turn has one such notice for each of at most five hosts, and one
+    connection, and `description` explains how it can be permitted. A turn has one such notice for each of at most five hosts, and one
     without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
     the gateway's machine. `LEFT_OUT`: the agent works without files or commands of its repository, for lack of consent.
     """
@@ -2238,7 +2238,7 @@ class SkippedPath(TypedDict):
 
     path: WorkspacePath
     reason: Literal["size", "repository", "submodule"]
-    """`size`: the file exceeds `checkpointFileBytes`, or is `unreadable`. `repository`: the folder is a repository of its own, and no
+    """`size`: the file exceeds `checkpointFileBytes`, or is `unreadable`. `repository`: the folder is a separate repository, and no
     submodule. `submodule`: the folder is a submodule with uncommitted changes, and the checkpoint has only its commit.
     """
     unreadable: NotRequired[Literal[True]]
@@ -3649,7 +3649,7 @@ TestRunStatus: TypeAlias = Literal[
 """Status of a test run.
 - `pending`, `running`: it has not ended.
 - `passed`, `failed`: the result of the test command.
-- `incompatible`: the tests fail only because they use names that this code does not have. This is no verdict on the code.
+- `incompatible`: the tests fail only because they use names that this code does not have. This is not a verdict on the code.
 - `timed_out`: the command exceeded the repository's `testTimeLimitMs`.
 - `error`: the command could not run, for example because the set-up failed, or its failure did not repeat.
 - `cancelled`: it was stopped, or one of its attempts did not complete.
@@ -5741,7 +5741,7 @@ class FileEntry(TypedDict):
 
     path: WorkspacePath
     type: Literal["file", "directory", "link"]
-    """Type of the entry. Links are not followed."""
+    """Type of the entry. Symlinks are not followed."""
     size: Count
     """Size in bytes; 0 for a directory."""
     modifiedAt: Instant
@@ -5856,7 +5856,7 @@ class FindingRun(TypedDict):
     """- `failed`: a test of the file has failed, by an assertion or by an error from the tested code.
     - `passed`: it has run and passed.
     - `incompatible`: it names something that these files do not have.
-    - `inconclusive`: it does not load, fails by an error of its own, is flaky, or has not run.
+    - `inconclusive`: it does not load, fails because of an error in the test, is flaky, or has not run.
     """
     message: NotRequired[ErrorMessage]
     """Reason why the test has neither failed nor passed. After a fix, also a warning that other tests now fail."""
@@ -6720,7 +6720,7 @@ class Integration(TypedDict):
     projectId: NotRequired[ProjectId]
     """Project of these sessions."""
     strangers: NotRequired[UserId]
-    """Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,
+    """Member with whose permissions people act who are not members of the tenant. The caller must have all of these permissions. By default,
     such people are rejected.
     """
     pullRequests: NotRequired[bool]
@@ -6804,7 +6804,7 @@ class InvitationWithToken(TypedDict):
     link: str
     """Address of the page that accepts the invitation."""
     mailed: bool
-    """Whether the mail server of the gateway has accepted an email with the link to `email`. If not, pass the link on to the invited person."""
+    """Whether the gateway's SMTP server has accepted an email with the link to `email`. If not, pass the link on to the invited person."""
 
 
 IssuerUrl: TypeAlias = str
@@ -7432,7 +7432,7 @@ class NewAutomation(TypedDict):
     webhookSecret: NotRequired[WebhookSecret]
     """Secret of the webhook trigger. Required for every scheme except `none`."""
     overlap: NotRequired[OverlapPolicy]
-    """By default `queue` if a trigger is an event or a webhook, because each of these brings work of its own; otherwise `skip`."""
+    """By default `queue` if a trigger is an event or a webhook, because each of these brings its own work; otherwise `skip`."""
     maxFailures: NotRequired[FailureCount]
     """Number of failed runs in a row that pause the automation. By default `automationFailures`."""
     maxRunsPerDay: NotRequired[DailyRuns]
@@ -7674,7 +7674,7 @@ class NewIntegration(TypedDict):
     projectId: NotRequired[ProjectId]
     """Project of these sessions."""
     strangers: NotRequired[UserId]
-    """Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,
+    """Member with whose permissions people act who are not members of the tenant. The caller must have all of these permissions. By default,
     such people are rejected.
     """
     pullRequests: NotRequired[bool]
@@ -8457,7 +8457,7 @@ class ProcessNotice(TypedDict):
     """Details or advice in plain text."""
     code: NotRequired[str]
     """Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
-    connection, and `description` says how it can be permitted. A turn has one such notice for each of at most five hosts, and one
+    connection, and `description` explains how it can be permitted. A turn has one such notice for each of at most five hosts, and one
     without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
     the gateway's machine. `LEFT_OUT`: the agent works without files or commands of its repository, for lack of consent.
     """
@@ -8729,7 +8729,7 @@ class ReachableChannels(TypedDict):
     """State of the channels by which the caller can be reached."""
 
     email: Optional[str]
-    """Address that emails are sent to; null if there is no mail server, or the person has no confirmed address."""
+    """Address that emails are sent to; null if there is no SMTP server, or the person has no confirmed address."""
     pushDevices: Count
     """Number of browsers that have registered for push messages."""
     pushKey: str
@@ -9375,7 +9375,7 @@ class RoomPatch(TypedDict):
 
 class RoomPresence(TypedDict):
     """People have entered or left a room. Changes that follow each other quickly are reported together. Somebody whose last connection is lost
-    leaves after `roomAbsence`, so a short break is no change. A change can repeat what `room_joined` has reported.
+    leaves after `roomAbsence`, so a short break is not a change. A change can repeat what `room_joined` has reported.
     """
 
     type: Literal["room_presence"]
@@ -9470,7 +9470,7 @@ class SavedFile(TypedDict):
     """A workspace file after it was saved."""
 
     path: WorkspacePath
-    """Path of the file that was written. It differs from the requested path if that leads through a link."""
+    """Path of the file that was written. It differs from the requested path if that leads through a symlink."""
     size: Count
     """Size in bytes."""
     hash: ContentHash
@@ -10412,7 +10412,7 @@ class ThreadReply(TypedDict):
 
     threadId: FeedbackId
     body: NotRequired[GithubText]
-    """Text in Markdown. A reply to a comment on the whole pull request may become a comment of its own."""
+    """Text in Markdown. A reply to a comment on the whole pull request may become a separate comment."""
     resolve: NotRequired[bool]
     """If true, also resolves the thread, which must have `canResolve`."""
 
@@ -10743,7 +10743,7 @@ class WebhookAttempt(TypedDict):
     error: NotRequired[ErrorMessage]
     """Cause of the failure. Absent if the attempt succeeded."""
     response: NotRequired[str]
-    """Beginning of the body of the answer. Absent if it was empty."""
+    """First part of the body of the response. Absent if it was empty."""
 
 
 WebhookDeliveryId: TypeAlias = str

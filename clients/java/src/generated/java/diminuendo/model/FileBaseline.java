@@ -3,7 +3,7 @@
 package diminuendo.model;
 
 /**
- * Version of a file that no event of its own has reported, because the file was placed in the workspace outside of a turn. Its number is
+ * Version of a file that no separate event has reported, because the file was placed in the workspace outside of a turn. Its number is
  * one less than {@code iteration}, or {@code iteration} if the file was deleted.
  * @param size Size in bytes.
  * @param hash SHA-256 hash of the content.

@@ -10,7 +10,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * @param seq Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
  * @param ts Time of the event, in Unix milliseconds.
  * @param path Path relative to the session's workspace, with {@code /} as separator. Requests fail with {@code PATH_OUTSIDE_WORKSPACE} if the
- * path is absolute, contains a {@code ..} segment or NUL, or leads out of the workspace through a link.
+ * path is absolute, contains a {@code ..} segment or NUL, or leads out of the workspace through a symlink.
  * @param iteration Number of the new version, which has the content of the earlier one. For a deleted file, its last version.
  * @param size Size in bytes; 0 for a deleted file.
  * @param hash SHA-256 hash of this version. For a deleted file, that of its last version.

@@ -8,7 +8,7 @@ package diminuendo.model;
  * <li>{@code failed}: a test of the file has failed, by an assertion or by an error from the tested code.
  * <li>{@code passed}: it has run and passed.
  * <li>{@code incompatible}: it names something that these files do not have.
- * <li>{@code inconclusive}: it does not load, fails by an error of its own, is flaky, or has not run.
+ * <li>{@code inconclusive}: it does not load, fails because of an error in the test, is flaky, or has not run.
  * </ul>
  * @param message Reason why the test has neither failed nor passed. After a fix, also a warning that other tests now fail. Optional.
  * @param output Output of the test command. Of a long one, the part that the test has added; gaps are marked.

@@ -14,7 +14,7 @@ import java.time.Instant;
  * @param expiresAt Time at which the invitation expires.
  * @param token Token that accepts the invitation.
  * @param link Address of the page that accepts the invitation.
- * @param mailed Whether the mail server of the gateway has accepted an email with the link to {@code email}. If not, pass the link on to the invited person.
+ * @param mailed Whether the gateway's SMTP server has accepted an email with the link to {@code email}. If not, pass the link on to the invited person.
  */
 public record InvitationWithToken(
     String id,

@@ -19,7 +19,7 @@ import java.util.Objects;
  * @param session Session in which runs work: one session of the automation's own, which continues the conversation, or a new one for each run. Default: {@code "new"}. See {@link AutomationSession}. Optional.
  * @param triggers Triggers of an automation. Without any, it runs only on request. Default: {@code []}. Optional.
  * @param webhookSecret Secret of the webhook trigger. Required for every scheme except {@code none}. Optional.
- * @param overlap By default {@code queue} if a trigger is an event or a webhook, because each of these brings work of its own; otherwise {@code skip}. See {@link OverlapPolicy}. Optional.
+ * @param overlap By default {@code queue} if a trigger is an event or a webhook, because each of these brings its own work; otherwise {@code skip}. See {@link OverlapPolicy}. Optional.
  * @param maxFailures Number of failed runs in a row that pause the automation. By default {@code automationFailures}. Optional.
  * @param maxRunsPerDay Maximum number of runs that start on a day in UTC. By default there is no limit. Optional.
  * @param maxCostPerDay Maximum cost of the runs of a day in UTC, in credits. The run that exceeds it is stopped and fails; further runs stay {@code queued} until the
@@ -116,7 +116,7 @@ public record NewAutomation(
     public Builder triggers(List<AutomationTrigger> value) { this.triggers = value; return this; }
     /** Secret of the webhook trigger. Required for every scheme except {@code none}. Optional. */
     public Builder webhookSecret(String value) { this.webhookSecret = value; return this; }
-    /** By default {@code queue} if a trigger is an event or a webhook, because each of these brings work of its own; otherwise {@code skip}. See {@link OverlapPolicy}. Optional. */
+    /** By default {@code queue} if a trigger is an event or a webhook, because each of these brings its own work; otherwise {@code skip}. See {@link OverlapPolicy}. Optional. */
     public Builder overlap(String value) { this.overlap = value; return this; }
     /** Number of failed runs in a row that pause the automation. By default {@code automationFailures}. Optional. */
     public Builder maxFailures(long value) { this.maxFailures = value; return this; }

@@ -12,7 +12,7 @@ package diminuendo.model;
  * @param appId App ID or client ID of a GitHub App. The gateway then acts as this App, with {@code privateKey} in place of {@code token}. Optional.
  * @param agentType Agent of the sessions that people start at the service. By default that of the project, or the default one of the gateway. Optional.
  * @param projectId Project of these sessions. Optional.
- * @param strangers Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,
+ * @param strangers Member with whose permissions people act who are not members of the tenant. The caller must have all of these permissions. By default,
  * such people are rejected. Optional.
  * @param pullRequests If true, the gateway commits and pushes the changes of these sessions after each finished turn, and opens a pull request. It acts for
  * the member who has sent the last prompt. Sessions of direct messages are excluded. By default, only people open pull requests. Optional.
@@ -71,7 +71,7 @@ public record NewIntegration(
     /** Project of these sessions. Optional. */
     public Builder projectId(String value) { this.projectId = value; return this; }
     /**
-     * Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,
+     * Member with whose permissions people act who are not members of the tenant. The caller must have all of these permissions. By default,
      * such people are rejected. Optional.
      */
     public Builder strangers(String value) { this.strangers = value; return this; }

@@ -7,7 +7,7 @@ package diminuendo.model;
  * @param title Summary in plain text.
  * @param description Details or advice in plain text. Optional.
  * @param code Kind of a notice that the gateway itself adds, for clients that act on it. {@code HOST_NOT_PERMITTED}: the session's sandbox has rejected a
- * connection, and {@code description} says how it can be permitted. A turn has one such notice for each of at most five hosts, and one
+ * connection, and {@code description} explains how it can be permitted. A turn has one such notice for each of at most five hosts, and one
  * without {@code host} for all further ones. {@code NOT_IN_SANDBOX}: a program may have failed because the sandbox lacks a variable or a service of
  * the gateway's machine. {@code LEFT_OUT}: the agent works without files or commands of its repository, for lack of consent. Optional.
  * @param host The destination of a rejected connection, as {@code host:port}. Optional.

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 
 /**
  * State of the channels by which the caller can be reached.
- * @param email Address that emails are sent to; null if there is no mail server, or the person has no confirmed address.
+ * @param email Address that emails are sent to; null if there is no SMTP server, or the person has no confirmed address.
  * @param pushDevices Number of browsers that have registered for push messages.
  * @param pushKey Public key (VAPID) with which browsers register, in URL-safe Base64.
  */

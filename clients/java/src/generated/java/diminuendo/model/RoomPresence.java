@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * People have entered or left a room. Changes that follow each other quickly are reported together. Somebody whose last connection is lost
- * leaves after {@code roomAbsence}, so a short break is no change. A change can repeat what {@code room_joined} has reported.
+ * leaves after {@code roomAbsence}, so a short break is not a change. A change can repeat what {@code room_joined} has reported.
  * @param roomId ID of a room, or {@code inbox:} and the ID of a member. An inbox holds the direct messages of a member: only its owner reads it, and all
  * members send events of any name to it without joining. It stores the last 100.
  * @param size Number of people in the room.

@@ -5,8 +5,8 @@ package diminuendo.model;
 /**
  * A path that a checkpoint does not contain.
  * @param path Path relative to the session's workspace, with {@code /} as separator. Requests fail with {@code PATH_OUTSIDE_WORKSPACE} if the
- * path is absolute, contains a {@code ..} segment or NUL, or leads out of the workspace through a link.
- * @param reason {@code size}: the file exceeds {@code checkpointFileBytes}, or is {@code unreadable}. {@code repository}: the folder is a repository of its own, and no
+ * path is absolute, contains a {@code ..} segment or NUL, or leads out of the workspace through a symlink.
+ * @param reason {@code size}: the file exceeds {@code checkpointFileBytes}, or is {@code unreadable}. {@code repository}: the folder is a separate repository, and no
  * submodule. {@code submodule}: the folder is a submodule with uncommitted changes, and the checkpoint has only its commit.
  * @param unreadable Present if the permissions of the file forbid reading it. Show this instead of {@code reason}. Optional.
  */

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * A test file that an attempt has changed.
  * @param path Path relative to the session's workspace, with {@code /} as separator. Requests fail with {@code PATH_OUTSIDE_WORKSPACE} if the
- * path is absolute, contains a {@code ..} segment or NUL, or leads out of the workspace through a link.
+ * path is absolute, contains a {@code ..} segment or NUL, or leads out of the workspace through a symlink.
  * @param change Kind of change. {@code extended} only adds to the file; {@code modified} also changes or removes existing lines. Values: {@code created}, {@code extended}, {@code modified}, {@code deleted}, {@code renamed}.
  * @param removedTests Names of the tests that the attempt has removed.
  * @param skippedTests Names of the tests that the attempt has marked as skipped.

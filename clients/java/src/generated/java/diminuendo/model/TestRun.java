@@ -13,7 +13,7 @@ import java.util.List;
  * <ul>
  * <li>{@code pending}, {@code running}: it has not ended.
  * <li>{@code passed}, {@code failed}: the result of the test command.
- * <li>{@code incompatible}: the tests fail only because they use names that this code does not have. This is no verdict on the code.
+ * <li>{@code incompatible}: the tests fail only because they use names that this code does not have. This is not a verdict on the code.
  * <li>{@code timed_out}: the command exceeded the repository's {@code testTimeLimitMs}.
  * <li>{@code error}: the command could not run, for example because the set-up failed, or its failure did not repeat.
  * <li>{@code cancelled}: it was stopped, or one of its attempts did not complete.

@@ -7,7 +7,7 @@ import java.util.Objects;
 /**
  * Request body for replying to a thread. It needs {@code body}, {@code resolve} or both.
  * @param threadId ID of a thread or failed check of a pull request. It changes with the content, for example with a reply.
- * @param body Text in Markdown. A reply to a comment on the whole pull request may become a comment of its own. Optional.
+ * @param body Text in Markdown. A reply to a comment on the whole pull request may become a separate comment. Optional.
  * @param resolve If true, also resolves the thread, which must have {@code canResolve}. Default: {@code false}. Optional.
  */
 public record ThreadReply(
@@ -25,7 +25,7 @@ public record ThreadReply(
 
     /** ID of a thread or failed check of a pull request. It changes with the content, for example with a reply. */
     public Builder threadId(String value) { this.threadId = value; return this; }
-    /** Text in Markdown. A reply to a comment on the whole pull request may become a comment of its own. Optional. */
+    /** Text in Markdown. A reply to a comment on the whole pull request may become a separate comment. Optional. */
     public Builder body(String value) { this.body = value; return this; }
     /** If true, also resolves the thread, which must have {@code canResolve}. Default: {@code false}. Optional. */
     public Builder resolve(boolean value) { this.resolve = value; return this; }

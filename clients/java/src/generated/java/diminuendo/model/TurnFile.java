@@ -5,7 +5,7 @@ package diminuendo.model;
 /**
  * A file that a turn has changed.
  * @param path Path relative to the session's workspace, with {@code /} as separator. Requests fail with {@code PATH_OUTSIDE_WORKSPACE} if the
- * path is absolute, contains a {@code ..} segment or NUL, or leads out of the workspace through a link.
+ * path is absolute, contains a {@code ..} segment or NUL, or leads out of the workspace through a symlink.
  * @param change Change over the turn and its corrections. Values: {@code created}, {@code modified}, {@code deleted}.
  * @param iteration Version of the file afterwards. For a deleted file, its last version.
  */

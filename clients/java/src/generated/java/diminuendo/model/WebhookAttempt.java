@@ -10,7 +10,7 @@ import java.time.Instant;
  * @param durationMs Duration until the endpoint answered or the attempt failed, in milliseconds.
  * @param status HTTP status of the answer. Absent if there was none. Optional.
  * @param error Cause of the failure. Absent if the attempt succeeded. Optional.
- * @param response Beginning of the body of the answer. Absent if it was empty. Optional.
+ * @param response First part of the body of the response. Absent if it was empty. Optional.
  */
 public record WebhookAttempt(
     Instant at,
