@@ -14,7 +14,7 @@ import type { BucketObjects, ListedObject } from "./bucket-objects.ts";
 import { backUpConfiguration } from "./configuration.ts";
 import { DatabaseCopies, type DatabaseCopy, withDatabase } from "./database-copies.ts";
 import { type BytePath, displayPath } from "./entry.ts";
-import { FolderWalk, linkTarget } from "./folder-walk.ts";
+import { FolderWalk, linkTarget } from "./folder-items.ts";
 import type { DatabaseKind, Manifest, OutsidePart } from "./manifest.ts";
 import { PendingLog, type RegisteredSession } from "./pending-log.ts";
 import { hasObject, hasSession, purgedTenants, readRegistry } from "./registry-facts.ts";

@@ -8,12 +8,12 @@ import { isOmitted } from "../../../core/storage/data-folder/folder-rules.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { readIfExists } from "../../../core/util/files.ts";
 import { readInside } from "../../../files/workspace/workspace-path.ts";
+import { untrackedFolders, withoutFileFacts } from "../../../sessions/git/git-index.ts";
 import { readHomeRecord } from "../../../sessions/homes/prepare-home.ts";
 import { homeCaches } from "../../../sessions/reduction/home-caches.ts";
 import { hasDependencies, listWorkspace } from "../../../sessions/reduction/rebuildable.ts";
 import { SetupFiles } from "../../../sessions/reduction/setup-files.ts";
 import { readSetup } from "../../../sessions/reduction/setup-record.ts";
-import { untrackedFolders, withoutFileFacts } from "./git-index.ts";
 import { bytePath } from "./manifest.ts";
 
 /** The part of a session's folder that is stored. */

@@ -14,6 +14,7 @@ import type {
 import { wellFormedJson } from "../../../../packages/event-log/well-formed-json.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import type { StoredTotals } from "../../../core/storage/projections/session-totals.ts";
+import { linePieces, readFilePieces } from "../../../core/util/file-pieces.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
 import { readPlacedSkills } from "../../../files/workspace/placed-skills.ts";
 import { BaselinePack } from "../../../files/workspace/versions/baseline-pack.ts";
@@ -28,7 +29,6 @@ import { accessFields, type SessionRecord, workspaceOf } from "../../../sessions
 import { type ReadTurn, trackTurn } from "../../../sessions/state/open-turn.ts";
 import type { Tally } from "../tally.ts";
 import { type ArchiveLimits, sessionEntries } from "./archive-format.ts";
-import { linePieces, readFilePieces } from "./file-pieces.ts";
 import { logEnding } from "./log-ending.ts";
 import { visitWorkspace } from "./workspace-export.ts";
 import type { EntryDetails } from "./zip-writer.ts";

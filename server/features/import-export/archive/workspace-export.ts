@@ -1,9 +1,9 @@
 import { closeSync, type Dirent, fstatSync, openSync, readdirSync, readlinkSync, statSync } from "node:fs";
+import { readPieces } from "../../../core/util/file-pieces.ts";
 import { OpenFolder } from "../../../core/util/open-folder.ts";
 import { privatePermissions } from "../../../files/workspace/file-mode.ts";
 import { nullIfMissing, READ_ENTRY } from "../../../files/workspace/workspace-path.ts";
 import { pathDefect } from "./archive-format.ts";
-import { readPieces } from "./file-pieces.ts";
 import { GIT_CONFIG_BYTES, harmlessConfig, isGitConfig, isGitSetting } from "./git-settings.ts";
 
 /** Folders that tools fill again, and whose content depends on the machine. */

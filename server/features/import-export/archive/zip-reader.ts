@@ -3,9 +3,9 @@ import { pipeline, Readable } from "node:stream";
 import { crc32, createInflateRaw, inflateRawSync } from "node:zlib";
 import { type Entry, fromRandomAccessReaderPromise, RandomAccessReader } from "yauzl";
 import { isSystemFile, isTopFile, nameDecoder, type StoredName, storedName } from "../../../core/util/archive-names.ts";
+import { PIECE_BYTES, readPieces } from "../../../core/util/file-pieces.ts";
 import { TransferError } from "../transfer-error.ts";
 import { type ArchiveLimits, MANIFEST, pathDefect } from "./archive-format.ts";
-import { PIECE_BYTES, readPieces } from "./file-pieces.ts";
 
 /** An entry of a ZIP archive, as the archive declares it. */
 export interface ZipEntry {

@@ -2,9 +2,9 @@ import { createHash } from "node:crypto";
 import { closeSync, ftruncateSync, openSync, writeSync } from "node:fs";
 import { constants, crc32, deflateRawSync } from "node:zlib";
 import type { ArchiveEntry } from "../../../../generated/gateway/types.ts";
+import { readFilePieces } from "../../../core/util/file-pieces.ts";
 import { TransferError } from "../transfer-error.ts";
 import type { ArchiveLimits } from "./archive-format.ts";
-import { readFilePieces } from "./file-pieces.ts";
 
 /** An entry, with what the central directory needs. */
 interface Written {

@@ -5,13 +5,13 @@ import { buffer } from "node:stream/consumers";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { range, useSample } from "../../../../scripts/test/sample.ts";
+import { eachLine, PIECE_BYTES } from "../../../core/util/file-pieces.ts";
 import { seededRandom } from "../../../test/fixtures/seeded-random.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { zipOf } from "../../skills/testing/skill-uploads.ts";
 import { entriesOf, sha256 } from "../testing/archives.ts";
 import { TransferError } from "../transfer-error.ts";
 import { ARCHIVE_LIMITS, type ArchiveLimits, pathDefect } from "./archive-format.ts";
-import { eachLine, PIECE_BYTES } from "./file-pieces.ts";
 import { ZipReader } from "./zip-reader.ts";
 import { ZipWriter } from "./zip-writer.ts";
 
