@@ -1,29 +1,40 @@
-import { createWriteStream, type Stats } from "node:fs";
-import { chmod, lstat, lutimes, mkdir, open, readdir, readlink, realpath, stat, symlink } from "node:fs/promises";
-import { dirname, join } from "node:path";
-import { pipeline } from "node:stream/promises";
+import { chmod, lstat, mkdir, open, readdir, realpath, stat, symlink, writeFile } from "node:fs/promises";
+import { basename, dirname, join } from "node:path";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
-import { isOperatorsPlace, moveTreatment } from "../../core/storage/data-folder/folder-rules.ts";
+import { moveTreatment } from "../../core/storage/data-folder/folder-rules.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
+import { locate, pathBytes } from "../../core/util/byte-path.ts";
 import { syncDisk } from "../../core/util/durable-files.ts";
+import { readPieces } from "../../core/util/file-pieces.ts";
 import { syncPath } from "../../core/util/files.ts";
 import { OpenFolder } from "../../core/util/open-folder.ts";
-import { OpenFile } from "../../files/workspace/open-file.ts";
+import { TreeEntry } from "../../files/workspace/tree-entry.ts";
 import { PERMISSIONS } from "../../files/workspace/workspace.ts";
-import { nullIfMissing, READ_ENTRY } from "../../files/workspace/workspace-path.ts";
+import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
+import { type Omissions, selectOmissions, splitSessionPath } from "../../sessions/reduction/omissions.ts";
+
+type OmissionsOf = (sessionId: string) => Promise<Omissions>;
 
 /**
- * Copies files between a data folder and a shared folder, as the rules of `folder-rules.ts` decide. Skips sockets and pipes. Follows only
- * links of the operator, even if an agent that has outlived its gateway puts one in the place of a folder, and keeps others as they are.
+ * Copies files between a data folder and a shared folder, as `folder-rules.ts` and `selectOmissions` decide. Skips sockets and pipes.
+ * Follows the operator's symlinks, and keeps others as they are.
  *
  * @throws StorageError
  */
 export async function copyFiles(from: string, to: string): Promise<void> {
-  const names = (await readdir(from)).sort();
+  const [root, layout] = [TreeEntry.root(await realpath(from)), new Layout(from)];
+  const selected = new Map<string, Omissions>();
+  const omissionsOf: OmissionsOf = async (sessionId) => {
+    const omissions = selected.get(sessionId) ?? (await selectOmissions(layout, sessionId));
+    selected.set(sessionId, omissions);
+    return omissions;
+  };
   await mkdir(to, { recursive: true });
-  for (const name of names.filter((each) => moveTreatment(each) === "copy")) {
+  for (const entry of root.children().filter(({ path }) => moveTreatment(path) === "copy")) {
     // An operator may have put the target on another disk.
-    await copyEntry(join(from, name), (await realpath(join(to, name)).catch(nullIfMissing)) ?? join(to, name), name);
+    const target = join(to, entry.path);
+    await copyEntry(entry, (await realpath(target).catch(nullIfMissing)) ?? target, omissionsOf);
   }
 }
 
@@ -49,46 +60,42 @@ export async function syncTarget(folder: string): Promise<void> {
   }
 }
 
-/** @param path relative to the data folder */
-async function copyEntry(entry: string, target: string, path: string): Promise<void> {
-  if (moveTreatment(path) !== "copy") return;
+async function copyEntry(entry: TreeEntry, target: string | Buffer, omissionsOf: OmissionsOf): Promise<void> {
+  if (moveTreatment(entry.path) !== "copy") return;
   try {
-    const source = isOperatorsPlace(path) ? await realpath(entry) : entry;
-    const facts = await lstat(source);
+    const source = entry.followOperatorsLink();
+    const { stats } = source;
     const present = await lstat(target).catch(nullIfMissing);
     // Both folders may lead to the same place, which must not be removed.
-    if (present?.dev === facts.dev && present.ino === facts.ino) return;
+    if (present?.dev === stats.dev && present.ino === stats.ino) return;
+    const { sessionId, inner = "" } = splitSessionPath(entry.path) ?? {};
+    const omissions = sessionId === undefined ? undefined : await omissionsOf(sessionId);
+    const isOmitted = omissions?.paths.has(inner);
     // An earlier attempt may have left something.
-    if (present !== null && !(present.isDirectory() && facts.isDirectory())) await removeTree(target);
-    if (facts.isDirectory()) await copyFolder(source, target, path, facts);
-    else if (facts.isSymbolicLink()) await symlink(await readlink(source, "buffer"), target);
-    else if (facts.isFile()) await copyFile(source, target);
+    if (present !== null && (isOmitted || !(present.isDirectory() && stats.isDirectory()))) await removeTree(target);
+    if (isOmitted) return;
+    if (stats.isDirectory()) await copyFolder(source, target, omissionsOf);
+    else if (stats.isSymbolicLink()) await symlink(pathBytes(source.readLink()), target);
+    else if (stats.isFile()) await copyFile(source, target, inner === "setup-files.json" ? omissions?.record : undefined);
   } catch (error) {
     if (error instanceof StorageError) throw error;
-    throw new StorageError("failed", `${path} cannot be copied (${(error as NodeJS.ErrnoException).code}).`);
+    throw new StorageError("failed", `${pathBytes(entry.path)} cannot be copied (${(error as NodeJS.ErrnoException).code}).`);
   }
 }
 
-async function copyFolder(source: string, target: string, path: string, { mode }: Stats): Promise<void> {
+async function copyFolder(source: TreeEntry, target: string | Buffer, omissionsOf: OmissionsOf): Promise<void> {
   await mkdir(target, { recursive: true });
-  await (await OpenFolder.openUnlessLink(source)).use(async (from) =>
-    (await OpenFolder.openUnlessLink(target)).use(async (to) => {
-      await chmod(to.location, 0o700 | mode);
-      for (const name of await readdir(from.location)) await copyEntry(from.entry(name), to.entry(name), `${path}/${name}`);
-      await chmod(to.location, mode);
-    }),
-  );
+  await OpenFolder.openUnlessLinkSync(target).use(async ({ location }) => {
+    await chmod(location, 0o700 | source.stats.mode);
+    for (const child of source.children()) await copyEntry(child, locate(location, basename(child.path)), omissionsOf);
+    await chmod(location, source.stats.mode);
+  });
 }
 
-async function copyFile(source: string, target: string): Promise<void> {
-  const file = await open(source, READ_ENTRY);
-  try {
-    const facts = await file.stat();
-    if (!facts.isFile()) return;
-    await pipeline(new OpenFile(file, facts).pieces(), createWriteStream(target, { flags: "wx", mode: 0o600 }));
-    await chmod(target, facts.mode & PERMISSIONS);
-    await lutimes(target, facts.atime, facts.mtime);
-  } finally {
-    await file.close();
-  }
+async function copyFile(source: TreeEntry, target: string | Buffer, replacement: string | undefined): Promise<void> {
+  using file = source.open();
+  await using copy = await open(target, "wx", 0o600);
+  await writeFile(copy, replacement ?? readPieces(file.descriptor, file.stats.size));
+  await copy.chmod(file.stats.mode & PERMISSIONS);
+  await copy.utimes(file.stats.atime, file.stats.mtime);
 }

@@ -2,6 +2,7 @@ import { closeSync, constants, existsSync, lstatSync, open, openSync, readlinkSy
 import { lstat, realpath } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
+import { type BytePath, locate } from "./byte-path.ts";
 
 const DESCRIPTORS = "/proc/self/fd";
 /** Whether paths can lead through descriptors. Node has no `openat`; on Linux, these paths take its place. */
@@ -13,11 +14,11 @@ const FLAGS = O_PATH | constants.O_DIRECTORY;
 const openDescriptor = promisify(open);
 
 /**
- * A folder that another process may move, or replace by a link, while it is in use. On Linux it is held by a descriptor: `path` is the
+ * A folder that another process may move, or replace by a symlink, while it is in use. On Linux it is held by a descriptor: `path` is the
  * kernel's statement of what was opened, and `entry` leads into that folder whatever happens to its name. Other systems only have the path.
  */
 export class OpenFolder {
-  /** Absolute path at the time of opening, without links. */
+  /** Absolute path at the time of opening, without symlinks. */
   readonly path: string;
   readonly #descriptor: number | null;
   #isClosed = false;
@@ -27,8 +28,8 @@ export class OpenFolder {
     this.#descriptor = descriptor;
   }
 
-  /** Opens a folder. Fails with ENOTDIR if the last name of the path is a link. */
-  static async openUnlessLink(path: string): Promise<OpenFolder> {
+  /** Opens a folder. Fails with ENOTDIR if the last name of the path is a symlink. */
+  static async openUnlessLink(path: string | Buffer): Promise<OpenFolder> {
     if (HAS_DESCRIPTORS) return OpenFolder.#held(await openDescriptor(path, FLAGS | constants.O_NOFOLLOW));
     if (!(await lstat(path)).isDirectory()) throw notFolder();
     return new OpenFolder(await realpath(path), null);
@@ -58,21 +59,21 @@ export class OpenFolder {
   }
 
   /**
-   * Returns the path for system calls on an entry. Valid until `close`. Use only calls that do not follow a link in the entry's place:
+   * Returns the path for system calls on an entry. Valid until `close`. Use only calls that do not follow a symlink in the entry's place:
    * `lstat`, `mkdir`, `rename`, `unlink`, `rmdir`, and `open` with `O_NOFOLLOW` or `O_EXCL`.
    */
   entry(name: string): string {
     return this.#descriptor === null ? join(this.location, name) : `${this.location}/${name}`;
   }
 
-  /** Opens a folder in this one. Fails with ENOTDIR if it is a link. */
+  /** Opens a folder in this one. Fails with ENOTDIR if it is a symlink. */
   async child(name: string): Promise<OpenFolder> {
     return this.#ownChild(await OpenFolder.openUnlessLink(this.entry(name)));
   }
 
-  /** Like `child`, for worker threads. */
-  childSync(name: string): OpenFolder {
-    return this.#ownChild(OpenFolder.openUnlessLinkSync(this.entry(name)));
+  /** Like `child`, but synchronous, and for a name in bytes. */
+  childSync(name: BytePath): OpenFolder {
+    return this.#ownChild(OpenFolder.openUnlessLinkSync(locate(this.location, name)));
   }
 
   #ownChild(child: OpenFolder): OpenFolder {
@@ -80,13 +81,13 @@ export class OpenFolder {
     return child;
   }
 
-  /** On systems without descriptors, fails with ENOTDIR if a link has entered the path since the folder was opened. */
+  /** On systems without descriptors, fails with ENOTDIR if a symlink has entered the path since the folder was opened. */
   assertInPlace(): void {
     if (this.#descriptor === null && realpathSync.native(this.path) !== this.path) throw notFolder();
   }
 
   /** Like `assertInPlace`, but also fails if a file that was opened by the path of an entry is not that entry. */
-  assertOpened(location: string, opened: Stats): void {
+  assertOpened(location: string | Buffer, opened: Stats): void {
     if (this.#descriptor !== null) return;
     this.assertInPlace();
     const { ino, dev } = lstatSync(location);

@@ -30,8 +30,8 @@ function described(entries: Entries, id: string, fields: object): Entries {
 
 test("a session moves with its repository, and its next turn has the remote, the author and the set-up", async () => {
   const [here, there] = [await started(), await started()];
-  const location = await createRepository({ ".gitignore": ".cache/\n", "a.txt": "a\n", "test/node_modules/b.js": "b\n" });
-  const setupCommand = "mkdir -p .cache && echo done >> .cache/setup";
+  const location = await createRepository({ ".gitignore": "/node_modules/\n", "a.txt": "a\n", "test/node_modules/b.js": "b\n" });
+  const setupCommand = "mkdir -p node_modules && echo done >> node_modules/setup";
   const tests = { testCommand: "npm test", testPaths: ["checks/"], testTimeLimitMs: 5000 };
   const { id: repositoryId } = await here.ada.call("POST", "repositories", { kind: "folder", location, setupCommand, ...tests });
   const { id } = await here.ada.call("POST", "sessions", { agentType: "shell", source: { repositoryId } });
@@ -57,7 +57,7 @@ test("a session moves with its repository, and its next turn has the remote, the
   const version = `sessions/${id}/versions/${createHash("sha256").update("a\n").digest("hex")}`;
   for (const one of [archive, (await here.ada.export()).archive]) expect(Object.keys(await entriesOf(one))).toContain(version);
   expect((await there.ada.export()).report?.contentHash).toBe(report?.contentHash);
-  const more = `cat .cache/setup .git/lfs/objects/*/*/${hash}; git fetch -q origin && git commit -qm More && git rev-list --count HEAD`;
+  const more = `cat node_modules/setup .git/lfs/objects/*/*/${hash}; git fetch -q origin && git commit -qm More && git rev-list --count HEAD`;
   expect(await there.shell(id, `${STATE}; ${more}`)).toBe(`${state}\ndone\nlarge3`);
 
   const [copy = ""] = (await there.ada.import(archive, { copyExisting: true })).report?.sessionIds ?? [];

@@ -55,7 +55,7 @@ test("a tenant moves to another gateway with everything, where its export has th
   }
   await write(file("data.bin"), BINARY);
   await write(file("zeros"), Buffer.alloc(3 * 1024 * 1024));
-  await write(file("node_modules/cache.js"), "cached");
+  await write(file(".git/.cache/uv"), "cached");
   await mkdir(file(".git/refs"), { recursive: true });
   await symlink(join(gateway.dataDir, "encryption-keys"), file("link"));
   await socket.createSession("echo");
@@ -67,7 +67,7 @@ test("a tenant moves to another gateway with everything, where its export has th
   expect(first.file?.hash).toBe(sha256(first.archive));
   const entries = await entriesOf(first.archive);
   expect(Object.keys(entries).at(-1)).toBe("manifest.json");
-  expect(Object.keys(entries).filter((name) => /node_modules|link/.test(name))).toEqual([]);
+  expect(Object.keys(entries).filter((name) => /\.cache|link/.test(name))).toEqual([]);
   expect(Object.values(entries).join()).not.toContain("the-secret-value");
   const listed = Object.entries(entries).map(([name, content]) => ({ name, size: content.length, hash: sha256(content) }));
   expect(JSON.parse(String(entries["manifest.json"])).entries).toMatchObject(listed.slice(0, -1));

@@ -4,9 +4,10 @@ import { text as textOf } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
 import { createGunzip } from "node:zlib";
 import { extract, type Header } from "tar-stream";
+import type { BytePath } from "../../../core/util/byte-path.ts";
 import { parsedRecord } from "../../../core/util/json.ts";
 import { CommandFailure } from "../command-failure.ts";
-import { type BytePath, checkedText, displayPath, type Entry, fromHeader } from "./entry.ts";
+import { checkedText, displayPath, type Entry, fromHeader } from "./entry.ts";
 import { checkSchemas, ENTRIES, FORMAT, type Manifest } from "./manifest.ts";
 
 /** Receives an entry of the data folder. It has to read all of the content. */

@@ -6,12 +6,12 @@ import type { BucketConfig } from "../../../core/config/objects.ts";
 import { isOmitted } from "../../../core/storage/data-folder/folder-rules.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { removeTree } from "../../../core/storage/data-folder/remove-tree.ts";
+import type { BytePath } from "../../../core/util/byte-path.ts";
 import { namesIn, syncPath } from "../../../core/util/files.ts";
 import { CommandFailure } from "../command-failure.ts";
 import { readArchive } from "./archive-reader.ts";
 import { writeArchive } from "./archive-writer.ts";
 import { BucketObjects } from "./bucket-objects.ts";
-import type { BytePath } from "./entry.ts";
 import { LiveCopy, type LiveCopyOptions } from "./live-copy.ts";
 import type { Manifest } from "./manifest.ts";
 

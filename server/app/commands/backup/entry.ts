@@ -1,8 +1,6 @@
 import { isUtf8 } from "node:buffer";
 import type { Header } from "tar-stream";
-
-/** A path or the target of a link, with one character for each byte, because names of files need not be UTF-8. */
-export type BytePath = string;
+import { type BytePath, pathBytes, toBytePath } from "../../../core/util/byte-path.ts";
 
 /** A file, folder or link in an archive. */
 export interface Entry {
@@ -24,14 +22,6 @@ const PERMISSIONS = 0o777;
 const NOT_ZERO = 0o100000;
 /** Latest time that the library can write, in Unix seconds. */
 const LAST_SECOND = 2 ** 31 - 1;
-
-export function toBytePath(text: string): BytePath {
-  return Buffer.from(text).toString("latin1");
-}
-
-export function pathBytes(path: BytePath): Buffer {
-  return Buffer.from(path, "latin1");
-}
 
 /** Returns a path for a message. An agent may have put control characters into it. */
 export function displayPath(path: BytePath): string {

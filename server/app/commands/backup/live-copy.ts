@@ -4,17 +4,19 @@ import { join, posix } from "node:path";
 import { CONFIGURATION_FILE, isOmitted, KEY_VARIABLE_FILE, lossWithout } from "../../../core/storage/data-folder/folder-rules.ts";
 import { type Layout, segmentName } from "../../../core/storage/data-folder/layout.ts";
 import { readFileIdentity } from "../../../core/storage/projections/session-database.ts";
+import type { BytePath } from "../../../core/util/byte-path.ts";
 import { namesIn } from "../../../core/util/files.ts";
 import { ownVersion } from "../../../core/util/own-version.ts";
 import { OWN_FOLDER } from "../../../features/settings/config-store.ts";
+import { TreeEntry } from "../../../files/workspace/tree-entry.ts";
 import { DATABASE_FILE } from "../../../identity/provider/store/sqlite-accounts.ts";
 import { CommandFailure } from "../command-failure.ts";
 import { fileItem, folderItem, type Item } from "./archive-writer.ts";
 import type { BucketObjects, ListedObject } from "./bucket-objects.ts";
 import { backUpConfiguration } from "./configuration.ts";
 import { DatabaseCopies, type DatabaseCopy, withDatabase } from "./database-copies.ts";
-import { type BytePath, displayPath } from "./entry.ts";
-import { FolderWalk, linkTarget } from "./folder-items.ts";
+import { displayPath } from "./entry.ts";
+import { FolderItems, linkTarget } from "./folder-items.ts";
 import type { DatabaseKind, Manifest, OutsidePart } from "./manifest.ts";
 import { PendingLog, type RegisteredSession } from "./pending-log.ts";
 import { hasObject, hasSession, purgedTenants, readRegistry } from "./registry-facts.ts";
@@ -51,7 +53,7 @@ export class LiveCopy {
   readonly #createdAt = new Date().toISOString();
   readonly #copies: DatabaseCopies;
   readonly #log: PendingLog;
-  readonly #walk: FolderWalk;
+  readonly #files: FolderItems;
   readonly #workspaces: WorkspaceCopies;
   readonly #sessions = new Map<string, RegisteredSession>();
   /** Objects of each tenant that has a registry. */
@@ -67,7 +69,7 @@ export class LiveCopy {
     this.#copies = new DatabaseCopies(options.scratch);
     this.#log = new PendingLog(join(options.scratch, "pending"));
     this.#workspaces = new WorkspaceCopies(options.layout);
-    this.#walk = new FolderWalk({
+    this.#files = new FolderItems({
       includes: (path) => !this.#workspaces.omits(path) && this.#includes(path),
       onProblem: (problem) => this.#problems.push(problem),
       onChanged: (path) => this.changed.push(path),
@@ -119,10 +121,10 @@ export class LiveCopy {
     const platform = this.#take("platform.db", "platform");
     const accounts = this.#take(`identity/${DATABASE_FILE}`, null);
 
-    if (configuration !== null) yield* this.#walk.entry(configuration, CONFIGURATION_FILE);
+    if (configuration !== null) yield* this.#files.entry(configuration, CONFIGURATION_FILE);
     yield* this.#copied("platform.db", platform);
     yield* this.#keyVariable();
-    yield* this.#walk.contentOf(layout.files, "");
+    yield* this.#files.contentOf(layout.files, "");
     yield* this.#copied(`identity/${DATABASE_FILE}`, accounts);
     yield folderItem("sessions");
     for (const sessionId of new Set([...this.#sessions.keys(), ...sessionFolders])) yield* this.#session(sessionId);
@@ -130,7 +132,7 @@ export class LiveCopy {
     for (const [index, tenantId] of tenantIds.entries()) yield* this.#tenant(tenantId, registries[index] ?? null);
     this.#log.finish();
     yield folderItem("journal");
-    yield* this.#walk.entry(this.#log.file, `journal/${segmentName(1)}`);
+    yield* this.#files.entry(this.#log.file, `journal/${segmentName(1)}`);
 
     if (readFileIdentity(layout.journal) !== original) throw new CommandFailure("The data was replaced during the backup. Run it again.");
     const lost = purgedTenants(layout).find((tenantId) => !purged.includes(tenantId) && tenantIds.includes(tenantId));
@@ -162,13 +164,13 @@ export class LiveCopy {
     if (this.#isFolder(path)) {
       yield folderItem(path);
       // Parked events move into the database.
-      yield* this.#walk.entry(join(layout.root, path, "parked.journal"), `${path}/parked.journal`);
+      yield* this.#files.entry(join(layout.root, path, "parked.journal"), `${path}/parked.journal`);
       const copy = this.#take(`${path}/session.db`, "session");
       if (registered !== undefined && copy?.damage === null) this.#log.addSession(sessionId, registered, copy.file);
       yield* this.#copied(`${path}/session.db`, copy);
-      yield* this.#walk.contentOf(layout.session(sessionId), path);
+      yield* this.#files.contentOf(layout.session(sessionId), path);
       yield* this.#workspaces.records(sessionId);
-      yield* this.#walk.entry(layout.checkpoints(sessionId), `${path}/checkpoints`);
+      yield* this.#files.entry(layout.checkpoints(sessionId), `${path}/checkpoints`);
     }
     // A session leaves its registry before its files are removed.
     if (registered === undefined || existsSync(layout.sessionDatabase(sessionId))) return;
@@ -183,9 +185,9 @@ export class LiveCopy {
     const path = `tenants/${tenantId}`;
     yield folderItem(path);
     yield* this.#copied(`${path}/registry.db`, registry);
-    yield* this.#walk.entry(layout.parkedRoomEvents(tenantId), `${path}/rooms.parked.journal`);
+    yield* this.#files.entry(layout.parkedRoomEvents(tenantId), `${path}/rooms.parked.journal`);
     yield* this.#copied(`${path}/rooms.db`, this.#take(`${path}/rooms.db`, "rooms"));
-    yield* this.#walk.contentOf(layout.tenantFiles(tenantId), path);
+    yield* this.#files.contentOf(layout.tenantFiles(tenantId), path);
     if (!this.#options.without.includes("objects")) yield* this.#bucketObjects(tenantId);
   }
 
@@ -213,11 +215,11 @@ export class LiveCopy {
     else this.#omittedKeys[KEY_VARIABLE_FILE] = null;
   }
 
-  /** @throws CommandFailure if the path is a link that leads nowhere */
+  /** @throws CommandFailure if the path is a symlink that leads nowhere */
   #isFolder(path: string): boolean {
     const { root, files } = this.#options.layout;
     const shared = join(files, path);
-    if (lstatSync(shared, { throwIfNoEntry: false })?.isSymbolicLink()) linkTarget(shared, path);
+    if (lstatSync(shared, { throwIfNoEntry: false })?.isSymbolicLink()) linkTarget(TreeEntry.root(shared, path));
     return statSync(join(root, path), { throwIfNoEntry: false })?.isDirectory() ?? false;
   }
 
@@ -238,7 +240,7 @@ export class LiveCopy {
 
   *#copied(path: BytePath, copy: DatabaseCopy | null): Generator<Item> {
     if (copy === null) return;
-    for (const item of this.#walk.entry(copy.file, path)) yield { ...item, mode: 0o600 };
+    for (const item of this.#files.entry(copy.file, path)) yield { ...item, mode: 0o600 };
     rmSync(copy.file);
   }
 }

@@ -26,13 +26,14 @@ import { lockFolder } from "../../../core/storage/data-folder/folder-lock.ts";
 import { isStaying, KEY_VARIABLE_FILE, mayHaveKeys, REPLACED, UNPACKED } from "../../../core/storage/data-folder/folder-rules.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { removeTree } from "../../../core/storage/data-folder/remove-tree.ts";
+import { pathBytes, toBytePath } from "../../../core/util/byte-path.ts";
 import { syncDisk } from "../../../core/util/durable-files.ts";
 import { readIfExists, syncUpTo, syncUpToBlocking } from "../../../core/util/files.ts";
 import { socketFolderOf } from "../../../sessions/hosting/host-sockets.ts";
 import { CommandFailure } from "../command-failure.ts";
 import { readArchive } from "./archive-reader.ts";
 import type { DataPlace } from "./back-up.ts";
-import { type Entry, pathBytes, toBytePath } from "./entry.ts";
+import type { Entry } from "./entry.ts";
 import type { Manifest } from "./manifest.ts";
 import { type OmittedKey, prepareData } from "./prepare-data.ts";
 

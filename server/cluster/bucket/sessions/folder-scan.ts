@@ -1,12 +1,10 @@
-import { closeSync, constants, fstatSync, lstatSync, openSync, read, readdirSync, readlinkSync, readSync, type Stats } from "node:fs";
+import { read, readSync, type Stats } from "node:fs";
 import { realpath } from "node:fs/promises";
 import { promisify } from "node:util";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { nullIfAbsent } from "../../../core/util/files.ts";
-import { OpenFolder } from "../../../core/util/open-folder.ts";
 import { yieldIfBusy } from "../../../core/util/time-slice.ts";
-import { nullIfUnreadable } from "../../../sessions/reduction/rebuildable.ts";
-import { locate } from "./manifest.ts";
+import { TreeEntry, unlessUnreadable } from "../../../files/workspace/tree-entry.ts";
 
 /* The disk is local, so small calls are synchronous, in slices: that takes a fifth of the CPU time. */
 
@@ -20,7 +18,7 @@ export interface Found {
   readonly target?: string;
 }
 
-/** The stamps of all folders, files and links, and the entries whose stamp is not the known one. */
+/** The stamps of all folders, files and symlinks, and the entries whose stamp is not the known one. */
 export interface Listing {
   readonly stamps: Stamps;
   readonly changed: readonly Found[];
@@ -41,7 +39,7 @@ export function stampOf(stats: Stats): string {
   return stats.isDirectory() ? String(stats.mode) : `${stats.ino},${stats.size},${stats.ctimeMs}`;
 }
 
-/** Reads the folder of a session while its programs may change it. Follows no link in it. */
+/** Reads the folder of a session while its programs may change it. */
 export class FolderScan {
   readonly #root: string;
   /** It may be in `Layout.workspaces`. */
@@ -71,58 +69,39 @@ export class FolderScan {
 
   async list(known: Stamps, omits: Omits, hasWorkingFiles = true): Promise<Listing> {
     const [stamps, changed]: [Stamps, Found[]] = [new Map(), []];
-    const walk = async (folder: OpenFolder, prefix: string): Promise<void> => {
-      const names = prefix === "workspace/" && !hasWorkingFiles ? [".git"] : (orNull(() => readdirSync(folder.location, "latin1")) ?? []);
-      // The workspace comes first, so that the records of the turn's end are no longer recent.
-      for (const name of prefix === "" ? new Set(["workspace", ...names]) : names) {
+    const walk = async (entries: Iterable<TreeEntry>): Promise<void> => {
+      for (const entry of entries) {
         const pause = yieldIfBusy();
         if (pause !== undefined) await pause;
-        const path = prefix + name;
-        const location = path === "workspace" ? this.#workspace : locate(folder.location, name);
-        const stats = path.length > MAX_PATH_BYTES ? null : orNull(() => lstatSync(location));
+        const { path } = entry;
+        const stats = path.length > MAX_PATH_BYTES ? null : unlessUnreadable(() => entry.stats);
         if (stats === null || !(stats.isFile() || stats.isDirectory() || stats.isSymbolicLink()) || omits(path, stats)) continue;
         const stamp = stampOf(stats);
         if (stamp !== known.get(path)) {
-          const target = stats.isSymbolicLink() ? orNull(() => readlinkSync(location, "latin1")) : undefined;
+          const target = stats.isSymbolicLink() ? unlessUnreadable(() => entry.readLink()) : undefined;
           if (target === null) continue;
           changed.push({ path, stats, ...(target !== undefined && { target }) });
         }
         stamps.set(path, !stats.isDirectory() && isRecent(stats) ? "" : stamp);
-        if (stats.isDirectory()) await orNull(() => OpenFolder.openUnlessLinkSync(location))?.use((child) => walk(child, `${path}/`));
+        if (!stats.isDirectory()) continue;
+        await walk(entry.children({ onUnreadable() {}, ...(path === "workspace" && !hasWorkingFiles && { only: ".git" }) }));
       }
     };
-    await OpenFolder.openUnlessLinkSync(this.#root).use((root) => walk(root, ""));
+    // The workspace comes first, so that the records of the turn's end are no longer recent.
+    await walk([TreeEntry.root(this.#workspace, "workspace")]);
+    const others = TreeEntry.root(this.#root).children();
+    await walk(others.filter(({ path }) => path !== "workspace"));
     return { stamps, changed };
   }
 
   /** Passes the content of a file to a function. Returns null if it is no longer a readable file. */
   async read<Result>({ path, stats }: Found, use: (pieces: AsyncIterable<Buffer>) => Promise<Result>): Promise<Result | null> {
     await yieldIfBusy();
-    const file = orNull(() => this.#open(path));
-    if (file === null) return null;
-    try {
-      const opened = fstatSync(file);
-      // It may have grown since it was listed, also by terabytes of holes.
-      return opened.isFile() ? await use(piecesOf(file, Math.min(opened.size, 2 * stats.size + PIECE_BYTES))) : null;
-    } finally {
-      closeSync(file);
-    }
-  }
-
-  #open(path: string): number {
     const isInWorkspace = path.startsWith("workspace/");
-    const names = path.split("/").slice(isInWorkspace ? 1 : 0);
-    let folder = OpenFolder.openUnlessLinkSync(isInWorkspace ? this.#workspace : this.#root);
-    try {
-      for (const name of names.slice(0, -1)) {
-        const parent = folder;
-        folder = OpenFolder.openUnlessLinkSync(locate(parent.location, name));
-        parent.close();
-      }
-      return openSync(locate(folder.location, names.at(-1) ?? ""), constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK);
-    } finally {
-      folder.close();
-    }
+    const root = TreeEntry.root(isInWorkspace ? this.#workspace : this.#root);
+    using file = unlessUnreadable(() => root.open(path.split("/").slice(isInWorkspace ? 1 : 0)));
+    // It may have grown since it was listed, also by terabytes of holes.
+    return file && (await use(piecesOf(file.descriptor, Math.min(file.stats.size, 2 * stats.size + PIECE_BYTES))));
   }
 }
 
@@ -138,15 +117,5 @@ async function* piecesOf(file: number, size: number): AsyncGenerator<Buffer> {
     if (length === 0) return;
     at += length;
     yield piece.subarray(0, length);
-  }
-}
-
-/** Returns null for an entry that is gone or unreadable, or has become one of another kind. */
-function orNull<Result>(call: () => Result): Result | null {
-  try {
-    return call();
-  } catch (error) {
-    const failure = error as NodeJS.ErrnoException;
-    return failure.code === "EINVAL" || failure.code === "ENXIO" ? null : nullIfUnreadable(failure);
   }
 }

@@ -77,14 +77,3 @@ export class Manifest {
 export function totalBytes(segments: readonly Segment[]): number {
   return segments.reduce((sum, { bytes }) => sum + bytes, 0);
 }
-
-/** Converts a text to the form of paths. */
-export function bytePath(text: string): string {
-  return Buffer.from(text).toString("latin1");
-}
-
-/** Returns the argument of system calls for a path below a folder. */
-export function locate(folder: string, path: string): string | Buffer {
-  if (!/[\x80-\xff]/.test(path)) return `${folder}/${path}`;
-  return Buffer.from(`${bytePath(folder)}/${path}`, "latin1");
-}

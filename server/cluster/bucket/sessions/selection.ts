@@ -1,20 +1,15 @@
 import { existsSync, type Stats } from "node:fs";
 import { join } from "node:path";
 import { deflateSync, inflateSync } from "node:zlib";
-import { WORKSPACE_CACHE } from "../../../agents/home/package-caches.ts";
 import { withoutFields } from "../../../agents/home/settings-files.ts";
 import { KNOWN_HOMES } from "../../../agents/known-agents.ts";
 import { isOmitted } from "../../../core/storage/data-folder/folder-rules.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
+import { toBytePath } from "../../../core/util/byte-path.ts";
 import { readIfExists } from "../../../core/util/files.ts";
-import { readInside } from "../../../files/workspace/workspace-path.ts";
-import { untrackedFolders, withoutFileFacts } from "../../../sessions/git/git-index.ts";
+import { withoutFileFacts } from "../../../sessions/git/git-index.ts";
 import { readHomeRecord } from "../../../sessions/homes/prepare-home.ts";
-import { homeCaches } from "../../../sessions/reduction/home-caches.ts";
-import { hasDependencies, listWorkspace } from "../../../sessions/reduction/rebuildable.ts";
-import { SetupFiles } from "../../../sessions/reduction/setup-files.ts";
-import { readSetup } from "../../../sessions/reduction/setup-record.ts";
-import { bytePath } from "./manifest.ts";
+import { selectOmissions } from "../../../sessions/reduction/omissions.ts";
 
 /** The part of a session's folder that is stored. */
 export interface Selection {
@@ -44,15 +39,10 @@ const CREDENTIALS = KNOWN_HOMES.flatMap(({ signIn, keyFiles = [] }) => [...signI
 
 /** @param unchanged folders of an earlier `rebuildable` that are not read again */
 export async function selectFiles(layout: Layout, sessionId: string, unchanged: readonly string[]): Promise<Selection> {
-  // If that fails, the workspace is stored whole.
-  const { paths: rebuildable = [], record } = (await findRebuildable(layout, sessionId, unchanged).catch(() => null)) ?? {};
+  const { paths, rebuildable, record } = await selectOmissions(layout, sessionId, { unchanged, omitsUnfinished: true });
   // Each start of the agent copies these settings again.
   const { settings = [] } = (await readHomeRecord(layout, sessionId)) ?? {};
-  const ofHome = [...CREDENTIALS, ...settings, ...(await homeCaches(layout.home(sessionId)).catch(() => []))];
-  const omitted = new Set([
-    ...[...rebuildable, WORKSPACE_CACHE].map((path) => bytePath(`workspace/${path}`)),
-    ...ofHome.map((path) => bytePath(`home/${path}`)),
-  ]);
+  const omitted = paths.union(new Set([...CREDENTIALS, ...settings].map((path) => toBytePath(`home/${path}`))));
   const converters = new Map<string, Converter>([["workspace/.git/index", withoutFileFacts]]);
   if (record !== undefined) converters.set(SETUP_FILES, () => Buffer.from(record));
   for (const [path, fields] of KNOWN_HOMES.flatMap(({ signInFields = {} }) => Object.entries(signInFields))) {
@@ -86,20 +76,4 @@ function uncompressed(object: Buffer): Buffer {
   } catch {
     return object;
   }
-}
-
-async function findRebuildable(
-  layout: Layout,
-  id: string,
-  unchanged: readonly string[],
-): Promise<{ paths: string[]; record?: string } | null> {
-  const [workspace, setup] = [layout.workspace(id), await readSetup(layout, id)];
-  if (setup === null) return null;
-  // A command that is interrupted runs again.
-  const isRunning = setup.processId !== undefined && setup.report === undefined;
-  const found = isRunning
-    ? { paths: (await listWorkspace(workspace)).folders.filter(hasDependencies) }
-    : await new SetupFiles(layout, id).omissions(unchanged);
-  const index = found && (await readInside(workspace, ".git/index", MAX_CONVERTED_BYTES));
-  return found && index && { ...found, paths: untrackedFolders(index, found.paths) };
 }

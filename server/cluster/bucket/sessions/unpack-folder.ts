@@ -1,11 +1,12 @@
 import { chmodSync, closeSync, constants, lstatSync, lutimesSync, mkdirSync, openSync, symlinkSync, writeSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
+import { locate, toBytePath } from "../../../core/util/byte-path.ts";
 import { yieldIfBusy } from "../../../core/util/time-slice.ts";
 import { Git } from "../../../sessions/git/git.ts";
 import { streamObjects } from "../../../sessions/git/read-objects.ts";
 import { type Stamps, stampOf } from "./folder-scan.ts";
-import { bytePath, type Entry, locate, type Manifest, type Segment } from "./manifest.ts";
+import type { Entry, Manifest, Segment } from "./manifest.ts";
 import { DamagedFilesError, type SegmentReader } from "./segment-reader.ts";
 
 export interface Unpacking {
@@ -21,7 +22,7 @@ type Entries = readonly (readonly [path: string, entry: Entry])[];
 
 /** Returns the entries at, above and below some paths, and the checkpoints if they have content of these. Pure. */
 export function entriesAt(manifest: Manifest, paths: readonly string[]): Entries {
-  const wanted = new Set(paths.map(bytePath));
+  const wanted = new Set(paths.map(toBytePath));
   const above = new Set([...wanted].flatMap(parentsOf));
   const tops = [...wanted].filter((path) => isFolder(manifest.entries.get(path))).map((path) => `${path}/`);
   const entries = [...manifest.entries].filter(([path]) => wanted.has(path) || above.has(path) || tops.some((top) => path.startsWith(top)));

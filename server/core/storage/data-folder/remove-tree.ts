@@ -10,14 +10,14 @@ import type { Layout } from "./layout.ts";
 const DEPTH = 8;
 
 /**
- * Removes a folder with its content, including read-only folders, which some tools create for their caches. Follows no link, even if
+ * Removes a folder with its content, including read-only folders, which some tools create for their caches. Follows no symlink, even if
  * a process that is still running puts one in the place of a folder. Runs one system call at a time, so that a large tree does not delay
  * other users of the thread pool.
  *
- * @param root a folder, a file or a link. Links above it are followed; see `removeTreeInside`.
+ * @param root a folder, a file or a symlink. Symlinks above it are followed; see `removeTreeInside`.
  * @throws the first error if something could not be removed; everything else is removed
  */
-export async function removeTree(root: string): Promise<void> {
+export async function removeTree(root: string | Buffer): Promise<void> {
   const removal = new Removal();
   await removal.attempt(async () => {
     if (!(await lstat(root)).isDirectory()) return unlink(root);
@@ -35,7 +35,11 @@ export async function removeAside(path: string): Promise<void> {
 }
 
 /** Removes the files of a session. Its own folder is last, because sweeps find the rest by it. */
-export async function removeSessionFiles(layout: Layout, sessionId: string, remove: typeof removeTree = removeTree): Promise<void> {
+export async function removeSessionFiles(
+  layout: Layout,
+  sessionId: string,
+  remove: (path: string) => Promise<void> = removeTree,
+): Promise<void> {
   const separate = layout.separateWorkspace(sessionId);
   if (separate !== null) await remove(separate);
   await remove(layout.session(sessionId));

@@ -14,6 +14,7 @@ import type {
 import { wellFormedJson } from "../../../../packages/event-log/well-formed-json.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import type { StoredTotals } from "../../../core/storage/projections/session-totals.ts";
+import { toBytePath } from "../../../core/util/byte-path.ts";
 import { linePieces, readFilePieces } from "../../../core/util/file-pieces.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
 import { readPlacedSkills } from "../../../files/workspace/placed-skills.ts";
@@ -25,6 +26,7 @@ import { versionBlobs } from "../../../sessions/git/checkpoint-files.ts";
 import { ALTERNATES, STORED_LFS_CONTENT } from "../../../sessions/git/checkpoint-store.ts";
 import { storedLfsHashes } from "../../../sessions/git/lfs-content.ts";
 import { LARGE_FILES_MARK } from "../../../sessions/git/work-tree.ts";
+import { selectOmissions } from "../../../sessions/reduction/omissions.ts";
 import { accessFields, type SessionRecord, workspaceOf } from "../../../sessions/session-record.ts";
 import { type ReadTurn, trackTurn } from "../../../sessions/state/open-turn.ts";
 import type { Tally } from "../tally.ts";
@@ -101,20 +103,22 @@ export async function exportSession(record: SessionRecord, options: SessionExpor
   if (isReplaced && packed.otherRefs.length > 0) {
     tally.warn({ entry: names.checkpoints }, `Only the branch that is checked out is exported, and not: ${packed.otherRefs.join(", ")}.`);
   }
+  const omissions = await selectOmissions(layout, id);
   const isSkipped = (path: string) =>
-    placed.has(path) || FETCHED.test(path) || (isReplaced && path.startsWith(".git/") && !CLONE_SETTINGS.has(path));
-  const empty = existsSync(workspace)
-    ? visitWorkspace(
-        workspace,
-        { isSkipped, prefix: names.workspace, maxFileBytes: limits.archiveEntryBytes },
-        {
-          file: (path, pieces, isExecutable) => add(names.workspace + path, pieces, isExecutable ? { executable: true } : {}),
-          link: (path, target) => void links.push({ path, target }),
-          permissions: (path, bits) => privateOnes.update(path.startsWith(".git/") ? [] : [[path, bits]]),
-          leftOut: (path, reason) => tally.warn({ entry: names.workspace + path }, reason),
-        },
-      )
-    : [];
+    omissions.paths.has(toBytePath(`workspace/${path}`)) ||
+    placed.has(path) ||
+    FETCHED.test(path) ||
+    (isReplaced && path.startsWith(".git/") && !CLONE_SETTINGS.has(path));
+  const empty = visitWorkspace(
+    workspace,
+    { isSkipped, prefix: names.workspace, maxFileBytes: limits.archiveEntryBytes },
+    {
+      file: (path, pieces, isExecutable) => add(names.workspace + path, pieces, isExecutable ? { executable: true } : {}),
+      link: (path, target) => void links.push({ path, target }),
+      permissions: (path, bits) => privateOnes.update(path.startsWith(".git/") ? [] : [[path, bits]]),
+      leftOut: (path, reason) => tally.warn({ entry: names.workspace + path }, reason),
+    },
+  );
   if (existsSync(layout.reduction(id))) tally.error({ entry: names.workspace }, "The workspace was reduced meanwhile. Export it again.");
   const emptyFolders = empty.filter((path) => !isRestored || !/^\.git(\/|$)/.test(path));
   if (record.queuedTurns > 0) tally.warn({ entry: names.session }, "The session has queued turns, which are not exported.");
