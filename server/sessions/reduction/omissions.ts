@@ -1,8 +1,8 @@
 import { WORKSPACE_CACHE } from "../../agents/home/package-caches.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { type BytePath, toBytePath } from "../../core/util/byte-path.ts";
+import { untrackedFolders } from "../../files/workspace/git-index.ts";
 import { readInside } from "../../files/workspace/workspace-path.ts";
-import { untrackedFolders } from "../git/git-index.ts";
 import { homeCaches } from "./home-caches.ts";
 import { hasDependencies, listWorkspace } from "./rebuildable.ts";
 import { SetupFiles } from "./setup-files.ts";

@@ -7,7 +7,7 @@ import { isOmitted } from "../../../core/storage/data-folder/folder-rules.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { toBytePath } from "../../../core/util/byte-path.ts";
 import { readIfExists } from "../../../core/util/files.ts";
-import { withoutFileFacts } from "../../../sessions/git/git-index.ts";
+import { withoutFileFacts } from "../../../files/workspace/git-index.ts";
 import { readHomeRecord } from "../../../sessions/homes/prepare-home.ts";
 import { selectOmissions } from "../../../sessions/reduction/omissions.ts";
 
