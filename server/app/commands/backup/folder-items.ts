@@ -97,6 +97,7 @@ export function linkTarget(link: TreeEntry): TreeEntry {
 function* paddedPieces(file: number, size: number): Generator<Buffer> {
   for (let at = 0; at < size; at += PIECE_BYTES) {
     const length = Math.min(size - at, PIECE_BYTES);
-    yield Buffer.concat([...readPieces(file, length, at)], length);
+    const pieces = [...readPieces(file, length, at)];
+    yield pieces.length === 0 ? Buffer.alloc(length) : Buffer.concat(pieces, length);
   }
 }
