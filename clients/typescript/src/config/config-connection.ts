@@ -1,13 +1,11 @@
 import { LIMITS } from "../generated/limits.ts";
 import { ConnectionLostError } from "../shared/errors.ts";
-import type { ConnectionOwner, LinkedConnection } from "../shared/link.ts";
-import { ReceivedBytes } from "../shared/received-bytes.ts";
-import { type Disconnect, reconnectAfter } from "../shared/reconnect.ts";
-import type { SilenceLimits } from "../shared/response-watch.ts";
-import { ResponseWatch } from "../shared/response-watch.ts";
+import type { ConnectionOwner } from "../shared/link.ts";
+import { reconnectAfter } from "../shared/reconnect.ts";
+import { SocketConnection, type SocketOptions } from "../shared/socket-connection.ts";
 import type { CallSender } from "./config-calls.ts";
 import { ConfigError, toConfigError } from "./config-errors.ts";
-import { encodeCall, type RpcMessage, readRpcMessage } from "./rpc-message.ts";
+import { encodeCall, type RpcMessage } from "./rpc-message.ts";
 
 /** Prefix of the IDs of authentication calls. Other calls have numbers. */
 const AUTHENTICATION_ID = "authenticate-";
@@ -22,73 +20,18 @@ export interface Probe {
   readonly params: object;
 }
 
-export interface ConfigConnectionOptions {
-  readonly url: string;
-  readonly WebSocket: typeof globalThis.WebSocket;
-  readonly parseJson: (text: string) => unknown;
-  /** Finds out why the WebSocket could not be opened. */
-  readonly explain: () => Promise<Disconnect | null>;
-  readonly token: string | null;
-  /** Time limit for opening the connection, in ms. */
-  readonly handshakeTimeoutMs: number;
-  /** Time limit for the response to a probe, in ms. */
-  readonly silenceGraceMs: number;
-  /** Time limits while a call is waiting. */
-  readonly silenceLimits: SilenceLimits;
-  /** Whether a call is waiting for its response. */
-  readonly isAwaited: () => boolean;
+export interface ConfigConnectionOptions extends SocketOptions {
   /** Returns a call without side effects that checks the connection; null if there are no subscriptions to keep alive. */
   readonly probe: () => Probe | null;
 }
 
 /** A WebSocket connection for configuration calls, including its authentication and liveness checks. */
-export class ConfigConnection implements LinkedConnection, CallSender {
-  readonly #options: ConfigConnectionOptions;
-  readonly #owner: ConnectionOwner<RpcMessage>;
-  readonly #socket: WebSocket;
-  readonly #bytes: ReceivedBytes;
-  readonly #watch: ResponseWatch;
+export class ConfigConnection extends SocketConnection<RpcMessage, ConfigConnectionOptions> implements CallSender {
   readonly #authentications = new Map<unknown, PromiseWithResolvers<void>>();
-  /** Timer of the handshake, then of the probes. */
-  #timer: ReturnType<typeof setTimeout>;
   #lastAuthentication = 0;
-  #isOpen = false;
-  #isClosed = false;
-  #lastReceivedAt = 0;
 
   constructor(options: ConfigConnectionOptions, owner: ConnectionOwner<RpcMessage>) {
-    this.#options = options;
-    this.#owner = owner;
-    this.#socket = new options.WebSocket(options.url);
-    this.#bytes = new ReceivedBytes(this.#socket);
-    this.#watch = new ResponseWatch(options.silenceLimits, {
-      isAwaited: () => options.isAwaited() || this.#authentications.size > 0,
-      received: () => this.#bytes.count,
-      buffered: () => this.#socket.bufferedAmount,
-      ask: () => this.#socket.send(encodeCall(PING, PING, {})),
-      died: (error) => this.#disconnect(error, "at-once"),
-    });
-    let isUpgraded = false;
-    this.#socket.onopen = () => {
-      isUpgraded = true;
-      void this.#authenticateFirst();
-    };
-    this.#socket.onmessage = ({ data }) => this.#receive(data);
-    this.#socket.onclose = async ({ code, reason }) => {
-      const loss = isUpgraded || this.#isClosed ? null : await options.explain();
-      if (loss === null) this.#closed(code, reason);
-      else this.#lose(loss);
-    };
-    // A close event follows every error. Some implementations throw if no error listener is set.
-    this.#socket.onerror = () => undefined;
-    this.#timer = setTimeout(() => {
-      this.#disconnect(new Error(`The connection was not established within ${options.handshakeTimeoutMs} ms.`), "soon");
-    }, options.handshakeTimeoutMs);
-  }
-
-  send(json: string): void {
-    this.#socket.send(json);
-    if (this.#isOpen) this.#watch.sent(json.length);
+    super(new options.WebSocket(options.url), options, owner);
   }
 
   /**
@@ -105,55 +48,53 @@ export class ConfigConnection implements LinkedConnection, CallSender {
     return answer.promise;
   }
 
-  close(): void {
-    this.#isClosed = true;
-    clearTimeout(this.#timer);
-    this.#watch.stop();
-    this.#bytes.stop();
-    this.#socket.close();
+  override close(): void {
+    super.close();
     for (const { reject } of this.#authentications.values()) reject(new ConnectionLostError("The connection was lost."));
     this.#authentications.clear();
   }
 
   checkLiveness(): void {
-    if (this.#isOpen) this.#probe();
+    if (this.isOpen) this.#probe();
   }
 
   unanswered(sentAt: number): void {
-    if (this.#lastReceivedAt >= sentAt) return;
-    const silentMs = Math.round(performance.now() - this.#lastReceivedAt);
-    this.#disconnect(new Error(`Connection timed out: no data received for ${silentMs} ms.`), "at-once");
+    if (this.lastReceivedAt >= sentAt) return;
+    const silentMs = Math.round(performance.now() - this.lastReceivedAt);
+    this.disconnect(new Error(`Connection timed out: no data received for ${silentMs} ms.`), "at-once");
   }
 
-  async #authenticateFirst(): Promise<void> {
-    const { token } = this.#options;
+  protected override isAwaited(): boolean {
+    return super.isAwaited() || this.#authentications.size > 0;
+  }
+
+  protected ping(): void {
+    this.socket.send(encodeCall(PING, PING, {}));
+  }
+
+  protected override async upgraded(): Promise<void> {
+    const { token } = this.options;
     if (token !== null) {
-      this.#owner.authenticating();
+      this.owner.authenticating();
       try {
         await this.authenticate(token);
       } catch (error) {
         const { retryable = true, retryAfterMs = 0 } = error instanceof ConfigError ? error : {};
-        this.#disconnect(error as Error, retryable ? "soon" : "never", retryAfterMs);
+        this.disconnect(error as Error, retryable ? "soon" : "never", retryAfterMs);
       }
     }
     // A listener may have closed the connection.
-    if (this.#isClosed) return;
-    this.#isOpen = true;
-    this.#lastReceivedAt = performance.now();
+    if (this.isClosed) return;
+    this.isOpen = true;
+    this.lastReceivedAt = performance.now();
     this.#checkSilence();
-    this.#owner.opened();
+    this.owner.opened();
   }
 
-  #receive(data: unknown): void {
-    if (this.#isClosed) return;
-    this.#lastReceivedAt = performance.now();
-    this.#watch.onReceived();
-    const message = readRpcMessage(data, this.#options.parseJson);
-    const authentication = this.#authentications.get(message?.id);
-    if (message === null) {
-      this.#disconnect(new Error("The gateway sent invalid JSON."), "soon");
-    } else if (authentication === undefined) {
-      this.#owner.received(message, String(data).length);
+  protected received(message: RpcMessage, size: number): void {
+    const authentication = this.#authentications.get(message.id);
+    if (authentication === undefined) {
+      this.owner.received(message, size);
     } else {
       this.#authentications.delete(message.id);
       if (message.error === undefined) authentication.resolve();
@@ -163,42 +104,29 @@ export class ConfigConnection implements LinkedConnection, CallSender {
 
   /** Sends a probe once nothing was received for a heartbeat interval. */
   #checkSilence(): void {
-    clearTimeout(this.#timer);
-    const silentMs = performance.now() - this.#lastReceivedAt;
+    clearTimeout(this.timer);
+    const silentMs = performance.now() - this.lastReceivedAt;
     if (silentMs >= LIMITS.heartbeatInterval) this.#probe();
-    else this.#timer = setTimeout(() => this.#checkSilence(), LIMITS.heartbeatInterval - silentMs);
+    else this.timer = setTimeout(() => this.#checkSilence(), LIMITS.heartbeatInterval - silentMs);
   }
 
   #probe(): void {
-    const { probe, silenceGraceMs } = this.#options;
+    const { probe, silenceGraceMs } = this.options;
     const call = probe();
-    clearTimeout(this.#timer);
+    clearTimeout(this.timer);
     if (call === null) {
-      this.#timer = setTimeout(() => this.#checkSilence(), LIMITS.heartbeatInterval);
+      this.timer = setTimeout(() => this.#checkSilence(), LIMITS.heartbeatInterval);
       return;
     }
     const askedAt = performance.now();
     this.send(encodeCall(PROBE_ID, call.method, call.params));
-    this.#timer = setTimeout(() => {
+    this.timer = setTimeout(() => {
       this.unanswered(askedAt);
-      if (!this.#isClosed) this.#checkSilence();
+      if (!this.isClosed) this.#checkSilence();
     }, silenceGraceMs);
   }
 
-  #closed(code: number, reason: string): void {
-    const message = this.#isOpen
-      ? `The connection was closed (${code}${reason && `: ${reason}`}).`
-      : `The gateway cannot be reached (${code}).`;
-    this.#disconnect(new Error(message), reconnectAfter(code));
-  }
-
-  #disconnect(error: Error, reconnect: Disconnect["reconnect"], retryAfterMs = 0): void {
-    this.#lose({ error, reconnect, retryAfterMs });
-  }
-
-  #lose(loss: Disconnect): void {
-    if (this.#isClosed) return;
-    this.close();
-    this.#owner.lost(loss);
+  protected closed(error: Error, code: number): void {
+    this.disconnect(error, reconnectAfter(code));
   }
 }

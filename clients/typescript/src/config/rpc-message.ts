@@ -20,13 +20,3 @@ export interface RpcMessage {
 export function encodeCall(id: number | string, method: string, params: object): string {
   return JSON.stringify({ jsonrpc: "2.0", id, method, params });
 }
-
-/** Parses a frame. Returns null if it is not a JSON object. */
-export function readRpcMessage(data: unknown, parseJson: (text: string) => unknown): RpcMessage | null {
-  try {
-    const message = parseJson(data as string);
-    return typeof message === "object" && message !== null ? message : null;
-  } catch {
-    return null;
-  }
-}

@@ -14,12 +14,13 @@ from .._link import ClientState, ConnectionOwner, Link, StateChange
 from .._listeners import Listener, Listeners
 from .._reconnect import Backoff, backoff
 from .._response_watch import SilenceLimits
+from .._socket_connection import SocketOptions
 from .._token import TokenRenewal, TokenSource
 from .._url import web_socket_url
 from .._web_socket import farewells
 from ..errors import ClosedError
 from .calls import ConfigCalls
-from .connection import PROBE_ID, ConfigConnection, ConfigConnectionOptions
+from .connection import PROBE_ID, ConfigConnection
 from .errors import ConfigError
 from .feed import ConfigFeed, ConfigTarget, target_of
 from .subscription import ConfigSubscription, OnUpdate
@@ -61,9 +62,7 @@ class ConfigClient(ConfigMethods):
 
         Raises ValueError if `url` is invalid.
         """
-        options = ConfigConnectionOptions(
-            web_socket_url(url, ACP_PATH), handshake_timeout, silence_grace, SilenceLimits(probe_after, silence_grace)
-        )
+        options = SocketOptions(web_socket_url(url, ACP_PATH), handshake_timeout, silence_grace, SilenceLimits(probe_after, silence_grace))
         self._backoff = reconnect or Backoff()
         self._calls = ConfigCalls(request_timeout, max_queued_calls)
         self._feeds: dict[tuple[str, ...], ConfigFeed] = {}

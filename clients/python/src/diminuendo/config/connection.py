@@ -3,17 +3,13 @@
 import asyncio
 import time
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
 from typing import Any
 
-from websockets.http11 import Response
-
-from .._failed_upgrade import failed_upgrade
 from .._generated.gateway.limits import HEARTBEAT_INTERVAL
 from .._link import ConnectionOwner
-from .._reconnect import Disconnect, Reconnect, reconnect_after
-from .._response_watch import ResponseWatch, SilenceLimits
+from .._reconnect import reconnect_after
 from .._rpc_message import call_text, read_rpc_message
+from .._socket_connection import SocketConnection, SocketOptions
 from .._web_socket import WebSocket
 from ..errors import ConnectionLostError
 from .errors import ConfigError, error_of
@@ -25,65 +21,32 @@ PROBE_ID = "probe"
 INTERVAL = HEARTBEAT_INTERVAL / 1000
 
 
-@dataclass(frozen=True)
-class ConfigConnectionOptions:
-    url: str
-    handshake_timeout: float
-    """Time limit for opening the connection, in seconds."""
-    silence_grace: float
-    """Time limit for the response to a probe, in seconds."""
-    silence_limits: SilenceLimits
-
-
-class ConfigConnection:
+class ConfigConnection(SocketConnection):
     """A WebSocket connection for configuration calls, including its authentication and liveness checks."""
 
     def __init__(
         self,
-        options: ConfigConnectionOptions,
+        options: SocketOptions,
         token: str | None,
         owner: ConnectionOwner,
         received: Callable[[Mapping[str, Any]], None],
         probe: Callable[[], tuple[str, Mapping[str, Any]] | None],
         is_awaited: Callable[[], bool],
     ) -> None:
-        """`is_awaited` returns whether a call is waiting for its answer. `probe` returns a call without side effects that checks
-        the connection; None if there are no subscriptions to keep alive.
-        """
-        self._options = options
+        """`probe` returns a call without side effects that checks the connection; None if there are no subscriptions to keep alive."""
+        super().__init__(WebSocket(options.url, self), options, owner, is_awaited)
         self._token = token
-        self._owner = owner
         self._received = received
         self._next_probe = probe
-        self._is_awaited = is_awaited
         self._authentications: dict[str, asyncio.Future[None]] = {}
         self._last_authentication = 0
         self._starting: asyncio.Task[None] | None = None
-        self._is_open = False
-        self._is_over = False
-        self._last_received_at = 0.0
-        self._socket = WebSocket(options.url, self)
-        self._timer = asyncio.get_running_loop().call_later(options.handshake_timeout, self._handshake_is_late)
-        """Timer of the handshake, then of the probes."""
-        self._watch = ResponseWatch(self, options.silence_limits)
-
-    @property
-    def last_data(self) -> float:
-        return self._socket.last_data
-
-    def send(self, text: str) -> None:
-        self._socket.send(text)
-        if self._is_open:
-            self._watch.sent(len(text))
 
     def is_awaited(self) -> bool:
         return bool(self._authentications) or self._is_awaited()
 
     def ask(self) -> None:
         self._socket.ping()
-
-    def died(self, error: Exception) -> None:
-        self._lose(error, "at-once")
 
     async def authenticate(self, token: str) -> None:
         """Authenticates the connection, or renews its token. The token is not sent with the upgrade request, because a rejection
@@ -99,10 +62,7 @@ class ConfigConnection:
         await answer
 
     def close(self) -> None:
-        self._is_over = True
-        self._timer.cancel()
-        self._watch.stop()
-        self._socket.close()
+        super().close()
         for answer in self._authentications.values():
             if not answer.done():
                 answer.set_exception(ConnectionLostError("The connection was lost."))
@@ -136,16 +96,7 @@ class ConfigConnection:
                 authentication.set_result(None)
 
     def socket_closed(self, code: int, reason: str) -> None:
-        if self._is_open:
-            message = f"The connection was closed ({code}{f': {reason}' if reason else ''})."
-        else:
-            message = f"The gateway cannot be reached ({code})."
-        self._lose(ConnectionError(message), reconnect_after(code))
-
-    def socket_rejected(self, problem: str, response: Response | None) -> None:
-        if not self._is_over:
-            self.close()
-            self._owner.lost(failed_upgrade(problem, response))
+        self._lose(self._describe_close(code, reason), reconnect_after(code))
 
     async def _begin(self) -> None:
         if self._token is not None:
@@ -187,12 +138,3 @@ class ConfigConnection:
         self.unanswered(asked_at)
         if not self._is_over:
             self._listen()
-
-    def _handshake_is_late(self) -> None:
-        self._lose(ConnectionError(f"The connection was not established within {self._options.handshake_timeout:g} s."), "soon")
-
-    def _lose(self, error: Exception, reconnect: Reconnect, retry_after: float = 0.0) -> None:
-        if self._is_over:
-            return
-        self.close()
-        self._owner.lost(Disconnect(error, reconnect, retry_after))

@@ -7,13 +7,11 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from websockets.http11 import Response
-
-from .._failed_upgrade import failed_upgrade
 from .._generated.gateway.sockets import PROTOCOL_VERSION, SUBPROTOCOL_PREFIX
 from .._link import ConnectionOwner
-from .._reconnect import Disconnect, Reconnect, reconnect_after
-from .._response_watch import ResponseWatch, SilenceLimits
+from .._reconnect import Reconnect, reconnect_after
+from .._rpc_message import read_rpc_message
+from .._socket_connection import SocketConnection, SocketOptions
 from .._web_socket import WebSocket
 from ..errors import GatewayError, VersionMismatchError
 from .pacer import Pacer
@@ -28,18 +26,12 @@ _EXPIRED = "The token has expired."
 
 
 @dataclass(frozen=True)
-class ConnectionOptions:
-    url: str
-    handshake_timeout: float
-    """Time limit for opening the connection, in seconds."""
-    silence_grace: float
-    """Maximum delay of a heartbeat before the connection is considered dead, in seconds."""
-    silence_limits: SilenceLimits
+class ConnectionOptions(SocketOptions):
     is_renewable: bool
     """Whether the next connection gets a fresh token."""
 
 
-class Connection:
+class Connection(SocketConnection):
     """A WebSocket connection to the gateway, including its handshake and liveness checks."""
 
     def __init__(
@@ -50,52 +42,23 @@ class Connection:
         received: Callable[[Mapping[str, Any], int], None],
         is_awaited: Callable[[], bool],
     ) -> None:
-        """`is_awaited` returns whether a call is waiting for its answer."""
+        socket = WebSocket(options.url, self, subprotocols=[f"{SUBPROTOCOL_PREFIX}{PROTOCOL_VERSION}"])
+        super().__init__(socket, options, owner, is_awaited)
         self.pacer = Pacer()
         """Limits the rate of messages sent on this connection."""
-        self._options = options
+        self._is_renewable = options.is_renewable
         self._token = token
         self._is_visitor = token is not None and token.startswith(_ROOM_TOKEN_PREFIX)
-        self._owner = owner
         self._received = received
-        self._is_awaited = is_awaited
-        self._is_open = False
-        self._is_over = False
         self._silence: float | None = None
-        self._last_received_at = 0.0
         self._close_error: GatewayError | None = None
         """The error that the gateway sent before the close frame."""
         self._shutdown_delay = 0.0
-        self._socket = WebSocket(options.url, self, subprotocols=[f"{SUBPROTOCOL_PREFIX}{PROTOCOL_VERSION}"])
-        self._timer = asyncio.get_running_loop().call_later(options.handshake_timeout, self._handshake_is_late)
-        """Timer of the handshake, then of the heartbeat."""
-        self._watch = ResponseWatch(self, options.silence_limits)
-
-    @property
-    def last_data(self) -> float:
-        return self._socket.last_data
-
-    def send(self, text: str) -> None:
-        self._socket.send(text)
-        if self._is_open:
-            self._watch.sent(len(text))
-
-    def is_awaited(self) -> bool:
-        return self._is_awaited()
 
     def ask(self) -> None:
         # If the rate limit is reached, the responses to earlier messages serve the same purpose.
         if self.pacer.admit(time.monotonic()) == 0:
             self._socket.send('{"type":"ping"}')
-
-    def died(self, error: Exception) -> None:
-        self._lose(error, "at-once")
-
-    def close(self) -> None:
-        self._is_over = True
-        self._timer.cancel()
-        self._watch.stop()
-        self._socket.close()
 
     def socket_opened(self) -> None:
         """Nothing to do: the gateway sends the first message."""
@@ -104,7 +67,7 @@ class Connection:
         if self._is_over:
             return
         self._last_received_at = time.monotonic()
-        event = _parse(data)
+        event = read_rpc_message(data) if isinstance(data, str) else None
         if event is None:
             self._lose(ConnectionError("The gateway sent invalid JSON."), "soon")
             return
@@ -119,20 +82,9 @@ class Connection:
             self._opened()
 
     def socket_closed(self, code: int, reason: str) -> None:
-        reconnect: Reconnect = (
-            "at-once" if reason == _EXPIRED and self._is_visitor and self._options.is_renewable else reconnect_after(code)
-        )
+        reconnect: Reconnect = "at-once" if reason == _EXPIRED and self._is_visitor and self._is_renewable else reconnect_after(code)
         meant = None if reconnect == "soon" else self._close_error
-        if self._is_open:
-            message = f"The connection was closed ({code}{f': {reason}' if reason else ''})."
-        else:
-            message = f"The gateway cannot be reached ({code})."
-        self._lose(meant or ConnectionError(message), reconnect, self._shutdown_delay)
-
-    def socket_rejected(self, problem: str, response: Response | None) -> None:
-        if not self._is_over:
-            self.close()
-            self._owner.lost(failed_upgrade(problem, response))
+        self._lose(meant or self._describe_close(code, reason), reconnect, self._shutdown_delay)
 
     def _take(self, event: Mapping[str, Any]) -> None:
         kind = event.get("type")
@@ -178,26 +130,9 @@ class Connection:
         message = f"The gateway supports protocol version {spoken}, this client uses version {PROTOCOL_VERSION}."
         self._lose(VersionMismatchError(message, supported_versions), "never")
 
-    def _handshake_is_late(self) -> None:
-        self._lose(ConnectionError(f"The connection was not established within {self._options.handshake_timeout:g} s."), "soon")
-
     def _listen(self, silence: float) -> None:
         silent = time.monotonic() - self._last_received_at
         if silent < silence:
             self._timer = asyncio.get_running_loop().call_later(silence - silent, self._listen, silence)
         else:
             self._lose(ConnectionError(f"Connection timed out: no data received for {silence:g} s."), "at-once")
-
-    def _lose(self, error: Exception, reconnect: Reconnect, retry_after: float = 0.0) -> None:
-        if self._is_over:
-            return
-        self.close()
-        self._owner.lost(Disconnect(error, reconnect, retry_after))
-
-
-def _parse(data: str | bytes) -> Mapping[str, Any] | None:
-    try:
-        event = json.loads(data) if isinstance(data, str) else None
-    except ValueError:
-        return None
-    return event if isinstance(event, dict) else None
