@@ -135,7 +135,6 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/sessions/session-store.ts: WHERE repository LIKE",
       "server/sessions/session-store.ts: GROUP BY source",
       "server/sessions/session-store.ts: WHERE agent_type = ? LIMIT 1",
-      "server/sessions/session-store.ts: in_place_folder IS NOT NULL",
       "server/sessions/api/sharing/attempt-access.ts: attempt.attempt_of IS NULL",
       "server/core/jobs/job-store.ts: owner IS NOT NULL",
       "server/features/audit/retention.ts: DELETE FROM journal",
@@ -151,6 +150,10 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/files/uploads/uploads.ts: WHERE used_at IS NULL",
       "server/files/uploads/uploads.ts: WHERE NOT ((expires_at",
     ],
+  },
+  {
+    reason: "Runs once in the job of an import.",
+    statements: ["server/sessions/session-store.ts: in_place_folder IS NOT NULL"],
   },
   {
     reason: "Builds the search index in its own thread.",
