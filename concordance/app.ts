@@ -6,15 +6,13 @@ import { LIMITS } from "../generated/concordance/limits.ts";
 import { ConditionalEntries } from "./api/conditional-entries.ts";
 import { Entries } from "./api/entries.ts";
 import { endWithError, rejectInvalidHttp } from "./api/http-errors.ts";
-import { answerBeforeJoining, createRequestListener } from "./api/http-server.ts";
+import { answerBeforeJoining, createRequestListener, type HttpServerOptions } from "./api/http-server.ts";
 import { hostNameOf, Keys } from "./api/keys.ts";
 import { LeaderForwarder } from "./api/leader-forwarder.ts";
 import { LeaderLink } from "./api/leader-link.ts";
 import { Membership } from "./api/membership.ts";
-import type { HttpServerOptions } from "./api/request-steps.ts";
 import { restOperations } from "./api/rest-operations.ts";
 import { SERVER_OPTIONS } from "./api/server-options.ts";
-import { SimpleConnections } from "./api/simple-connections.ts";
 import { StreamCalls } from "./api/stream-calls.ts";
 import { StreamServer } from "./api/stream-server.ts";
 import { acceptTls } from "./api/tls-listener.ts";
@@ -72,7 +70,6 @@ export async function startApp(options: NodeOptions, logger: Logger, cancelled: 
   };
   server.on("request", wait);
   server.on("clientError", rejectInvalidHttp);
-  const connections = new SimpleConnections(server);
   if (tls !== null) acceptTls(server, { identity: () => tls.current.identity, plain: options.tls?.mode === "require" ? null : plain });
   server.on("upgrade", (request, socket, head) => {
     // The client may disconnect while it waits.
@@ -194,12 +191,7 @@ export async function startApp(options: NodeOptions, logger: Logger, cancelled: 
     raftServer.close();
     link.close();
     server.closeIdleConnections();
-    connections.closeIdle();
-    const closeAll = () => {
-      server.closeAllConnections();
-      connections.closeAll();
-    };
-    setTimeout(closeAll, LIMITS.shutdown / 10).unref();
+    setTimeout(() => server.closeAllConnections(), LIMITS.shutdown / 10).unref();
     // Before the folder is unlocked.
     await stored;
     await started.close();
@@ -211,7 +203,6 @@ export async function startApp(options: NodeOptions, logger: Logger, cancelled: 
   const listener = createRequestListener(rest);
   requests.resolve(listener);
   server.off("request", wait).on("request", listener);
-  connections.serve(rest);
   return {
     nodeId: id,
     cluster,

@@ -6,7 +6,7 @@ import { ConcordanceError } from "../errors.ts";
 import type { Logger } from "../observability/logger.ts";
 import { localTarget } from "./http-request.ts";
 
-export const JSON_TYPE = "application/json; charset=utf-8";
+const JSON_TYPE = "application/json; charset=utf-8";
 
 /** Status and message for errors of Node's HTTP parser, by code. */
 const HTTP_PARSER_ERRORS: Readonly<Record<string, readonly [status: number, message: string]>> = {
@@ -31,7 +31,7 @@ export function jsonHeaders(body: string): Readonly<Record<string, string>> {
 }
 
 /** Response to a request that failed. */
-export interface ErrorResponse {
+interface ErrorResponse {
   readonly status: number;
   /** Without those that describe the body. */
   readonly headers: Readonly<Record<string, string>>;
@@ -40,7 +40,7 @@ export interface ErrorResponse {
 }
 
 /** A redirect to the leader has the scheme of `socket`, and `url` as its target. */
-export function errorResponse(error: ConcordanceError, socket: Duplex, url?: string): ErrorResponse {
+function errorResponse(error: ConcordanceError, socket: Duplex, url?: string): ErrorResponse {
   const { code, httpStatus: status, message } = error;
   const { leader } = error.data;
   const body = serializeErrorBody({ error: { code, message, ...error.data } });

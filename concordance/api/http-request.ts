@@ -1,14 +1,7 @@
-import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from "node:http";
+import type { IncomingMessage, ServerResponse } from "node:http";
 
 /** Scheme and host of a request target in absolute form, which clients send to proxies. */
 const TARGET_ORIGIN = /^https?:\/\/[^/?#]*/i;
-
-/** First line and headers of a request. */
-export interface RequestHead {
-  readonly method?: string | undefined;
-  readonly url?: string | undefined;
-  readonly headers: IncomingHttpHeaders;
-}
 
 /** Context of a request handler. */
 export interface HttpCall {

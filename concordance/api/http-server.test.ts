@@ -12,7 +12,6 @@ import type { HttpCall } from "./http-request.ts";
 import { createRequestListener } from "./http-server.ts";
 import { Keys } from "./keys.ts";
 import { SERVER_OPTIONS } from "./server-options.ts";
-import { SimpleConnections } from "./simple-connections.ts";
 
 const ENTRY = "/api/v1/kv/n/k";
 const CHANGES = "/api/v1/changes?namespace=n&since=0&waitMs=30000";
@@ -58,7 +57,6 @@ beforeAll(async () => {
     onAnswered: () => undefined,
   };
   server.on("request", createRequestListener(options));
-  new SimpleConnections(server).serve(options);
   server.on("clientError", rejectInvalidHttp);
   server.on("upgrade", (_request, socket) =>
     socket.end("HTTP/1.1 101 Switching Protocols\r\nconnection: upgrade\r\nupgrade: websocket\r\n\r\n"),

@@ -6,7 +6,6 @@ import type { Validator } from "../../generated/runtime/validation.ts";
 import { validateExact } from "../../packages/text-files/exact-json.ts";
 import { ConcordanceError } from "../errors.ts";
 import { parseJson } from "../wire/json.ts";
-import type { RequestHead } from "./http-request.ts";
 import { invalidRequest, validationError } from "./validation-errors.ts";
 
 const JSON_CONTENT_TYPE = /^\s*application\/json\s*(;|$)/i;
@@ -83,7 +82,7 @@ function checkAgainstSchema(validate: Validator | undefined, value: unknown, pla
  *
  * @throws ConcordanceError INVALID_REQUEST if the body has another type
  */
-export function hasJsonBody({ method, headers }: RequestHead, isRequired: boolean): boolean {
+export function hasJsonBody({ method, headers }: IncomingMessage, isRequired: boolean): boolean {
   if (method === "GET" || method === "HEAD") return false;
   const type = headers["content-type"];
   const isEmpty = headers["transfer-encoding"] === undefined && Number(headers["content-length"] ?? 0) === 0;

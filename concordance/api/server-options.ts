@@ -6,7 +6,7 @@ import { localTarget, splitTarget } from "./http-request.ts";
 const { IncomingMessage } = process.getBuiltinModule("node:http");
 
 /** Idle time after which a connection is closed, in ms. Longer than that of usual load balancers, so that they close it first. */
-export const KEEP_ALIVE_MS = 72_000;
+const KEEP_ALIVE_MS = 72_000;
 
 const OFFERED = Symbol("offered");
 

@@ -22,7 +22,7 @@ export interface TlsListenerOptions {
 
 /** Puts TLS in front of the handler of a server's connections. The first byte shows whether a client uses it. */
 export function acceptTls(server: Server, { identity, plain }: TlsListenerOptions): void {
-  const [serve] = server.listeners("connection") as ((socket: Socket) => void)[];
+  const [serve] = server.listeners("connection") as ((this: Server, socket: Socket) => void)[];
   if (serve === undefined) throw new Error("The server does not handle connections.");
   server.off("connection", serve).on("connection", (socket: Socket) => {
     const close = () => void socket.destroy();
@@ -30,7 +30,7 @@ export function acceptTls(server: Server, { identity, plain }: TlsListenerOption
     const accept = (ready: Socket) => {
       clearTimeout(timer);
       // The node may have shut down in the meantime.
-      if (server.listening) serve(ready.off("end", close).resume());
+      if (server.listening) serve.call(server, ready.off("end", close).resume());
       else close();
     };
     socket.on("error", close).on("end", close);
