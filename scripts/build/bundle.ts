@@ -5,7 +5,7 @@ import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { OutputOptions, RolldownOutput } from "rolldown";
 import { digestOf, isCurrent, timesOf } from "../../packages/bundle/bundle.js";
-import { type Bundle, fileOf, ROOT, relocate, tuned } from "./bundles.ts";
+import { type Bundle, fileOf, ROOT, relocate } from "./bundles.ts";
 import { licencesOf } from "./licences.ts";
 
 /** Native modules, and optional ones that are not installed. */
@@ -104,8 +104,7 @@ async function combine(
   const transform = (code: string, id: string) => {
     // The files of a package change only with its version.
     if (id.startsWith(ROOT)) read.add(relative(ROOT, PACKAGE.exec(id)?.[0].concat("package.json") ?? id));
-    const changed = code.includes("import.meta.url") ? relocate(code, id, dir, [bundle]) : tuned(code, id);
-    return changed === null ? null : { code: changed, map: null };
+    return code.includes("import.meta.url") ? { code: relocate(code, id, dir, [bundle]), map: null } : null;
   };
   const { output } = await build({
     input: paths.map((path) => join(ROOT, path)),

@@ -77,24 +77,3 @@ export function relocate(code: string, file: string, folder: string, bundles: re
     return `new URL(${JSON.stringify(`./${path}${target.endsWith("/") ? "/" : ""}`)}, import.meta.url)`;
   });
 }
-
-/** Changes of packages that shorten the start of a gateway. One whose text a later version lacks has no effect. */
-const TUNINGS: readonly { readonly file: string; readonly text: string | RegExp; readonly by: string }[] = [
-  // The router would compile a function for each shorter part of a path, and one for the parameters of each route.
-  { file: "/find-my-way/lib/node.js", text: "LONG_PREFIX_MIN_LENGTH = 16", by: "LONG_PREFIX_MIN_LENGTH = 2" },
-  {
-    file: "/find-my-way/lib/handler-storage.js",
-    text: "this._compileCreateParamsObject(params)",
-    by: "(...values) => (handlerObject._createParamsObject = $&)(...values)",
-  },
-  // No server of the gateway speaks HTTP/2.
-  { file: "/fastify/lib/server.js", text: "require('node:http2')", by: "null" },
-  // The versions of Fastify and its plugins are pinned.
-  { file: "/fastify/lib/plugin-utils.js", text: /const semver = .*|^ +checkVersion\.call.*/gm, by: "" },
-];
-
-/** Returns the code of a module of a package with its tuning; null if it has none. */
-export function tuned(code: string, file: string): string | null {
-  const tuning = TUNINGS.find((each) => file.endsWith(each.file));
-  return tuning === undefined ? null : code.replace(tuning.text, tuning.by);
-}

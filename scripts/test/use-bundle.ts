@@ -2,7 +2,7 @@ import { enableCompileCache, registerHooks } from "node:module";
 import { dirname } from "node:path";
 import { fileURLToPath } from "node:url";
 import { isCurrent } from "../../packages/bundle/bundle.js";
-import { BUNDLES, relocate, tuned } from "../build/bundles.ts";
+import { BUNDLES, relocate } from "../build/bundles.ts";
 import { recordDenials } from "./denials.ts";
 
 /*
@@ -15,7 +15,6 @@ const bundles = BUNDLES.filter(({ folder }) => isCurrent(folder));
 registerHooks({
   load(url, context, nextLoad) {
     const loaded = nextLoad(url, context);
-    if (loaded.format === "commonjs") return { ...loaded, source: tuned(String(loaded.source), url) ?? loaded.source };
     if (loaded.format !== "module-typescript") return loaded;
     const file = fileURLToPath(url);
     return { ...loaded, source: relocate(recordDenials(String(loaded.source), file), file, dirname(file), bundles) };

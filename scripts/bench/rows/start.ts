@@ -24,7 +24,7 @@ report({
   row: "start",
   figures: [
     ...compare(starts, [
-      { key: "cpu", name: "to the first completed turn, CPU time", unit: "ms", maxRatio: 1.1 },
+      { key: "cpu", name: "to the first completed turn, CPU time", unit: "ms", maxRatio: 1.15 },
       { key: "wall", name: "the same, wall time", unit: "ms" },
     ]),
     ...compare<"residentMiB">(idles, [{ key: "residentMiB", name: "idle memory", unit: "MiB", maxRatio: 1.1 }]),

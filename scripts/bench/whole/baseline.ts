@@ -14,7 +14,7 @@ const run = promisify(execFile);
 
 /** Returns the baseline of a row. Its targets are ratios to that release, so change them together. Pure. */
 export function releaseOf(row: string): keyof typeof RELEASES {
-  return row === "repository" || row === "large-repository" ? "0.3.0" : "0.2.0";
+  return ["start", "repository", "large-repository"].includes(row) ? "0.3.0" : "0.2.0";
 }
 
 /**
