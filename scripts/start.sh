@@ -1,5 +1,4 @@
-# Runs Node.js with the settings of server/core/config/memory.ts, for `npm start` and the image. Those of the user take precedence.
-# The shell of Windows has no `eval`, so there `npm start` runs the gateway directly, which reports that it needs WSL.
+# Runs Node.js in the image with the settings of server/core/config/memory.ts. Those of the user take precedence.
 export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX-2}"
 export MALLOC_MMAP_THRESHOLD_="${MALLOC_MMAP_THRESHOLD_-1048576}"
 export MALLOC_TRIM_THRESHOLD_="${MALLOC_TRIM_THRESHOLD_-1048576}"

@@ -1,5 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
+import { dirname } from "node:path";
 import { expect, test } from "vitest";
 import { ALLOCATOR, HEAP_FLAGS, heapFlagsBeside } from "./memory.ts";
 
@@ -10,8 +11,14 @@ test("the systemd unit has the memory settings", () => {
   for (const setting of [...HEAP_FLAGS, ...Object.entries(ALLOCATOR).map((pair) => pair.join("="))]) expect(unit).toContain(setting);
 });
 
-test("npm start and the image have the memory settings, and those of the user take precedence", () => {
-  expect(read("package.json")).toMatch(/"start": .*sh scripts\/start\.sh /);
+test("npm start replaces its shell, so that signals reach the gateway, and the user's options take precedence", () => {
+  const { start } = JSON.parse(read("package.json")).scripts as { start: string };
+  const script = start.replace("server/serve.js", `-p 'process.ppid + " " + process.env.NODE_OPTIONS'`);
+  const env = { PATH: dirname(process.execPath), NODE_OPTIONS: "--max-semi-space-size=32" };
+  expect(execFileSync("/bin/sh", ["-c", script], { env }).toString()).toBe(`${process.pid} ${HEAP_FLAGS[0]} ${env.NODE_OPTIONS}\n`);
+});
+
+test("the image has the memory settings, and those of the user take precedence", () => {
   expect(read("deploy/Dockerfile")).toMatch(/^CMD .*scripts\/start\.sh/m);
   const printing = 'echo "$MALLOC_ARENA_MAX $MALLOC_MMAP_THRESHOLD_ $MALLOC_TRIM_THRESHOLD_" $NODE_OPTIONS';
   const script = read("scripts/start.sh").replace("exec node", printing);

@@ -1,5 +1,5 @@
 /*
- * Settings of the gateway and its agent host that only work when a process starts. `scripts/start.sh` and the unit repeat them.
+ * Settings of the gateway and its agent host that only work when a process starts. The image and the systemd unit repeat them.
  */
 
 /**
