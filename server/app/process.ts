@@ -20,7 +20,7 @@ import { configuredAgents, configuredRooms } from "./configured-files.ts";
 import { joinCluster } from "./core.ts";
 import { type DrainReport, isLossAccepted, writeDrainReport } from "./drain-report.ts";
 import { readProcess, recordProcess, recordRejectedRestart } from "./gateway-process.ts";
-import { HANDS_OVER } from "./handover/channel.ts";
+import { HANDS_OVER, supportsHandover } from "./handover/channel.ts";
 import { prepareHolder } from "./handover/start-holder.ts";
 import { checkSandboxSettings, checkSandboxSupport, prepareCgroups } from "./sandbox-setup.ts";
 import { entriesOf, installationOf, OWN_ROOT } from "./versions/installation.ts";
@@ -151,7 +151,7 @@ function endOnSignals(app: App, { config, listener }: Bootstrap, logger: Logger,
       startAgain();
     };
     logger.info({ signal }, isRestart ? "restarting" : "shutting down");
-    if (handsOver) {
+    if (handsOver && supportsHandover(listener.server)) {
       await prepareHolder(config)
         .then((hold) => listener.leaveTo(hold, REQUESTS_MS))
         .catch((error: unknown) => logger.warn({ error }, "handing over the sockets failed"));

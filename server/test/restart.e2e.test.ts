@@ -50,3 +50,20 @@ test("SIGUSR2 replaces the gateway, and neither requests nor a turn that waits f
   expect(await gateway.end("SIGTERM")).toBe(0);
   expect(await readdir(gateway.dataDir)).not.toContain("handover");
 });
+
+test("a restart closes the connections and listens again if the next or the running Node.js cannot hand sockets over", async () => {
+  const folder = await temporaryFolder();
+  const preload = join(folder, "preload.cjs");
+  await writeFile(preload, "");
+  const gateway = await GatewayProcess.start({ dataDir: join(folder, "data"), env: { NODE_OPTIONS: `--require "${preload}"` } });
+  const { url } = gateway;
+  const kept = new Agent({ keepAlive: true, maxSockets: 1 });
+  await request(url, kept);
+  for (const code of ['delete require("node:child_process")._forkChild;', ""]) {
+    await writeFile(preload, code);
+    await gateway.replace();
+    expect(await request(url, kept)).toEqual({ status: 200, isReused: false });
+    expect(await readdir(gateway.dataDir)).not.toContain("handover");
+  }
+  expect(await gateway.end("SIGTERM")).toBe(0);
+});

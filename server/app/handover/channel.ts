@@ -23,6 +23,22 @@ interface WithHandle {
   readonly _handle: { readonly fd: number; readStop(): void };
 }
 
+interface ChildProcessInternals {
+  _forkChild(fd: number, serialization: string): void;
+}
+
+function childProcessInternals(): ChildProcessInternals {
+  return process.getBuiltinModule("node:child_process") as unknown as ChildProcessInternals;
+}
+
+/** Returns whether this version of Node.js has the internals that the functions below use. @param socket any open socket */
+export function supportsHandover(socket: Server | Socket): boolean {
+  const handle = (socket as Partial<WithHandle>)._handle;
+  return (
+    typeof handle?.fd === "number" && typeof handle.readStop === "function" && typeof childProcessInternals()._forkChild === "function"
+  );
+}
+
 export function descriptorOf(socket: Server | Socket): number {
   return (socket as unknown as WithHandle)._handle.fd;
 }
@@ -33,6 +49,5 @@ export function descriptorOf(socket: Server | Socket): number {
  */
 export function useAsChannel(socket: Socket): void {
   (socket.unref() as unknown as WithHandle)._handle.readStop();
-  const children = process.getBuiltinModule("node:child_process") as unknown as { _forkChild(fd: number, serialization: string): void };
-  children._forkChild(descriptorOf(socket), "json");
+  childProcessInternals()._forkChild(descriptorOf(socket), "json");
 }

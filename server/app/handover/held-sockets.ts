@@ -1,11 +1,11 @@
 import type { AddressInfo, Server, Socket } from "node:net";
 import type { Config } from "../../core/config/environment.ts";
 import type { HeldSockets } from "../../transports/http/http-listener.ts";
-import { CLOSE, HOLDER_LINK, TAKE, useAsChannel } from "./channel.ts";
+import { CLOSE, HOLDER_LINK, supportsHandover, TAKE, useAsChannel } from "./channel.ts";
 
 const { existsSync, lstatSync, readlinkSync } = process.getBuiltinModule("node:fs");
 
-/** Returns the sockets that the previous gateway has left with a holder; null if there are none for this address. */
+/** Returns the sockets that the previous gateway has left with a holder; null if there are none that this one can take. */
 export async function findHeldSockets({ dataDir, host, port }: Pick<Config, "dataDir" | "host" | "port">): Promise<HeldSockets | null> {
   const link = `${dataDir}/${HOLDER_LINK}`;
   if (!existsSync(link)) return null;
@@ -17,7 +17,8 @@ export async function findHeldSockets({ dataDir, host, port }: Pick<Config, "dat
   const greeting = await Promise.race([closed, new Promise((resolve) => holder.once("data", resolve))]);
   if (greeting === null) return null;
   const held = JSON.parse(String(greeting)) as { host: string; port: number; address: AddressInfo };
-  if (held.host === host && held.port === port) return { address: held.address, take: (server) => take(holder, server) };
+  const canTake = held.host === host && held.port === port && supportsHandover(holder);
+  if (canTake) return { address: held.address, take: (server) => take(holder, server) };
   holder.write(CLOSE);
   return closed;
 }
