@@ -42,7 +42,7 @@ export class NoSandbox implements Sandbox {
   }
 
   async start(given: Command): Promise<RunningProcess> {
-    this.#mayHaveProcesses ||= given.plainInput === undefined;
+    this.#mayHaveProcesses ||= !given.isPlain;
     if (this.#services.length > 0) {
       this.#opened ??= Promise.all(this.#services.map((service) => service.open({ listen: (port, accept) => this.#listen(port, accept) })));
       await this.#opened;

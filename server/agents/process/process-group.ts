@@ -1,5 +1,4 @@
 import type { ChildProcess } from "node:child_process";
-import type { Socket } from "node:net";
 import type { Readable, Writable } from "node:stream";
 import { setTimeout as delay } from "node:timers/promises";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
@@ -27,11 +26,8 @@ export interface Command {
   readonly shell: boolean;
   /** Whether the program prints many small pieces for a long time. A sandbox has a cheaper path for the output of one such program. */
   readonly isStreaming?: boolean;
-  /**
-   * Set for a program that leaves no process behind: all that will be written to its input, with one character for each byte. The spawner
-   * has a cheaper way to start it.
-   */
-  readonly plainInput?: string | undefined;
+  /** Whether the program leaves no process behind and never opens `/dev/stdout` or the like, which makes it cheaper to run. */
+  readonly isPlain?: boolean;
 }
 
 /** A program in its own process group. When the program exits or is killed, all remaining processes of the group are killed. */
@@ -55,14 +51,12 @@ export class ProcessGroup implements RunningProcess {
   readonly stdout: Readable;
   readonly stderr: Readable;
   readonly ended: Promise<ExitStatus>;
-  readonly #child: ChildProcess;
   readonly pid: number;
   #live = true;
 
   private constructor(child: ChildProcess, pid: number) {
     const { stdin, stdout, stderr } = child;
     if (stdin === null || stdout === null || stderr === null) throw new Error("The process has no pipes.");
-    this.#child = child;
     this.pid = pid;
     this.stdin = stdin;
     this.stdout = stdout;
@@ -86,10 +80,10 @@ export class ProcessGroup implements RunningProcess {
    * @throws NodeJS.ErrnoException if it cannot be started
    */
   static async start(
-    { command, args, cwd, env, shell, plainInput }: Command,
+    { command, args, cwd, env, shell, isPlain }: Command,
     inputs?: readonly (string | Uint8Array | Promise<string | Uint8Array>)[],
   ): Promise<ProcessGroup> {
-    const spawn = await prepareSpawn(plainInput === undefined && inputs === undefined);
+    const spawn = await prepareSpawn(!isPlain && inputs === undefined);
     const guard = workGuard();
     if (guard !== null) {
       guard.expectProcesses();
@@ -111,11 +105,6 @@ export class ProcessGroup implements RunningProcess {
         resolve(new ProcessGroup(child, child.pid as number));
       });
     });
-  }
-
-  /** Decides whether this process waits for the program before it exits, as it does by default. */
-  keepAlive(isKept: boolean): void {
-    for (const handle of [this.#child, ...([this.stdin, this.stdout, this.stderr] as Socket[])]) isKept ? handle.ref() : handle.unref();
   }
 
   async end(graceMs: number): Promise<void> {

@@ -9,8 +9,6 @@ test("only createSandbox decides that programs run without a sandbox", () => {
   expect(filesWith("ProcessGroup.start(")).toEqual([
     "server/agents/process/no-sandbox.ts",
     "server/agents/sandbox/launchers/launched-runner.ts",
-    // Only for the spawner.
-    "server/agents/sandbox/runner/shells.ts",
   ]);
   expect(filesWith("startBySpawner")).toEqual([
     // These two configure a sandbox from outside.

@@ -71,8 +71,6 @@ const PLAIN = new Set([
   ...["ls-files", "ls-tree", "merge-base", "pack-objects", "read-tree", "rev-list", "rev-parse", "show-ref", "status", "symbolic-ref"],
   ...["update-index", "update-ref", "write-tree"],
 ]);
-/** Maximum size of a `plainInput`. */
-const MAX_PLAIN_BYTES = 8192;
 
 /** Starts git outside of any sandbox. */
 export const OUTSIDE: Pick<Sandbox, "start"> = { start: startBySpawner };
@@ -146,7 +144,7 @@ export class Git {
     const { input = "", signal, onLine } = call;
     signal?.throwIfAborted();
     const env = { ...minimalEnvironment(process.env), ...ISOLATED, ...this.#environment, ...call.environment };
-    const git = await this.#start({ command: "git", args, cwd: this.#cwd, env, shell: false, plainInput: plainInputOf(args, input) });
+    const git = await this.#start({ command: "git", args, cwd: this.#cwd, env, shell: false, isPlain: PLAIN.has(commandOf(args)) });
     // Node discards the output of a process that exits before anybody reads it.
     const output = new PassThrough();
     pipeline(git.stdout, output).catch(() => undefined);
@@ -207,11 +205,9 @@ export function configVariables(settings: readonly (readonly string[])[]): Recor
   return { GIT_CONFIG_COUNT: String(settings.length), ...Object.fromEntries(pairs) };
 }
 
-/** See `Command`. Pure. */
-function plainInputOf(args: readonly string[], input: NonNullable<GitCall["input"]>): string | undefined {
-  const name = args.find((arg, index) => !arg.startsWith("-") && !/^-[cC]$/.test(args[index - 1] ?? ""));
-  const isKnown = typeof input === "string" || input instanceof Uint8Array;
-  return PLAIN.has(name ?? "") && isKnown && input.length <= MAX_PLAIN_BYTES ? Buffer.from(input).toString("latin1") : undefined;
+/** Returns the name of the command among the arguments of git. Pure. */
+function commandOf(args: readonly string[]): string {
+  return args.find((arg, index) => !arg.startsWith("-") && !/^-[cC]$/.test(args[index - 1] ?? "")) ?? "";
 }
 
 /** Writes the input of git. Git may exit without reading all of it, and its exit code then counts. */

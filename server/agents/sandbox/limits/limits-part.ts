@@ -120,7 +120,7 @@ async function limitThreads(pid: number, threads: number): Promise<void> {
   const [major = 0, minor = 0] = release().split(".").map(Number);
   if (process.getuid?.() === 0 || major < 5 || (major === 5 && minor < 14)) return;
   const args = [`--pid=${pid}`, `--nproc=${threads}`];
-  const command = { command: "prlimit", args, cwd: "/", env: { PATH: "/usr/bin:/bin" }, shell: false, plainInput: "" };
+  const command = { command: "prlimit", args, cwd: "/", env: { PATH: "/usr/bin:/bin" }, shell: false, isPlain: true };
   const program = await startBySpawner(command).catch(() => undefined);
   if (program === undefined) return;
   for (const output of [program.stdout, program.stderr]) output.resume();

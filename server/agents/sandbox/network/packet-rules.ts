@@ -67,7 +67,7 @@ export async function installPacketRules(pid: number, release: () => void): Prom
     const requests = [...REQUIRED, ...OPTIONAL].flatMap(({ protocol, messages }) => [String(protocol), messages.toString("hex")]);
     const args = [...namespaces, "perl", "-e", SEND, ...requests];
     const env = { PATH: `/usr/bin:/bin:${process.env["PATH"]}` };
-    const program = await startBySpawner({ command: "nsenter", args, cwd: "/", env, shell: false, plainInput: "" }).catch(
+    const program = await startBySpawner({ command: "nsenter", args, cwd: "/", env, shell: false, isPlain: true }).catch(
       (error: NodeJS.ErrnoException) => {
         throw new Error(`nsenter cannot be started (${error.code})`);
       },

@@ -165,10 +165,10 @@ async function serve(stream, path) {
  * @param {string} key
  * @param {import("../../process/process-group.ts").Command} command
  */
-async function start(stream, key, { command, args, cwd, env, shell, isStreaming, plainInput }) {
+async function start(stream, key, { command, args, cwd, env, shell, isStreaming, isPlain }) {
   const [stdin, stdout, stderr] = ["stdin", "stdout", "stderr"].map((name) => takePipe(`/pipe/${key}/${name}`));
   bypassServer?.close();
-  const spawnProgram = await prepareSpawn(plainInput === undefined);
+  const spawnProgram = await prepareSpawn(!isPlain);
   const output = isStreaming && bypass?.stdin?.writable ? bypass.stdin : undefined;
   const stdio = ["pipe", output ?? "pipe", "pipe"];
   const child = spawnProgram(command, args, { cwd, env: { ...env, [MARKER]: sandboxId }, shell, detached: true, stdio });

@@ -6,7 +6,6 @@ import { type Command, type RunningProcess, signalGroup } from "../../process/pr
 import { RUNNER, RUNNER_OPTIONS } from "./program-paths.ts";
 import { RunnerClient } from "./runner-client.ts";
 import { RunnerConnection } from "./runner-connection.ts";
-import { startInShell } from "./shells.ts";
 
 /** Time in ms after the last program at which the runner exits. */
 const IDLE_MS = 300_000;
@@ -73,12 +72,8 @@ export async function startBySpawner(command: Command): Promise<RunningProcess> 
   const guard = workGuard();
   guard?.expectProcesses();
   await whenNotHeld();
-  const resolved = { ...command, cwd: resolve(command.cwd), env: { ...command.env, ...guard?.environment } };
-  const inShell = await startInShell(resolved);
-  if (inShell !== null) return inShell;
-  await whenNotHeld();
   if (spawner === undefined || spawner.isClosed) spawner = new Spawner();
-  const program = await spawner.start(resolved);
+  const program = await spawner.start({ ...command, cwd: resolve(command.cwd), env: { ...command.env, ...guard?.environment } });
   if (guard !== null) void program.ended.then(guard.watch(program.pid));
   return program;
 }
