@@ -6,6 +6,7 @@ import { ConcordanceStore } from "../stores/concordance-store.ts";
 import { EtcdCluster } from "../stores/etcd-cluster.ts";
 import { EtcdStore } from "../stores/etcd-store.ts";
 import { putToWatcher, rate, VALUE } from "../stores/measure.ts";
+import { concordancePut, etcdPut, restPutRate } from "../stores/rest-puts.ts";
 import type { Store } from "../stores/store.ts";
 
 /*
@@ -22,6 +23,8 @@ interface Measures {
   readonly put256: number;
   readonly get64: number;
   readonly local64: number;
+  /** Measured only for one node, where no request is forwarded to a leader. */
+  readonly rest64: number | undefined;
   readonly watch1000: { readonly p50: number; readonly p99: number } | null;
 }
 
@@ -38,7 +41,9 @@ process.exit(0);
 async function ofEtcd(binary: string, nodes: number, folder: string): Promise<Measures> {
   const cluster = await EtcdCluster.start(binary, nodes, folder);
   try {
-    return await measure(new EtcdStore(cluster.addresses), nodes > 1);
+    const measures = await measure(new EtcdStore(cluster.addresses), nodes > 1);
+    const rest64 = nodes === 1 ? await restPutRate(cluster.addresses[0] ?? "", etcdPut, 64, SECONDS) : undefined;
+    return { ...measures, rest64 };
   } finally {
     await cluster.end();
   }
@@ -47,13 +52,15 @@ async function ofEtcd(binary: string, nodes: number, folder: string): Promise<Me
 async function ofConcordance(nodes: number, folder: string): Promise<Measures> {
   const cluster = await Cluster.start({ folder, nodes });
   try {
-    return await measure(new ConcordanceStore(cluster.addresses), nodes > 1);
+    const measures = await measure(new ConcordanceStore(cluster.addresses), nodes > 1);
+    const rest64 = nodes === 1 ? await restPutRate((await cluster.leader()).url, concordancePut, 64, SECONDS) : undefined;
+    return { ...measures, rest64 };
   } finally {
     await cluster.end();
   }
 }
 
-async function measure(store: Store, watched: boolean): Promise<Measures> {
+async function measure(store: Store, watched: boolean): Promise<Omit<Measures, "rest64">> {
   const put = (key: string) => store.put(key, VALUE);
   await rate(256, WARM_SECONDS, put);
   const put64 = await rate(64, SECONDS, put);
@@ -73,7 +80,8 @@ function compared(nodes: number, own: Measures, peer: Measures | null): Figure[]
     faster(`linearizable gets, 64 clients, ${size}`, own.get64, peer?.get64, nodes === 1 ? undefined : 2),
     faster(`local gets, 64 clients, ${size}`, own.local64, peer?.local64, nodes === 1 ? undefined : 5),
   ];
-  const { watch1000 } = own;
+  const { rest64, watch1000 } = own;
+  if (rest64 !== undefined) lines.push(faster(`puts over REST, 64 clients, ${size}`, rest64, peer?.rest64, 1));
   if (watch1000 !== null) {
     lines.push(
       sooner("put to watcher, p50, 1,000 watchers", watch1000.p50, peer?.watch1000?.p50, 1),
