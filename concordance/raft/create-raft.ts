@@ -83,6 +83,7 @@ export function createRaft(identity: RaftIdentity, restored: Restored = NOTHING_
     heartbeatDue: 0,
     leaderContactAt: Number.NEGATIVE_INFINITY,
     electionBackoff: { factor: 1, since: 0 },
+    hardStatePendingSince: null,
     suspected: null,
     armedTimer: null,
     votes: new Map(),

@@ -38,6 +38,19 @@ export function recordLeaderContact(raft: RaftState, leader: NodeId, term: numbe
   if (raft.now - suspected.since <= MAX_FACTOR * raft.options.electionTimeoutMaxMs) lengthenTimeouts(raft);
 }
 
+/**
+ * Postpones the next election once a slow write of the term or vote has ended. The current election may need two such writes on
+ * another node, of its term and of its vote, and a new one would discard them. Call it at the end of each step.
+ */
+export function allowForSlowDisks(raft: RaftState): void {
+  const { writes, now, options, electionDeadline } = raft;
+  const since = raft.hardStatePendingSince ?? now;
+  raft.hardStatePendingSince = writes.isHardStateDurable ? null : since;
+  const elapsed = now - since;
+  if (!writes.isHardStateDurable || raft.leader !== null || elapsed < options.electionTimeoutMaxMs) return;
+  raft.electionDeadline = (electionDeadline ?? now) + Math.min(2 * elapsed, MAX_FACTOR * options.electionTimeoutMaxMs);
+}
+
 function timeoutFactor({ electionBackoff: { factor, since }, now }: RaftState): number {
   return Math.max(1, factor / 2 ** Math.floor((now - since) / CALM_MS));
 }

@@ -12,9 +12,11 @@ import type { RaftState } from "./state.ts";
 export function onElectionTimeout(raft: RaftState): void {
   if (raft.leader !== null) suspectLeader(raft, raft.leader);
   // Votes may have been late, for example because disks are slow.
-  if (raft.role === "candidate") lengthenTimeouts(raft);
+  if (raft.role === "candidate" && raft.writes.isHardStateDurable) lengthenTimeouts(raft);
   resetElectionDeadline(raft);
   setLeader(raft, null);
+  // The last election still waits for this disk. Another one would only add a write.
+  if (!raft.writes.isHardStateDurable) return;
   if (mayCampaign(raft)) campaign(raft, true);
   else raft.role = "follower";
 }

@@ -119,6 +119,8 @@ export interface RaftState {
   /** Time of the leader's last message. */
   leaderContactAt: number;
   electionBackoff: ElectionBackoff;
+  /** Time since which the term or vote is being written; null if they are durable. */
+  hardStatePendingSince: number | null;
   /** The last leader that this node has given up, until a message from it arrives. */
   suspected: { readonly leader: NodeId; readonly term: number; readonly since: number } | null;
   armedTimer: number | null;

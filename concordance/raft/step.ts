@@ -1,6 +1,6 @@
 import { admitProposals, onPropose } from "./admission.ts";
 import { learnAcknowledgements, onMemberElsewhere } from "./data-loss.ts";
-import { hasLeaderContact, recordLeaderContact } from "./election-timeouts.ts";
+import { allowForSlowDisks, hasLeaderContact, recordLeaderContact } from "./election-timeouts.ts";
 import { onElectionTimeout, onNotMember, onTimeoutNow, onVoteRequest, onVoteResponse } from "./elections.ts";
 import { onAppendRequest, onHeartbeat } from "./follower.ts";
 import type { Context, Input } from "./input.ts";
@@ -217,6 +217,7 @@ function finishStep(raft: RaftState): void {
   }
   const write = raft.writes.take(raft.term, durableVote(raft), raft.log.lastIndex);
   if (write !== null) raft.outputs.push(write);
+  allowForSlowDisks(raft);
   restoreInstalled(raft);
   applyCommitted(raft);
   if (raft.outcomes.length > 0) {

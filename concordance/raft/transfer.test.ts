@@ -119,3 +119,25 @@ test("a leader keeps leading while its disk makes progress, and while no majorit
   expect(lab.outputsOf("a", "transfer")).toEqual([]);
   expect(lab.node("a")).toMatchObject({ role: "leader", term: 1 });
 });
+
+test.each([400, 600, 1000])("if disks take %i ms and the leader exits during its transfer, the first election succeeds", (diskMs) => {
+  const lab = new TestCluster(["a", "b", "c"]);
+  lab.elect("a");
+  lab.persists = false;
+  transfer(lab, "b");
+  lab.nodes.delete("a");
+  lab.deliver();
+  const endsAt = new Map<object, number>();
+  // Three writes follow each other: the candidate's term, the voter's term, and its vote.
+  for (let passed = 0; passed < 3 * diskMs + 100; passed += 10) {
+    for (const id of ["b", "c"]) {
+      lab.tick(id, 5);
+      for (const write of lab.outputsOf(id, "persist")) {
+        if (!endsAt.has(write)) endsAt.set(write, passed + diskMs);
+        if (endsAt.get(write) === passed) lab.input(id, { kind: "persisted", id: write.id });
+      }
+      lab.deliver();
+    }
+  }
+  expect(lab.node("b")).toMatchObject({ role: "leader", term: 2 });
+});

@@ -28,6 +28,11 @@ export class Writes {
     this.durableIndex = durableIndex;
   }
 
+  /** Whether the current term and vote are on the disk. */
+  get isHardStateDurable(): boolean {
+    return this.#awaited("term") <= this.#doneId;
+  }
+
   stageHardState(): void {
     this.#hardState = true;
   }
