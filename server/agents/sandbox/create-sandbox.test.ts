@@ -15,10 +15,12 @@ test("only createSandbox decides that programs run without a sandbox", () => {
     "server/agents/sandbox/limits/limits-part.ts",
     "server/agents/sandbox/network/packet-rules.ts",
     "server/agents/sandbox/runner/spawner.ts",
-    // Copies a folder while no program runs in it.
-    "server/repositories/test-runs/run-workspace.ts",
     // Installs the programs of agents in the gateway's own folder, without their install scripts.
     "server/features/setup/npm.ts",
+    // Reads the version of a program on the gateway's own PATH.
+    "server/features/setup/vendor-program.ts",
+    // Copies and searches folders with the system's tools.
+    "server/repositories/setup/tree-programs.ts",
     "server/sessions/git/git-sandboxes.ts",
     // Git on repositories that no session can write.
     "server/sessions/git/git.ts",
