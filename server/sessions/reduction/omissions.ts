@@ -10,9 +10,9 @@ import { readSetup } from "./setup-record.ts";
 
 /** The folders that a copy of a session omits. */
 export interface Omissions {
-  /** All of them, as `workspace/…` and `home/…`. */
+  /** All omitted folders, as `workspace/…` and `home/…`. */
   readonly paths: ReadonlySet<BytePath>;
-  /** Those that the set-up command or a build creates again, relative to the workspace. */
+  /** The folders that the set-up command or a build creates again, relative to the workspace. */
   readonly rebuildable: readonly string[];
   /** Content of `Layout.setupFiles` that makes the copy repeat its set-up; undefined if the file needs no change. */
   readonly record: string | undefined;
