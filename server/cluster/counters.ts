@@ -37,7 +37,7 @@ export class Counters {
 
   /** See `Gateways.count`. */
   count({ key, windowMs, amount = 1 }: CounterIncrement): Promise<WindowCount | null> {
-    if (this.#database.isAway) return Promise.resolve(null);
+    if (this.#database.isUnreachable) return Promise.resolve(null);
     return new Promise((resolve) => {
       this.#unsent.push({ key: hash("sha256", key, "base64url"), windowMs, amount, resolve });
       void this.#sending.run();

@@ -70,7 +70,7 @@ export async function openCluster({
 }: OpenClusterOptions): Promise<Cluster> {
   const id = randomUUID();
   const { databaseUrl, listenUrl, takeoverMs, filesDir, filesBucket } = config;
-  const onAway = (error: unknown) =>
+  const onUnreachable = (error: unknown) =>
     error === null ? logger.info("PostgreSQL answers again") : logger.error({ error }, "PostgreSQL is away");
   /** Undoes the steps so far, last first. */
   const undo: (() => unknown)[] = [];
@@ -87,7 +87,13 @@ export async function openCluster({
   try {
     const unlock = lockFolder(dataDir);
     undo.push(unlock);
-    const database = new Database({ url: databaseUrl, listenUrl, name: connectionName(id), connections: CONNECTIONS.statements, onAway });
+    const database = new Database({
+      url: databaseUrl,
+      listenUrl,
+      name: connectionName(id),
+      connections: CONNECTIONS.statements,
+      onUnreachable,
+    });
     undo.push(() => database.close());
     const prepare = () => prepareDatabase(database, { ...config, hasAccounts }).catch((error: Error) => withMistake(error, databaseUrl));
     for (const { message, remedy } of await database.persist(prepare, START_MS))

@@ -34,7 +34,7 @@ async function startWithRole() {
 /** Connects to a database. `away` resolves with the first failure. */
 function connect(url: string, connections = 2) {
   const { promise: away, resolve } = Promise.withResolvers<unknown>();
-  const database = new Database({ url, name: "test", connections, onAway: resolve });
+  const database = new Database({ url, name: "test", connections, onUnreachable: resolve });
   onTestFinished(() => database.close());
   return { database, away };
 }
@@ -85,7 +85,7 @@ test("a turn, the heartbeats, notifications and accounts continue after the pass
   await server.query(`ALTER ROLE ${role} PASSWORD 'twö %2F'`);
   await disconnect();
   client.send({ type: "answer_question", sessionId, requestId, dismissed: true });
-  await expect.poll(() => gateway.cluster.database.isAway).toBe(true);
+  await expect.poll(() => gateway.cluster.database.isUnreachable).toBe(true);
   await expect(accounts.query("SELECT 1")).rejects.toMatchObject({ code: "28P01" });
   const { membership, fence } = gateway.cluster;
   await membership.refresh();

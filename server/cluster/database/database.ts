@@ -25,7 +25,7 @@ export interface DatabaseOptions {
   /** Time limit for opening a connection, and for the wait of a statement while no other one succeeds, in ms. By default `CONNECT_MS`. */
   readonly connectMs?: number;
   /** Called with the first failure of a statement that is repeated, and with null when PostgreSQL responds again. */
-  readonly onAway?: (error: unknown) => void;
+  readonly onUnreachable?: (error: unknown) => void;
 }
 
 /** Maximum numbers of the connections of a gateway. */
@@ -79,7 +79,7 @@ export class Database {
   readonly #options: DatabaseOptions;
   readonly #closing = new AbortController();
   readonly #pool: QueuedPool;
-  #isAway = false;
+  #isUnreachable = false;
   #isListening = false;
 
   constructor(options: DatabaseOptions) {
@@ -88,8 +88,8 @@ export class Database {
   }
 
   /** Whether the last statement that is repeated has failed. */
-  get isAway(): boolean {
-    return this.#isAway;
+  get isUnreachable(): boolean {
+    return this.#isUnreachable;
   }
 
   /** Runs a statement, and repeats it for as long as PostgreSQL is unreachable. It must have the same effect if it runs twice. */
@@ -124,12 +124,12 @@ export class Database {
       const begun = performance.now();
       try {
         const result = await attempt((sql, params) => this.once(sql, params, answerMs), failures > 0);
-        this.#setAway(null);
+        this.#setUnreachable(null);
         return result;
       } catch (error) {
         if (this.#closing.signal.aborted) throw leftCluster();
         if (!isTransient(error)) throw error;
-        this.#setAway(error);
+        this.#setUnreachable(error);
         if (performance.now() > deadline) throw Object.assign(new StorageError("away", "PostgreSQL does not answer."), { cause: error });
       }
       if (performance.now() - begun >= answerMs) answerMs = Math.min(answerMs * 2, MAX_RESPONSE_MS);
@@ -220,10 +220,10 @@ export class Database {
     return { connectionString: url, application_name: name, ...limits, ...keepAlive, types: TYPES };
   }
 
-  #setAway(error: unknown): void {
-    if (this.#isAway === (error !== null)) return;
-    this.#isAway = error !== null;
-    this.#options.onAway?.(error);
+  #setUnreachable(error: unknown): void {
+    if (this.#isUnreachable === (error !== null)) return;
+    this.#isUnreachable = error !== null;
+    this.#options.onUnreachable?.(error);
   }
 }
 
