@@ -1,6 +1,7 @@
 import type { McpServer } from "@agentclientprotocol/sdk";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type {
+  ErrorDetail,
   McpOAuthConfig,
   McpServerConfig,
   McpServer as McpServerView,
@@ -21,14 +22,6 @@ const AUTHORIZATION_VALUE = /^(?:Bearer|Basic|Token) +(?! )(.+)$/i;
 const SERVER_NAME = new RegExp(SCALARS.McpServerName.pattern);
 const VARIABLE_NAME = new RegExp(SCALARS.CredentialName.pattern);
 
-/** A mistake in the configuration of MCP servers. */
-export interface McpProblem {
-  /** JSON Pointer to the field. */
-  readonly path: string;
-  /** Violated rule, without any value. */
-  readonly message: string;
-}
-
 /** The parts of a configuration that are not secret. */
 export type McpSummary = Omit<McpServerView, "name" | "source">;
 
@@ -38,7 +31,7 @@ export function mcpTransport({ type, url }: McpServerConfig): McpTransport {
 }
 
 /** Returns the mistakes in servers by name that their schema allows. */
-export function problemsOfServers(servers: Readonly<Record<string, McpServerConfig>>): McpProblem[] {
+export function problemsOfServers(servers: Readonly<Record<string, McpServerConfig>>): ErrorDetail[] {
   const { maxLength } = SCALARS.McpServerName;
   return Object.entries(servers).flatMap(([name, config]) =>
     SERVER_NAME.test(name) && name.length <= maxLength
@@ -48,7 +41,7 @@ export function problemsOfServers(servers: Readonly<Record<string, McpServerConf
 }
 
 /** Returns the mistakes in a server that its schema allows. */
-export function problemsOfServer(config: McpServerConfig): McpProblem[] {
+export function problemsOfServer(config: McpServerConfig): ErrorDetail[] {
   const { command, args = [], env = {}, url, headers = {} } = config;
   const transport = mcpTransport(config);
   const foreign = transport === "stdio" ? (["url", "headers"] as const) : (["command", "args", "env"] as const);
@@ -75,7 +68,8 @@ export function problemsOfServer(config: McpServerConfig): McpProblem[] {
   ];
 }
 
-function problemIf(isWrong: boolean, field: string, message: string): McpProblem[] {
+/** @param message the violated rule, without any value */
+function problemIf(isWrong: boolean, field: string, message: string): ErrorDetail[] {
   return isWrong ? [{ path: `/${field}`, message }] : [];
 }
 
@@ -90,7 +84,7 @@ export function isSecureUrl(text: string): boolean {
   return url?.protocol === "https:" || (url?.protocol === "http:" && isLoopbackHost(url.hostname.replace(/^\[|\]$/g, "")));
 }
 
-function problemsOfOAuth(oauth: McpOAuthConfig, config: McpServerConfig): McpProblem[] {
+function problemsOfOAuth(oauth: McpOAuthConfig, config: McpServerConfig): ErrorDetail[] {
   return [
     ...problemIf(mcpTransport(config) !== "http", "oauth", "requires the transport http"),
     ...problemIf(!isSecureUrl(config.url ?? ""), "url", "must be an https URL for OAuth, except on loopback"),
@@ -126,7 +120,7 @@ export function withCredentials(config: McpServerConfig, values: readonly (reado
 }
 
 /** Returns the mistakes in a server of a tenant that its schema allows. Pure. */
-export function problemsOfTenantServer({ credentials = {}, oauth, ...config }: TenantMcpServerConfig): McpProblem[] {
+export function problemsOfTenantServer({ credentials = {}, oauth, ...config }: TenantMcpServerConfig): ErrorDetail[] {
   const problems = [...problemsOfServer(config), ...(oauth === undefined ? [] : problemsOfOAuth(oauth, config))];
   if (problems.length > 0) return problems;
   const names = Object.keys(credentials);

@@ -53,7 +53,7 @@ export interface Config
   /** Model by which the search finds texts with a similar meaning; null if there is none. */
   embedding: EmbeddingConfig | null;
   /** Keys that encrypt stored secrets. The first one encrypts, all of them decrypt. */
-  encryptionKeys: readonly EncryptionKeyConfig[];
+  encryptionKeys: readonly EncryptionKey[];
   /** IDs of the keys without which a gateway may join its cluster. */
   lostEncryptionKeys: readonly string[];
   /** Private addresses and ranges in which connected services may be. */
@@ -145,7 +145,7 @@ export function withoutLineEnds(env: Env): Env {
 }
 
 /** A key that encrypts secrets before they are stored. */
-interface EncryptionKeyConfig {
+export interface EncryptionKey {
   /** Stored with each secret, to find its key again. */
   readonly id: string;
   /** 32 bytes in base64. */
@@ -163,8 +163,8 @@ export function readKeyRing(env: Variables, problems: string[]): KeyRing {
 }
 
 /** Reads `ENCRYPTION_KEYS`. The problems never contain a key. */
-function readEncryptionKeys(env: Variables, problems: string[]): readonly EncryptionKeyConfig[] {
-  const keys = list(env, "ENCRYPTION_KEYS").map((text): EncryptionKeyConfig => {
+function readEncryptionKeys(env: Variables, problems: string[]): readonly EncryptionKey[] {
+  const keys = list(env, "ENCRYPTION_KEYS").map((text): EncryptionKey => {
     const [, id = "", value = ""] = ENCRYPTION_KEY.exec(text) ?? [];
     return { id, value };
   });

@@ -1,5 +1,6 @@
 import type { NewIntegration, Integration as VisibleIntegration } from "../../../generated/gateway/types.ts";
 import type { Membership } from "../request/membership.ts";
+import type { SignedRequest } from "../security/signature-schemes.ts";
 
 /** Name of a field of `NewIntegration` that is a secret: it is not part of any response. */
 export type SecretName = Exclude<keyof NewIntegration, keyof VisibleIntegration>;
@@ -11,13 +12,6 @@ export type IntegrationSettings = Omit<NewIntegration, SecretName>;
 export interface Connection {
   readonly settings: Readonly<IntegrationSettings>;
   readonly secrets: Readonly<Partial<Record<SecretName, string>>>;
-}
-
-/** A request that a service sends to the gateway. */
-export interface ReceivedRequest {
-  readonly headers: Readonly<Record<string, string | undefined>>;
-  /** The body as it was sent, because signatures are made of its bytes. */
-  readonly body: Buffer;
 }
 
 /** Response to the request of a service. */
@@ -55,7 +49,7 @@ export interface Integration {
    */
   changed?(tenantId: string, connection: Connection | null): Promise<void> | void;
   /** Handles a request of the service to a tenant, which has no token of the gateway. The integration checks its signature. */
-  receive?(tenantId: string, request: ReceivedRequest): Promise<HookResponse>;
+  receive?(tenantId: string, request: SignedRequest): Promise<HookResponse>;
   /** Called before the sessions close when the gateway shuts down. */
   close?(): Promise<void>;
 }

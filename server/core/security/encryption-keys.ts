@@ -1,12 +1,6 @@
 import { randomBytes } from "node:crypto";
+import type { EncryptionKey } from "../config/environment.ts";
 import { ON_DISK, type SmallFiles } from "../util/small-files.ts";
-
-/** A key that encrypts secrets before they are stored. */
-export interface EncryptionKey {
-  readonly id: string;
-  /** In base64. */
-  readonly value: string;
-}
 
 const KEY_BYTES = 32;
 

@@ -1,7 +1,8 @@
 import { hkdfSync } from "node:crypto";
 import { decodeProtectedHeader, errors, FlattenedEncrypt, type FlattenedJWE, flattenedDecrypt } from "jose";
+import type { EncryptionKey } from "../config/environment.ts";
 import type { SecretOwner } from "../util/sealed-record.ts";
-import type { EncryptionKey, EncryptionKeys } from "./encryption-keys.ts";
+import type { EncryptionKeys } from "./encryption-keys.ts";
 
 /** A stored secret cannot be decrypted. */
 export class SealedSecretError extends Error {

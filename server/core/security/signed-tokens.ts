@@ -1,6 +1,7 @@
 import { hkdfSync } from "node:crypto";
 import { errors, jwtVerify, SignJWT } from "jose";
-import type { EncryptionKey, EncryptionKeys } from "./encryption-keys.ts";
+import type { EncryptionKey } from "../config/environment.ts";
+import type { EncryptionKeys } from "./encryption-keys.ts";
 
 const ALGORITHM = "HS256";
 const KEY_BYTES = 32;

@@ -1,4 +1,5 @@
 import type { DataSync } from "../../../packages/event-log/data-sync.ts";
+import type { EventPage } from "../../../packages/event-log/replay.ts";
 import type { ChangeNotification } from "./change-notifications.ts";
 import type { Folders } from "./data-folder/layout.ts";
 import type { TransferredError } from "./fault.ts";
@@ -53,7 +54,7 @@ export interface WriterCalls {
   /** Reads rows from the database of a session, including events that have not been applied. */
   query: { request: { sessionId: string; sql: string; params: readonly SqlValue[] }; result: Record<string, SqlValue>[] };
   /** Like `events` of the reader, but includes events that have not been applied. */
-  events: { request: ReaderCalls["events"]["request"]; result: EventRun };
+  events: { request: ReaderCalls["events"]["request"]; result: EventPage };
   hydrate: {
     request: { position: WalPosition; tenantId: string; sessionId: string; mayHaveLostEvents: boolean };
     result: HydratedSession | null;
@@ -83,20 +84,11 @@ export interface WriterCalls {
   close: { request: { position: WalPosition }; result: null };
 }
 
-/** Consecutive events of a session log. */
-export interface EventRun {
-  /** Events, encoded as text frames. */
-  frames: Uint8Array;
-  count: number;
-  /** Sequence number of the last event; `afterSeq` if there is none. */
-  lastSeq: number;
-}
-
 /** Calls to the reader thread, with their request and result types. */
 export interface ReaderCalls {
   query: { request: { database: DatabaseName; sql: string; params: readonly SqlValue[] }; result: Record<string, SqlValue>[] };
   /** Returns events after `afterSeq` up to `untilSeq`, limited by `maxBytes` and `maxCount`, but at least one if there is any. */
-  events: { request: { sessionId: string; afterSeq: number; untilSeq: number; maxBytes: number; maxCount: number }; result: EventRun };
+  events: { request: { sessionId: string; afterSeq: number; untilSeq: number; maxBytes: number; maxCount: number }; result: EventPage };
   roomEvents: { request: { tenantId: string; selection: RoomSelection }; result: SelectedEvents };
   /** Checks that the thread is running. */
   ping: { request: Record<string, never>; result: null };

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { readdir, stat } from "node:fs/promises";
-import type { EventSource } from "../../../packages/event-log/replay.ts";
+import type { EventPage, EventSource } from "../../../packages/event-log/replay.ts";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import type { SectionDraft } from "../../../packages/event-log/wal-format.ts";
 import { namesIn } from "../util/files.ts";
@@ -10,7 +10,7 @@ import { type Layout, segmentNumber } from "./data-folder/layout.ts";
 import { type FileStore, folderStore } from "./file-store/file-store.ts";
 import type { RoomLogRequest, RoomLogState, RoomSelection, SelectedEvents } from "./projections/room-database.ts";
 import type { HydratedSession } from "./projections/session-database.ts";
-import type { Change, EventRun, ReaderCalls, SqlValue, Statement, WalScope, WriterCalls } from "./requests.ts";
+import type { Change, ReaderCalls, SqlValue, Statement, WalScope, WriterCalls } from "./requests.ts";
 import type { DatabaseName } from "./sqlite/database-pool.ts";
 import { type EntryListener, type StorageOptions, type StorageParts, startStorage } from "./start-storage.ts";
 import type { FaultListener, ThreadClient } from "./thread-client.ts";
@@ -215,7 +215,7 @@ export class Storage {
   }
 
   /** Reads consecutive events of a session log. Call `applyWal` first. */
-  events(request: ReaderCalls["events"]["request"]): Promise<EventRun> {
+  events(request: ReaderCalls["events"]["request"]): Promise<EventPage> {
     return this.#readSession(
       request.sessionId,
       () => this.#reader.call("events", request),

@@ -1,8 +1,9 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
-import type { Connection, HookResponse, Integration, ReceivedRequest } from "../../core/modules/integration.ts";
+import type { Connection, HookResponse, Integration } from "../../core/modules/integration.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { SignedRequest } from "../../core/security/signature-schemes.ts";
 import { OwnedElsewhereError, type Peer, Unreachable } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import type { IntegrationStore } from "./integration-store.ts";
@@ -21,7 +22,7 @@ interface ConnectionKey {
 }
 
 /** A request of a service as it is passed on. The body is in Base64. */
-type PassedRequest = ConnectionKey & Pick<ReceivedRequest, "headers"> & { readonly body: string };
+type PassedRequest = ConnectionKey & Pick<SignedRequest, "headers"> & { readonly body: string };
 
 /** Kind of the claims. */
 const KIND = "integration";
@@ -88,7 +89,7 @@ export class ConnectionHolders {
    * @returns null if this gateway has to handle it
    * @throws GatewayError INTEGRATION_UNAVAILABLE while the connection moves. Services send the request again.
    */
-  async pass(key: ConnectionKey, { headers, body }: ReceivedRequest): Promise<HookResponse | null> {
+  async pass(key: ConnectionKey, { headers, body }: SignedRequest): Promise<HookResponse | null> {
     const { gateways } = this.#options;
     let holder = await this.#holderOf(key);
     if (holder === null) return null;

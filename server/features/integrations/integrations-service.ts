@@ -1,10 +1,11 @@
 import type { NewIntegration } from "../../../generated/gateway/types.ts";
-import type { Connection, HookResponse, Integration, ReceivedRequest, SecretName } from "../../core/modules/integration.ts";
+import type { Connection, HookResponse, Integration, SecretName } from "../../core/modules/integration.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { checkPreconditions, type Preconditions } from "../../core/request/resource.ts";
 import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
+import type { SignedRequest } from "../../core/security/signature-schemes.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { type Queue, SerialQueue } from "../../core/util/queues.ts";
 import { ConnectionHolders } from "./connection-holders.ts";
@@ -105,7 +106,7 @@ export class IntegrationsService {
   }
 
   /** Handles the request of a service that has `receive`, on the gateway that has the connection. */
-  async receive(name: string, tenantId: string, request: ReceivedRequest): Promise<HookResponse> {
+  async receive(name: string, tenantId: string, request: SignedRequest): Promise<HookResponse> {
     const passed = await this.#holders?.pass({ tenantId, name }, request);
     return passed ?? (await this.find(name).receive?.(tenantId, request)) ?? { status: 404 };
   }

@@ -1,12 +1,11 @@
 import { randomUUID } from "node:crypto";
 import { basename } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { McpServer, McpServerConfig, NewSession } from "../../../generated/gateway/types.ts";
+import type { ErrorDetail, McpServer, McpServerConfig, NewSession } from "../../../generated/gateway/types.ts";
 import { jsonBytes } from "../../../generated/runtime/validation.ts";
 import type { Catalogues } from "../../agents/catalogue.ts";
 import { checkMcpUrls } from "../../agents/mcp/mcp-addresses.ts";
 import {
-  type McpProblem,
   mcpServerSecrets,
   mcpSummary,
   mcpTransport,
@@ -195,7 +194,7 @@ export class McpServers {
     { membership }: Caller,
     agentType: string,
     at: string,
-    problems: readonly McpProblem[],
+    problems: readonly ErrorDetail[],
     servers: readonly (readonly [path: string, config: McpServerConfig])[],
   ): Promise<void> {
     const { catalogues, networks } = this.#options;

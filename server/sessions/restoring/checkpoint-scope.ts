@@ -5,17 +5,12 @@ import { readRules } from "../../files/workspace/ignored-folders.ts";
 import { presentFile } from "../../files/workspace/versions/present-files.ts";
 import { openVersion } from "../../files/workspace/versions/version-blobs.ts";
 import { listFolder, statWorkspaceEntry } from "../../files/workspace/workspace.ts";
+import { SUBMODULE, type TreeFile } from "../changes/tree-diff.ts";
 import type { Checkpoint } from "../git/checkpoint.ts";
 import type { Git } from "../git/git.ts";
 
-interface TreeEntry {
-  readonly mode: string;
-  readonly id: string;
-}
+type Tree = ReadonlyMap<string, TreeFile>;
 
-type Tree = ReadonlyMap<string, TreeEntry>;
-
-const SUBMODULE = "160000";
 const GIT_MODES = { file: "100644", executable: "100755", link: "120000" } as const;
 const RULES_FILE = ".gitignore";
 /** Maximum number of entries of a workspace that are listed. */
@@ -170,7 +165,7 @@ export class CheckpointScope {
   }
 
   /** Returns the entry that a file of the workspace would have in a tree; undefined if it does not exist. */
-  async #entryOf(path: string): Promise<TreeEntry | undefined> {
+  async #entryOf(path: string): Promise<TreeFile | undefined> {
     const file = await openVersion(this.#workspace, path);
     if (file === null) return undefined;
     const hash = createHash("sha1").update(`blob ${file.size}\0`);
@@ -179,12 +174,12 @@ export class CheckpointScope {
   }
 }
 
-function isSame(one: TreeEntry | undefined, other: TreeEntry | undefined): boolean {
+function isSame(one: TreeFile | undefined, other: TreeFile | undefined): boolean {
   return one?.id === other?.id && one?.mode === other?.mode;
 }
 
 async function readTree(git: Git, tree: string): Promise<Tree> {
-  const entries = new Map<string, TreeEntry>();
+  const entries = new Map<string, TreeFile>();
   for (const line of await git.records(["ls-tree", "-r", "-z", tree])) {
     await yieldIfBusy();
     const [, mode, id, path] = /^(\d+) \w+ (\w+)\t(.+)$/s.exec(line) ?? [];

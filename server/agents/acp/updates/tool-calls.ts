@@ -1,7 +1,7 @@
 import { hash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
-import type { ToolContent, ToolKind, ToolLocation } from "../../../../generated/gateway/types.ts";
+import type { ToolCallUpdate, ToolContent, ToolKind, ToolLocation } from "../../../../generated/gateway/types.ts";
 import { truncate } from "../../../core/security/error-message.ts";
 import { type Fields, fieldsAt, isRecord, objectsIn, omitUndefined, textField } from "../../../core/util/objects.ts";
 import type { AgentEvent, AgentPermission, TurnOutput } from "../../runtime/agent-runtime.ts";
@@ -34,15 +34,7 @@ const KINDS: Readonly<Record<ToolKind, true>> = {
 };
 
 /** Fields of a tool call that the agent can change until it ends. */
-interface Reported {
-  title?: string;
-  kind?: ToolKind;
-  status?: "pending" | "in_progress";
-  input?: unknown;
-  locations?: ToolLocation[];
-  content?: ToolContent[];
-  output?: unknown;
-}
+type Reported = Pick<ToolCallUpdate, "title" | "kind" | "status" | "input" | "locations" | "content" | "output">;
 
 /** A tool call that has not ended. */
 interface OpenCall {

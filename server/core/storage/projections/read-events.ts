@@ -1,13 +1,14 @@
+import type { EventPage } from "../../../../packages/event-log/replay.ts";
 import { headerLength, textFrames } from "../../../../packages/event-log/text-frame.ts";
 import { wellFormedJson } from "../../../../packages/event-log/well-formed-json.ts";
-import type { EventRun, ReaderCalls } from "../requests.ts";
+import type { ReaderCalls } from "../requests.ts";
 import type { OpenDatabase } from "../sqlite/database-pool.ts";
 
 /** Reads consecutive events of a session log. */
 export function readEvents(
   database: OpenDatabase,
   { afterSeq, untilSeq, maxBytes, maxCount }: Omit<ReaderCalls["events"]["request"], "sessionId">,
-): EventRun {
+): EventPage {
   const rows = database
     .statement("SELECT json FROM events WHERE seq > ? AND seq <= ? ORDER BY seq LIMIT ?")
     .pluck()

@@ -13,6 +13,7 @@ import type { DatabasePool } from "../sqlite/database-pool.ts";
 export interface DeletionsOptions {
   pool: DatabasePool;
   layout: Layout;
+  /** Called on errors in the background. */
   onFault: (fault: Fault) => void;
   /** Removes a folder, which may be missing. */
   removeTree?: (path: string) => Promise<void>;

@@ -26,7 +26,7 @@ import { damagedCopy, isDamage } from "../sqlite/copy-watch.ts";
 import { migrateTemporarily, openExclusively, openInMemory } from "../sqlite/database-files.ts";
 import type { DatabaseName, DatabasePool, OpenDatabase } from "../sqlite/database-pool.ts";
 import type { DatabaseSyncer } from "../sqlite/database-syncer.ts";
-import { Deletions } from "./deletions.ts";
+import { Deletions, type DeletionsOptions } from "./deletions.ts";
 import { RoomApplier } from "./room-applier.ts";
 import { WalReader, type WalSection } from "./wal-reader.ts";
 import type { WalPosition } from "./write-ahead-log.ts";
@@ -43,15 +43,9 @@ interface Backlog {
 }
 
 /** Options of a `LogApplier`. */
-export interface LogApplierOptions {
-  pool: DatabasePool;
-  layout: Layout;
+export interface LogApplierOptions extends DeletionsOptions {
   /** Delays the removal of segments until the databases are synced. */
   syncer?: DatabaseSyncer | undefined;
-  /** Called on errors in the background. */
-  onFault: (fault: Fault) => void;
-  /** See `DeletionsOptions`. */
-  removeTree?: (path: string) => Promise<void>;
 }
 
 /** Delay before events are applied to the database of their session, unless they are requested earlier, in ms. */

@@ -1,8 +1,8 @@
-import type { Connection, Integration, ReceivedRequest } from "../../../core/modules/integration.ts";
+import type { Connection, Integration } from "../../../core/modules/integration.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import type { Membership } from "../../../core/request/membership.ts";
 import { restrictedFetch } from "../../../core/security/restricted-fetch.ts";
-import { isHmacOf } from "../../../core/security/signature-schemes.ts";
+import { isHmacOf, type SignedRequest } from "../../../core/security/signature-schemes.ts";
 import { parsedJson } from "../../../core/util/json.ts";
 import { isRecord } from "../../../core/util/objects.ts";
 import { RejectedError } from "../conversations/channel.ts";
@@ -63,7 +63,7 @@ export class LinearIntegration implements Integration {
   }
 
   /** Handles a webhook. It only shows which issue has changed, so a repeated or late one does no harm. */
-  async receive(tenantId: string, { headers, body }: ReceivedRequest) {
+  async receive(tenantId: string, { headers, body }: SignedRequest) {
     const connection = this.#connections.get(tenantId);
     const secret = connection?.signingSecret;
     const payload = parsedJson(body.toString("utf8"));

@@ -1,9 +1,9 @@
-import type { Connection, Integration, ReceivedRequest } from "../../../core/modules/integration.ts";
+import type { Connection, Integration } from "../../../core/modules/integration.ts";
 import { invalidField } from "../../../core/request/gateway-error.ts";
 import type { Membership } from "../../../core/request/membership.ts";
 import { restrictedFetch } from "../../../core/security/restricted-fetch.ts";
 import { restrictedSocket } from "../../../core/security/restricted-socket.ts";
-import { checkSignature } from "../../../core/security/signature-schemes.ts";
+import { checkSignature, type SignedRequest } from "../../../core/security/signature-schemes.ts";
 import { parsedJson } from "../../../core/util/json.ts";
 import { RejectedError } from "../conversations/channel.ts";
 import type { ConversationParts } from "../conversations/open-conversations.ts";
@@ -62,7 +62,7 @@ export class SlackIntegration implements Integration {
   }
 
   /** Handles a request of Slack's Events API, or a click. */
-  async receive(tenantId: string, request: ReceivedRequest) {
+  async receive(tenantId: string, request: SignedRequest) {
     const connection = this.#connections.get(tenantId);
     if (connection?.signingSecret === undefined) return { status: 401 };
     const signature = checkSignature("slack", [connection.signingSecret], request, this.#parts.now());
