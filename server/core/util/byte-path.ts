@@ -5,6 +5,10 @@ export function toBytePath(text: string): BytePath {
   return Buffer.from(text).toString("latin1");
 }
 
+export function pathText(path: BytePath): string {
+  return pathBytes(path).toString();
+}
+
 export function pathBytes(path: BytePath): Buffer {
   return Buffer.from(path, "latin1");
 }

@@ -1,3 +1,4 @@
+import { toBytePath } from "../../core/util/byte-path.ts";
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
 
 /** Number of patterns, times the length of the path, that are matched without reading the clock. */
@@ -85,14 +86,14 @@ interface IgnorePattern {
 
 /** Splits a path into names, with one character for each byte. */
 export function byteNames(path: string): string[] {
-  return byteString(path).split("/");
+  return toBytePath(path).split("/");
 }
 
 /** Parses a line. Returns null for a comment, and for a pattern that matches nothing. */
 export function parsePattern(line: string): IgnorePattern | null {
   if (line.startsWith("#") || line.length > MAX_PATTERN_LENGTH) return null;
   const isNegated = line.startsWith("!");
-  const tokens = [...byteString(isNegated ? line.slice(1) : line).matchAll(TOKEN)];
+  const tokens = [...toBytePath(isNegated ? line.slice(1) : line).matchAll(TOKEN)];
   while (tokens.at(-1)?.[0] === " ") tokens.pop();
   const isForFolders = tokens.at(-1)?.[0] === "/";
   if (isForFolders) tokens.pop();
@@ -115,10 +116,6 @@ export function parsePattern(line: string): IgnorePattern | null {
 /** Whether a pattern matches a path itself, regardless of its folders. @param names see `byteNames` */
 export function matchesPattern(pattern: IgnorePattern, names: readonly string[], isFolder: boolean): boolean {
   return (isFolder || !pattern.isForFolders) && matches(pattern.names, names, pattern.isAnchored ? 0 : names.length - 1, matchesName);
-}
-
-function byteString(text: string): string {
-  return Buffer.from(text).toString("latin1");
 }
 
 function tokenPart([text, negation, set]: RegExpExecArray): NamePattern[number] {

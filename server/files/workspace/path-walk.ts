@@ -160,7 +160,7 @@ export class PathWalk {
   }
 }
 
-function pathSegments(path: string): string[] {
+export function pathSegments(path: string): string[] {
   return path.split(sep).filter((name) => name !== "" && name !== ".");
 }
 

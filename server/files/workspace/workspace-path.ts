@@ -4,7 +4,7 @@ import { isAbsolute, join, relative, sep } from "node:path";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { OpenFolder } from "../../core/util/open-folder.ts";
 import { OpenFile } from "./open-file.ts";
-import { nullIfMissing, outside, PathWalk, type WorkspaceEntry } from "./path-walk.ts";
+import { nullIfMissing, outside, PathWalk, pathSegments, type WorkspaceEntry } from "./path-walk.ts";
 
 /* These functions, and those of `workspace.ts`, work for every folder that a session's programs can change, such as its home. */
 
@@ -59,7 +59,7 @@ export async function withEntry<Result>(
 ): Promise<Result | null> {
   const walk = await PathWalk.begin(workspace, createsFolders);
   try {
-    const names = namesIn(path);
+    const names = pathSegments(path);
     const name = names.pop();
     if (walk === null || name === undefined || !(await walk.enter(names, follows !== "none", createsFolders))) return null;
     const entry = await walk.entry(name, follows === "all");
@@ -85,7 +85,7 @@ export async function withFolder<Result>(
 ): Promise<Result | null> {
   const walk = await PathWalk.begin(workspace, createsFolders);
   try {
-    if (walk === null || !(await walk.enter(namesIn(path), true, createsFolders))) return null;
+    if (walk === null || !(await walk.enter(pathSegments(path), true, createsFolders))) return null;
     const position = walk.position();
     return await use(position.folder, position.path);
   } finally {
@@ -143,10 +143,6 @@ export async function resolveInside(workspace: string, path: string): Promise<st
   const file = await withEntry(workspace, path, {}, async ({ folder, name, facts }) => (facts === null ? null : join(folder.path, name)));
   // The workspace itself is not an entry of one of its folders.
   return file ?? withFolder(workspace, path, {}, async (folder) => folder.path);
-}
-
-function namesIn(path: string): string[] {
-  return path.split("/").filter((name) => name !== "" && name !== ".");
 }
 
 /** Handler for errors of operations on a workspace: returns null if the path leads out of it, and rethrows other errors. */

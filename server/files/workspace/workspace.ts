@@ -3,6 +3,7 @@ import { constants, type Stats } from "node:fs";
 import { chmod, copyFile, lstat, mkdir, open, readdir, rename, rmdir, unlink, writeFile } from "node:fs/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { FileContents, FileEntry } from "../../../generated/gateway/types.ts";
+import { tryDecode } from "../../../packages/text-files/decode-text.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
@@ -102,7 +103,7 @@ export async function readWorkspaceBytes(workspace: string, given: string): Prom
  * escaping.
  */
 export function fileContents(path: string, bytes: Buffer): FileContents {
-  const decoded = bytes.includes(0) ? null : decodeUtf8(bytes);
+  const decoded = bytes.includes(0) ? null : tryDecode(bytes, "utf-8", { ignoreBOM: true });
   const text = decoded !== null && isShortAsJson(decoded, bytes.length) ? decoded : null;
   return {
     path,
@@ -233,14 +234,6 @@ async function withTarget(
  */
 function isShortAsJson(text: string, bytes: number): boolean {
   return bytes * 6 < LIMITS.sendBufferBytes || Buffer.byteLength(JSON.stringify(text)) <= (bytes * 4) / 3;
-}
-
-function decodeUtf8(bytes: Buffer): string | null {
-  try {
-    return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes);
-  } catch {
-    return null;
-  }
 }
 
 export function fileNotFound(): GatewayError {

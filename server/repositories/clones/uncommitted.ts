@@ -4,12 +4,13 @@ import { join, resolve } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
+import { pathText } from "../../core/util/byte-path.ts";
 import { replaceFile } from "../../core/util/durable-files.ts";
 import { nullIfAbsent, readIfExists } from "../../core/util/files.ts";
 import { privateAmong } from "../../files/workspace/versions/private-paths.ts";
 import type { PathPermissions } from "../../files/workspace/versions/write-version.ts";
 import { expectSuccess, type Git, GitError } from "../../sessions/git/git.ts";
-import { fields, joined, readableStats, toText } from "../../sessions/git/work-tree.ts";
+import { fields, joined, readableStats } from "../../sessions/git/work-tree.ts";
 import { folderGit } from "../folders/folder-git.ts";
 import { abbreviatedPaths, textOrNull } from "../git-commands.ts";
 
@@ -105,8 +106,8 @@ async function addWorkingFiles(git: Git, folder: string, signal: AbortSignal): P
   if (bytes > LIMITS.cloneBytes) throw new GitError(`The untracked files are larger than ${LIMITS.cloneBytes / 1024 ** 2} MiB.`);
   await update(["--add", "--remove", "--replace"], added);
   const note = `Untracked repositories and files above ${LIMITS.checkpointFileBytes / 1024 ** 2} MiB are not included`;
-  const naming = (text: string, left: string[]) => (left.length === 0 ? [] : [`${text}: ${abbreviatedPaths(left.map(toText))}.`]);
+  const naming = (text: string, left: string[]) => (left.length === 0 ? [] : [`${text}: ${abbreviatedPaths(left.map(pathText))}.`]);
   const intended = paths(/A/).filter((path) => !unreadable.includes(path));
-  const permissions = await privateAmong(await realpath(folder), added.map(toText));
+  const permissions = await privateAmong(await realpath(folder), added.map(pathText));
   return { intended, permissions, notes: [...naming(note, omitted), ...naming("Unreadable files are not included", unreadable)] };
 }

@@ -1,10 +1,10 @@
 import { constants } from "node:fs";
 import { access, lstat, readdir } from "node:fs/promises";
+import { pathText, toBytePath } from "../../core/util/byte-path.ts";
 import { foldCase, Spellings } from "../../files/workspace/spellings.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import { SUBMODULE, type TreeChange, type TreeFile } from "../../sessions/changes/tree-diff.ts";
 import { decodePath } from "../../sessions/git/git.ts";
-import { toBytes, toText } from "../../sessions/git/work-tree.ts";
 
 /** A symlink is a `file`. `repository` is a folder with its own `.git`. */
 type Kind = "absent" | "file" | "folder" | "repository";
@@ -22,7 +22,7 @@ export class FolderFiles {
     this.#root = Buffer.from(`${folder}/`);
     this.#spellings = new Spellings(folder);
     const paths = new Set(changed.flatMap(({ bytes }) => withParents(bytes.toString("latin1"))));
-    const groups = Map.groupBy(paths, (path) => foldCase(toText(path)));
+    const groups = Map.groupBy(paths, (path) => foldCase(pathText(path)));
     this.#variants = new Set([...groups.values()].filter((group) => group.length > 1).flat());
   }
 
@@ -46,7 +46,7 @@ export class FolderFiles {
 
   /** Returns the path of the change under which a file is stored. */
   async #stored(path: string): Promise<string> {
-    const stored = this.#variants.has(path) ? toBytes(await this.#spellings.of(toText(path))) : path;
+    const stored = this.#variants.has(path) ? toBytePath(await this.#spellings.of(pathText(path))) : path;
     return this.#variants.has(stored) ? stored : path;
   }
 

@@ -2,13 +2,14 @@ import { hash } from "node:crypto";
 import { rename, symlink } from "node:fs/promises";
 import { join } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { pathText, toBytePath } from "../../core/util/byte-path.ts";
 import { exactPattern, excludeFiles } from "../../files/workspace/git-exclusions.ts";
 import { removeFile } from "../../files/workspace/versions/staged-restore.ts";
 import { listFolder, removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { readInside, withEntry } from "../../files/workspace/workspace-path.ts";
 import { type Git, GitError } from "../../sessions/git/git.ts";
 import type { GitPlace } from "../../sessions/git/git-sandboxes.ts";
-import { fields, OWN_GIT, openWorkTree, toBytes, toText, updateIndex } from "../../sessions/git/work-tree.ts";
+import { fields, OWN_GIT, openWorkTree, updateIndex } from "../../sessions/git/work-tree.ts";
 import { readConfig } from "../git-commands.ts";
 
 /*
@@ -72,10 +73,10 @@ export class WithheldFiles {
     for (const record of fields(await git.bytes(["ls-files", "-z", "--stage", "-t"], { signal }))) {
       const [tag, mode = "", id = "", stage] = record.split(/[ \t]/, 4);
       const bytes = record.slice(record.indexOf("\t") + 1);
-      const path = toText(bytes);
+      const path = pathText(bytes);
       files.index.set(path, { mode, id: stage === "0" ? id : "" });
       if (tag === "S") files.#marked.add(path);
-      if (toBytes(path) !== bytes) files.#undecodable.add(path);
+      if (toBytePath(path) !== bytes) files.#undecodable.add(path);
     }
     return files;
   }
@@ -83,7 +84,7 @@ export class WithheldFiles {
   /** Returns the files below some folders that differ from the index or are untracked. */
   async uncommitted(folders: Iterable<string>, withIgnored = false): Promise<string[]> {
     const args = ["ls-files", "-z", "--modified", "--others", ...(withIgnored ? [] : ["--exclude-standard"]), "--", ...folders];
-    return fields(await this.#git.bytes(args, { signal: this.#signal })).map((path) => toText(path).replace(/\/$/, ""));
+    return fields(await this.#git.bytes(args, { signal: this.#signal })).map((path) => pathText(path).replace(/\/$/, ""));
   }
 
   /** Returns the bytes that git writes for a file of the index; null if it has none. Attributes can make git call even these modified. */
@@ -121,7 +122,7 @@ export class WithheldFiles {
       // A path behind a symlink is another file.
       if ((await statWorkspaceEntry(workspace, path)) !== null) await removeTreeInside(workspace, path);
       const entry = this.index.get(path);
-      if (entry !== undefined) entries.push(`${entry.mode} ${entry.id}\t${toBytes(path)}`);
+      if (entry !== undefined) entries.push(`${entry.mode} ${entry.id}\t${toBytePath(path)}`);
     }
     // The files are written before they lose their marks, so that no checkpoint takes them for deleted.
     await removeTreeInside(scratch, `${OWN_GIT}/released`);
@@ -130,7 +131,7 @@ export class WithheldFiles {
     await writing.bytes(["checkout-index", "--force", "--all"], { signal: this.#signal });
     for (const name of aside) await this.#move(`${ASIDE}/${name}`, decodeURIComponent(name));
     await removeTreeInside(workspace, ASIDE);
-    await updateIndex(this.#git, ["--no-skip-worktree", "--stdin"], marked.map(toBytes), this.#signal);
+    await updateIndex(this.#git, ["--no-skip-worktree", "--stdin"], marked.map(toBytePath), this.#signal);
     await writeWorkspaceFile(workspace, ".git/config", (await readConfig(workspace)).replace(CONFIG, ""));
     await removeTreeInside(workspace, PATTERNS);
     return true;
@@ -159,7 +160,7 @@ export class WithheldFiles {
     }
     await writeWorkspaceFile(workspace, PATTERNS, Buffer.from(HEADER + patterns.join(""), "latin1"));
     await writeWorkspaceFile(workspace, ".git/config", (await readConfig(workspace)).replace(CONFIG, "") + CONFIG);
-    await updateIndex(this.#git, ["--skip-worktree", "--stdin"], marked.map(toBytes), this.#signal);
+    await updateIndex(this.#git, ["--skip-worktree", "--stdin"], marked.map(toBytePath), this.#signal);
     for (const path of paths) {
       const facts = await statWorkspaceEntry(workspace, path);
       if (facts === null) continue;

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { stub } from "../../core/request/testing/access-checks.ts";
+import { toBytePath } from "../../core/util/byte-path.ts";
 import { writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { absentPaths, type Checkpoint, decodeCheckpoint, encodeCheckpoint } from "./checkpoint.ts";
@@ -10,7 +11,7 @@ import { alternatesLine } from "./checkpoint-store.ts";
 import { storedLfsHashes } from "./lfs-content.ts";
 import { readHead } from "./read-head.ts";
 import { replaceRepository } from "./restore-checkpoint.ts";
-import { classifyFiles, isBelow, toBytes } from "./work-tree.ts";
+import { classifyFiles, isBelow } from "./work-tree.ts";
 
 const id = (digit: string) => digit.repeat(40);
 const STATE: Omit<Checkpoint, "id"> = {
@@ -61,7 +62,7 @@ test("a file is skipped only if unreadable or above the maximum size, and a path
   await symlink("größer", join(folder, "link"));
   await mkdir(join(folder, "sub"));
   await writeFile(join(folder, "locked"), "", { mode: 0 });
-  expect(await classifyFiles(folder, ["fits", "größer", "link", "sub", "gone", "é/", "locked"].map(toBytes))).toEqual({
+  expect(await classifyFiles(folder, ["fits", "größer", "link", "sub", "gone", "é/", "locked"].map(toBytePath))).toEqual({
     stored: new Map(["fits", "link", "sub", "gone"].map((path) => [path, expect.toBeOneOf([null, expect.any(String)])])),
     special: [],
     skipped: [

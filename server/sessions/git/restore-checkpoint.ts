@@ -1,5 +1,6 @@
 import { rename } from "node:fs/promises";
 import { join } from "node:path";
+import { pathText, toBytePath } from "../../core/util/byte-path.ts";
 import { Spellings } from "../../files/workspace/spellings.ts";
 import { listFolder, removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { withFolder } from "../../files/workspace/workspace-path.ts";
@@ -20,8 +21,6 @@ import {
   OWN_GIT,
   openWorkTree,
   renamedInCase,
-  toBytes,
-  toText,
   untrackedFiles,
   updateIndex,
 } from "./work-tree.ts";
@@ -121,7 +120,7 @@ async function restoreIntended(git: Git, { place: { workspace, scratch }, checkp
   const add = (root: string, paths: readonly string[]) =>
     git.bytes(["-C", root, "add", "--intent-to-add", "--force", "--pathspec-from-file=-", "--pathspec-file-nul"], {
       environment: { GIT_WORK_TREE: root },
-      input: joined(paths.map(toBytes)),
+      input: joined(paths.map(toBytePath)),
       signal,
     });
   if (present.length > 0) await add(workspace, present);
@@ -164,7 +163,7 @@ async function restoreFiles(git: Git, restore: Restore): Promise<void> {
     await removeTreeInside(workspace, ".git/index");
     await readTree();
   });
-  const kept = new Set([...absentPaths(checkpoint.skipped), ...(restore.kept ?? [])].map(toBytes));
+  const kept = new Set([...absentPaths(checkpoint.skipped), ...(restore.kept ?? [])].map(toBytePath));
   await updateIndex(git, ["--force-remove", "--stdin"], [...kept], signal);
   // A file that differs from its object only in what git converts, such as line endings, keeps its bytes.
   await forgetOutdatedStats(git, signal);
@@ -193,7 +192,7 @@ async function untrackedAfterRenames(git: Git, workspace: string, signal: AbortS
   const untracked = await untrackedFiles(git, signal);
   const renamed = await renamedInCase(git, workspace, untracked, signal);
   const spellings = new Spellings(workspace);
-  for (const path of renamed) await spellings.restore(toText(path));
+  for (const path of renamed) await spellings.restore(pathText(path));
   return renamed.length === 0 ? untracked : untrackedFiles(git, signal);
 }
 

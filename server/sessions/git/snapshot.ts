@@ -1,4 +1,5 @@
 import { join, posix } from "node:path";
+import { pathText, toBytePath } from "../../core/util/byte-path.ts";
 import { removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { nullIfOutside, readInside, resolveInside } from "../../files/workspace/workspace-path.ts";
 import { type Checkpoint, encodeCheckpoint, OBJECT_ID, type ReadPaths } from "./checkpoint.ts";
@@ -7,7 +8,7 @@ import { type Git, GitError } from "./git.ts";
 import { compareFiles, currentCopy, type IndexCopy, type IndexRequest, objectId, writeObject } from "./index-copy.ts";
 import { mergingCommits } from "./merge-state.ts";
 import { readHead } from "./read-head.ts";
-import { classifyFiles, fields, MAX_COPIED_BYTES, OWN_GIT, renamedInCase, toBytes, toText, updateIndex } from "./work-tree.ts";
+import { classifyFiles, fields, MAX_COPIED_BYTES, OWN_GIT, renamedInCase, updateIndex } from "./work-tree.ts";
 
 /** A checkpoint, and what the next one needs in order to read only the files that have changed since. */
 export interface Snapshot {
@@ -73,12 +74,12 @@ export async function snapshot(request: SnapshotRequest, git: Git): Promise<Snap
   const unfinished = { ...(head !== null && merging.length > 0 && { merging }), ...(conflicts !== undefined && { conflicts }) };
   // The status of an intended file that is gone is that of any deleted one.
   const beyondTree = ["diff-index", "--cached", "-z", "--name-only", "--diff-filter=A", copy.tree, "--"];
-  const intended = (pathsOf(/D/).length === 0 ? pathsOf(/A/) : fields(await git.bytes(beyondTree, { signal }))).map(toText);
+  const intended = (pathsOf(/D/).length === 0 ? pathsOf(/A/) : fields(await git.bytes(beyondTree, { signal }))).map(pathText);
   const { checkpoint, objects } = encodeCheckpoint({ tree, index: copy.tree, head, branch, skipped, intended, ...unfinished });
   if (checkpoint.id !== earlier?.checkpoint.id) for (const object of objects) await writeObject(scratch, object);
-  const ignored = [...pathsOf(/!/), ...copy.hidden].map(toText);
+  const ignored = [...pathsOf(/!/), ...copy.hidden].map(pathText);
   const read = [...stored.keys()].filter((path) => !same.has(path));
-  const paths = { ignored, touched: [...read, ...touched.filter((path) => !changes.has(path))].map(toText) };
+  const paths = { ignored, touched: [...read, ...touched.filter((path) => !changes.has(path))].map(pathText) };
   return { checkpoint, copy, stamps, base, comparedAt, paths };
 }
 
@@ -134,8 +135,8 @@ async function uncommittedEntries(
 
 /** Whether a file with a conflict is gone, or a folder has taken its place. */
 async function isReplaced(workspace: string, bytes: string): Promise<boolean> {
-  const path = toText(bytes);
-  if (toBytes(path) !== bytes) return false;
+  const path = pathText(bytes);
+  if (toBytePath(path) !== bytes) return false;
   const stats = await statWorkspaceEntry(workspace, path);
   return stats === null || (stats.isDirectory() && (await statWorkspaceEntry(workspace, `${path}/.git`)) === null);
 }
@@ -153,7 +154,7 @@ function changedSubmodules(git: Git, workspace: string, signal: AbortSignal): Pr
     for (const entry of fields(await outer.bytes(["-C", join(workspace, folder), "ls-files", "-z", "--stage"], { signal }))) {
       const [, commit, name] = /^160000 ([0-9a-f]{40}) 0\t(.+)$/s.exec(entry) ?? [];
       if (commit === undefined || name === undefined) continue;
-      const path = posix.join(folder, toText(name));
+      const path = posix.join(folder, pathText(name));
       const gitFolder = await submoduleGitFolder(workspace, path).catch(nullIfOutside);
       if (gitFolder === null) continue;
       const root = join(workspace, path);

@@ -4,6 +4,7 @@ import { access, lstat } from "node:fs/promises";
 import { join } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { SkippedPath } from "../../../generated/gateway/types.ts";
+import { pathBytes, pathText } from "../../core/util/byte-path.ts";
 import { ownerMayRead } from "../../files/workspace/file-mode.ts";
 import { foldCase, Spellings } from "../../files/workspace/spellings.ts";
 import { statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
@@ -86,11 +87,11 @@ export async function untrackedFiles(git: Git, signal: AbortSignal): Promise<str
  */
 export async function renamedInCase(git: Git, workspace: string, untracked: readonly string[], signal: AbortSignal): Promise<string[]> {
   if (untracked.length === 0 || (await statWorkspaceEntry(workspace, ".GIT")) === null) return [];
-  const folded = new Set(untracked.map((path) => foldCase(toText(path))));
+  const folded = new Set(untracked.map((path) => foldCase(pathText(path))));
   const spellings = new Spellings(workspace);
   const renamed = new Set<string>();
   for (const path of fields(await git.bytes(["ls-files", "-z"], { signal }))) {
-    const text = toText(path);
+    const text = pathText(path);
     if (folded.has(foldCase(text)) && (await spellings.of(text)) !== text) renamed.add(path);
   }
   return [...renamed];
@@ -137,10 +138,10 @@ export async function classifyFiles(
   const sorted = { stored: new Map<string, string | null>(), special: [] as string[], skipped: [] as SkippedPath[] };
   for (const [index, path] of paths.entries()) {
     const stats = facts[index];
-    if (path.endsWith("/")) sorted.skipped.push({ path: toText(path.slice(0, -1)), reason: "repository" });
+    if (path.endsWith("/")) sorted.skipped.push({ path: pathText(path.slice(0, -1)), reason: "repository" });
     // Released clients and gateways know no further reason.
-    else if (stats === "unreadable") sorted.skipped.push({ path: toText(path), reason: "size", unreadable: true });
-    else if (stats?.isFile() && stats.size > LIMITS.checkpointFileBytes) sorted.skipped.push({ path: toText(path), reason: "size" });
+    else if (stats === "unreadable") sorted.skipped.push({ path: pathText(path), reason: "size", unreadable: true });
+    else if (stats?.isFile() && stats.size > LIMITS.checkpointFileBytes) sorted.skipped.push({ path: pathText(path), reason: "size" });
     else if (stats && !stats.isFile() && !stats.isSymbolicLink() && !stats.isDirectory()) sorted.special.push(path);
     else sorted.stored.set(path, stampOf(stats));
   }
@@ -149,7 +150,7 @@ export async function classifyFiles(
 
 /** Returns the metadata of an entry; null if it is missing. A file that only privileges make readable is not: git has none in a sandbox. */
 export async function readableStats(folder: string, path: string): Promise<Stats | "unreadable" | null> {
-  const location = Buffer.concat([Buffer.from(`${folder}/`), Buffer.from(path, "latin1")]);
+  const location = Buffer.concat([Buffer.from(`${folder}/`), pathBytes(path)]);
   try {
     const stats = await lstat(location);
     if (!stats.isFile()) return stats;
@@ -172,19 +173,11 @@ export function fields(output: Buffer): string[] {
 
 /** Returns the input of a command with `-z`. */
 export function joined(entries: readonly string[]): Buffer {
-  return joinRecords(entries.map((entry) => Buffer.from(entry, "latin1")));
+  return joinRecords(entries.map(pathBytes));
 }
 
 /** Whether one of the folders of a path is among some paths. Pure. */
 export function isBelow(paths: ReadonlySet<string>, path: string): boolean {
   for (let end = path.indexOf("/"); end > 0; end = path.indexOf("/", end + 1)) if (paths.has(path.slice(0, end))) return true;
   return false;
-}
-
-export function toText(path: string): string {
-  return Buffer.from(path, "latin1").toString();
-}
-
-export function toBytes(path: string): string {
-  return Buffer.from(path).toString("latin1");
 }

@@ -47,7 +47,7 @@ function applyTogether(database: OpenDatabase, changes: readonly Change[]): Chan
     return database.transaction(() =>
       changes.map((change) => {
         try {
-          return database.savepoint(() => run(database, change));
+          return database.savepoint(() => runStatements(database, change.statements));
         } catch (error) {
           // SQLite has rolled back the earlier changes, too, or may do so with the next one.
           if (!database.isInTransaction || toStorageError(error).failure === "full") throw error;
@@ -62,7 +62,7 @@ function applyTogether(database: OpenDatabase, changes: readonly Change[]): Chan
 
 function applyAlone(database: OpenDatabase, change: Change): ChangeOutcome {
   try {
-    return database.transaction(() => run(database, change));
+    return database.transaction(() => runStatements(database, change.statements));
   } catch (error) {
     return failedOutcome(error);
   }
@@ -71,10 +71,6 @@ function applyAlone(database: OpenDatabase, change: Change): ChangeOutcome {
 function failedOutcome(error: unknown): ChangeOutcome {
   const { failure, message } = toStorageError(error);
   return { failure, message };
-}
-
-function run(database: OpenDatabase, { statements }: Change): number[] {
-  return runStatements(database, statements);
 }
 
 /** Runs statements within a transaction. Returns the number of changed rows of each. */

@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { link, mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
+import { pathText, toBytePath } from "../../../core/util/byte-path.ts";
 import { nullIfAbsent } from "../../../core/util/files.ts";
 import { prependExclusions } from "../../../files/workspace/git-exclusions.ts";
 import { PrivatePaths } from "../../../files/workspace/versions/private-paths.ts";
@@ -16,7 +17,7 @@ import { globalIgnoreRules } from "../../git/global-ignore-rules.ts";
 import { copyIndex } from "../../git/index-copy.ts";
 import { readHead } from "../../git/read-head.ts";
 import { adoptSessionBranch, type BranchNaming, sessionBranch } from "../../git/session-branch.ts";
-import { fields, isBelow, joined, openWorkTree, toBytes, toText } from "../../git/work-tree.ts";
+import { fields, isBelow, joined, openWorkTree } from "../../git/work-tree.ts";
 import type { SessionGit } from "../../session-git.ts";
 import { type SessionRecord, workspaceOf } from "../../session-record.ts";
 import type { ForkedFiles } from "./forked-files.ts";
@@ -98,8 +99,8 @@ async function restoreExactBytes(
   const edited = new Set(
     fields(await inFork(options, (own) => own.bytes(["diff-index", "-z", "--cached", "--name-only", checkpoint.tree, "--"]))),
   );
-  const marked = (pattern: RegExp) => differing.map(toBytes).filter((path) => !edited.has(path) && pattern.test(tags.get(path) ?? ""));
-  const hidden = new Set(marked(/[hsS]/).map(toText));
+  const marked = (pattern: RegExp) => differing.map(toBytePath).filter((path) => !edited.has(path) && pattern.test(tags.get(path) ?? ""));
+  const hidden = new Set(marked(/[hsS]/).map(pathText));
   const visible = differing.filter((path) => !hidden.has(path));
   if (visible.length > 0) {
     await files.write(visible);
