@@ -3,6 +3,7 @@ import { copiesOf, readStoredSession } from "../../agents/acp/session/agent-memo
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import { knownAgentOf } from "../../agents/known-agents.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import { fieldsOf } from "../../core/util/objects.ts";
 import { isGitReference } from "../../repositories/clones/source-finder.ts";
 import { orElse } from "../../repositories/failures.ts";
 import type { RepositoryFields } from "../../repositories/remotes/repository-store.ts";
@@ -11,7 +12,6 @@ import { takesPersonalCredentials } from "../../sessions/credential-scope.ts";
 import { sessionBranch } from "../../sessions/git/session-branch.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import { readInPlaceIds } from "../../sessions/session-store.ts";
-import { recordIn } from "./archive/conversations/conversation.ts";
 import type { Checkout, LogOrigin, ReadSession } from "./archive/session-source.ts";
 import { NOT_CLONED } from "./imported-checkpoints.ts";
 import type { ImportContext } from "./parts/archive-part.ts";
@@ -40,7 +40,7 @@ export class LoggedSessions {
 
   /** Warns if a log has messages that its session from an earlier import lacks. */
   compare({ entry, updatedAt }: LogOrigin, { metadata }: SessionRecord): void {
-    const imported = recordIn(metadata["importedFrom"])["updatedAt"];
+    const imported = fieldsOf(metadata["importedFrom"])["updatedAt"];
     if (typeof imported !== "number" || (updatedAt ?? 0) <= imported) return;
     this.#context.tally.warn({ entry }, "The log has continued since it was imported. To get its new turns, import this file as a copy.");
   }

@@ -16,7 +16,7 @@ import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import type { StoredTotals } from "../../../core/storage/projections/session-totals.ts";
 import { toBytePath } from "../../../core/util/byte-path.ts";
 import { linePieces, readFilePieces } from "../../../core/util/file-pieces.ts";
-import { omitUndefined } from "../../../core/util/objects.ts";
+import { omitNull, omitUndefined } from "../../../core/util/objects.ts";
 import { readPlacedSkills } from "../../../files/workspace/placed-skills.ts";
 import { BaselinePack } from "../../../files/workspace/versions/baseline-pack.ts";
 import { PrivatePaths } from "../../../files/workspace/versions/private-paths.ts";
@@ -138,8 +138,7 @@ function described(record: SessionRecord): Omit<ArchivedSession, "emptyFolders" 
     ...{ id, name, agentType, metadata, archived },
     ...omitUndefined({ projectId: projectId ?? undefined, cwd: cwd ?? undefined, repository: repository ? atRest(repository) : undefined }),
     ...accessFields(record),
-    ...(record.instructions === null ? {} : { instructions: record.instructions }),
-    ...(record.restrictions === null ? {} : { restrictions: record.restrictions }),
+    ...omitNull({ instructions: record.instructions, restrictions: record.restrictions }),
     ...(source === null ? {} : { source: sourceAtRest(source) }),
     ...{ createdBy, createdAt: new Date(createdAt).toISOString(), updatedAt: new Date(updatedAt).toISOString() },
   };

@@ -1,10 +1,8 @@
-import { joinedText, type Message, mergedByTime, type OmitParts, recordIn, type ToolPart } from "../conversations/conversation.ts";
+import { type Fields, fieldsOf } from "../../../../core/util/objects.ts";
+import { joinedText, type Message, mergedByTime, type OmitParts, type ToolPart } from "../conversations/conversation.ts";
 import type { Checkout, LogProduct } from "../session-source.ts";
 
 export const UNUSED_SUBAGENTS = "sub-agents that belong to no imported turn";
-
-/** A line of a log, or an object in it. */
-export type Fields = Readonly<Record<string, unknown>>;
 
 /** The conversation in the log of a coding agent or of one of its sub-agents. */
 export interface AgentLog {
@@ -94,7 +92,7 @@ export function withSubagents(session: AgentLog, subagents: readonly AgentLog[],
 }
 
 function delegatedPrompt({ input }: ToolPart): unknown {
-  return recordIn(input)["prompt"] ?? recordIn(input)["message"];
+  return fieldsOf(input)["prompt"] ?? fieldsOf(input)["message"];
 }
 
 function timeOrZero(message: Message | undefined): number {

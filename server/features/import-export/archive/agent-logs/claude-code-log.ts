@@ -1,7 +1,7 @@
-import { isRecord } from "../../../../core/util/objects.ts";
+import { type Fields, isRecord } from "../../../../core/util/objects.ts";
 import { branchTo, type Message, OMITTED, type OmitParts, textIn } from "../conversations/conversation.ts";
 import type { Checkout } from "../session-source.ts";
-import type { AgentLog, Fields, LogHeader, LogReader } from "./agent-log.ts";
+import type { AgentLog, LogHeader, LogReader } from "./agent-log.ts";
 import { ClaudeCodeMessages } from "./claude-code-messages.ts";
 
 /**

@@ -1,4 +1,5 @@
 import type { ToolKind } from "../../../../../generated/gateway/types.ts";
+import { type Fields, fieldsOf } from "../../../../core/util/objects.ts";
 import { withoutEscapes } from "../../../../core/util/text.ts";
 import {
   type Diff,
@@ -9,13 +10,12 @@ import {
   type OmitParts,
   type Part,
   parseTime,
-  recordIn,
   type ToolPart,
   textIn,
   unknownType,
 } from "../conversations/conversation.ts";
 import type { Checkout } from "../session-source.ts";
-import { compaction, type Fields, leadingTag, relativePath, tagContent } from "./agent-log.ts";
+import { compaction, leadingTag, relativePath, tagContent } from "./agent-log.ts";
 
 /** Elements that Claude Code and its editor extensions add to a prompt. */
 const CONTEXT_TAGS = new Set(["system-reminder", "local-command-caveat", "ide_opened_file", "ide_diagnostics", "user-prompt-submit-hook"]);
@@ -48,8 +48,8 @@ export class ClaudeCodeMessages {
 
   /** Returns null if the line shows no message. */
   read(line: Fields): Message | null {
-    const { content, model } = recordIn(line["message"]);
-    const attachment = recordIn(line["attachment"]);
+    const { content, model } = fieldsOf(line["message"]);
+    const attachment = fieldsOf(line["attachment"]);
     if (line["type"] === "user") return this.#ofUser(content, line);
     if (line["subtype"] === "local_command") return this.#ofUser(line["content"], line);
     // A prompt that was typed while the agent worked.
@@ -76,7 +76,7 @@ export class ClaudeCodeMessages {
 
   #parts(content: unknown, line: Fields): Part[] {
     if (typeof content === "string") return [{ type: "text", text: content }];
-    return listIn(content).flatMap((block) => this.#part(recordIn(block), line) ?? []);
+    return listIn(content).flatMap((block) => this.#part(fieldsOf(block), line) ?? []);
   }
 
   #part(block: Fields, line: Fields): Part | null {
@@ -84,9 +84,9 @@ export class ClaudeCodeMessages {
     if (type === "text") return { type, text: textIn(block["text"]) };
     if (type === "thinking") return { type: "reasoning", text: textIn(block["thinking"]) };
     if (type === "tool_reference") return { type: "text", text: textIn(block["tool_name"]) };
-    if (type === "image" || type === "document") return toFilePart(type, recordIn(block["source"]));
+    if (type === "image" || type === "document") return toFilePart(type, fieldsOf(block["source"]));
     if (type.endsWith("tool_use")) {
-      const call = claudeCodeCall(textIn(block["name"]), recordIn(block["input"]), this.#checkout.folder);
+      const call = claudeCodeCall(textIn(block["name"]), fieldsOf(block["input"]), this.#checkout.folder);
       this.#calls.set(block["id"], call);
       return call;
     }
@@ -101,7 +101,7 @@ export class ClaudeCodeMessages {
       this.#omit("results without a tool call");
       return;
     }
-    const details = recordIn(line["toolUseResult"]);
+    const details = fieldsOf(line["toolUseResult"]);
     const parts = this.#parts(block["content"], line);
     const isError = block["is_error"] === true;
     const isPreview = leadingTag(joinedText(parts)) === "persisted-output";
@@ -160,9 +160,9 @@ function claudeCodeCall(name: string, input: Fields, folder: string): ToolPart {
 
 /** Returns the changes of a call that has succeeded. Pure. @param details the field `toolUseResult` of its result */
 function claudeCodeDiffs({ name, input, paths: [path] = [] }: ToolPart, details: Fields): Diff[] {
-  const fields = recordIn(input);
+  const fields = fieldsOf(input);
   if (path === undefined) return [];
   if (name === "Write") return [{ path, oldText: textIn(details["originalFile"]) || null, newText: textIn(fields["content"]) }];
-  const edits = name === "Edit" ? [fields] : listIn(fields["edits"]).map(recordIn);
+  const edits = name === "Edit" ? [fields] : listIn(fields["edits"]).map(fieldsOf);
   return edits.map((edit) => ({ path, oldText: textIn(edit["old_string"]), newText: textIn(edit["new_string"]) }));
 }

@@ -1,4 +1,5 @@
 import { parsedJson } from "../../../../core/util/json.ts";
+import { type Fields, fieldsOf } from "../../../../core/util/objects.ts";
 import {
   joinedText,
   listIn,
@@ -7,13 +8,12 @@ import {
   type OmitParts,
   type Part,
   parseTime,
-  recordIn,
   type ToolPart,
   textIn,
   unknownType,
 } from "../conversations/conversation.ts";
 import type { Checkout } from "../session-source.ts";
-import { type AgentLog, compaction, type Fields, type LogHeader, type LogReader, leadingTag } from "./agent-log.ts";
+import { type AgentLog, compaction, type LogHeader, type LogReader, leadingTag } from "./agent-log.ts";
 import { codexCall, codexOutcome, finishedCommand, finishedPatch, isWrapper } from "./codex-tools.ts";
 
 /** Items that only the model or Codex itself reads. */
@@ -35,15 +35,15 @@ const DATA_URL = /^data:([^;,]*);base64,/;
 export function codexHeader(line: Fields): LogHeader | null {
   const { id, source, parent_thread_id: parent, history_base: base } = metadataOf(line) ?? {};
   if (typeof id !== "string") return null;
-  const { subagent } = recordIn(source);
-  const parentId = subagent === undefined ? null : textIn(parent ?? recordIn(recordIn(subagent)["thread_spawn"])["parent_thread_id"]);
-  const { thread_id: baseId, end_ordinal_exclusive: end } = recordIn(base);
+  const { subagent } = fieldsOf(source);
+  const parentId = subagent === undefined ? null : textIn(parent ?? fieldsOf(fieldsOf(subagent)["thread_spawn"])["parent_thread_id"]);
+  const { thread_id: baseId, end_ordinal_exclusive: end } = fieldsOf(base);
   return { product: "codex", id, parentId, ...(typeof end === "number" && { base: { id: textIn(baseId), end } }) };
 }
 
 /** The first versions wrote metadata and items without an envelope. */
 function metadataOf(line: Fields): Fields | null {
-  if (line["type"] === "session_meta") return recordIn(line["payload"]);
+  if (line["type"] === "session_meta") return fieldsOf(line["payload"]);
   return line["type"] === undefined && "id" in line && "timestamp" in line && ("instructions" in line || "git" in line) ? line : null;
 }
 
@@ -74,12 +74,12 @@ export class CodexReader implements LogReader {
   add(line: Fields): void {
     const { type, ordinal } = line;
     if (typeof ordinal === "number" && ordinal < this.#firstOrdinal) return;
-    const [payload, metadata] = [recordIn(line["payload"]), metadataOf(line)];
+    const [payload, metadata] = [fieldsOf(line["payload"]), metadataOf(line)];
     this.#time = parseTime(line["timestamp"]) ?? this.#time;
     if (metadata !== null) this.#readMetadata(metadata);
-    else if (type === "event_msg") this.#readEvent(payload["type"] === "item_completed" ? recordIn(payload["item"]) : payload);
+    else if (type === "event_msg") this.#readEvent(payload["type"] === "item_completed" ? fieldsOf(payload["item"]) : payload);
     else if (type === "compacted") this.#append(compaction(textIn(payload["message"])));
-    else if (type === "response_item" && recordIn(line["metadata"])["compaction_output"] !== true) this.#readItem(payload);
+    else if (type === "response_item" && fieldsOf(line["metadata"])["compaction_output"] !== true) this.#readItem(payload);
     else if (type !== undefined && !("payload" in line)) this.#readItem(line);
   }
 
@@ -91,8 +91,8 @@ export class CodexReader implements LogReader {
   #readMetadata({ cwd, git, subagent_history_start_ordinal: first }: Fields): void {
     const checkout = this.#checkout;
     checkout.folder ||= textIn(cwd);
-    checkout.branch = textIn(recordIn(git)["branch"]) || checkout.branch;
-    checkout.remote ||= textIn(recordIn(git)["repository_url"]);
+    checkout.branch = textIn(fieldsOf(git)["branch"]) || checkout.branch;
+    checkout.remote ||= textIn(fieldsOf(git)["repository_url"]);
     if (typeof first === "number") this.#firstOrdinal = first;
   }
 
@@ -135,7 +135,7 @@ export class CodexReader implements LogReader {
       this.#omit("results without a tool call");
       return;
     }
-    const parts = codexParts(recordIn(output)["content"] ?? recordIn(output)["text"] ?? output, this.#omit);
+    const parts = codexParts(fieldsOf(output)["content"] ?? fieldsOf(output)["text"] ?? output, this.#omit);
     const files = parts.filter((part) => part.type === "file");
     call.result = { ...codexOutcome(call, joinedText(parts), this.#checkout.folder), files, time: this.#time };
     if (this.#scriptSteps > 0 && !call.result.isError && files.length === 0 && isWrapper(call)) this.#replaced.add(call);
@@ -181,7 +181,7 @@ export class CodexReader implements LogReader {
 function codexParts(content: unknown, omit: OmitParts): Part[] {
   if (typeof content === "string") return [{ type: "text", text: content }];
   return listIn(content).flatMap((block): Part[] => {
-    const { type, text, image_url: image } = recordIn(block);
+    const { type, text, image_url: image } = fieldsOf(block);
     if (typeof text === "string") return IMAGE_LABEL.test(text) ? [] : [{ type: "text", text }];
     if (type === "input_image") return [toImagePart(textIn(image))];
     omit(type === "encrypted_content" ? "encrypted messages" : unknownType(type));

@@ -1,7 +1,8 @@
 import { parsedJson } from "../../../../core/util/json.ts";
+import { type Fields, fieldsOf } from "../../../../core/util/objects.ts";
 import { PATCHED_FILE } from "../../../../core/util/patched-file.ts";
-import { type Diff, listIn, recordIn, type ToolOutcome, type ToolPart, textIn } from "../conversations/conversation.ts";
-import { type Fields, relativePath } from "./agent-log.ts";
+import { type Diff, listIn, type ToolOutcome, type ToolPart, textIn } from "../conversations/conversation.ts";
+import { relativePath } from "./agent-log.ts";
 
 const EXIT_CODE = /^(?:Exit code:|Process exited with code) (-?\d+)$/m;
 const FAILURE = /^(aborted|Script failed|apply_patch verification failed|failed |execution error|(exec command|patch) rejected)/;
@@ -13,7 +14,7 @@ export function codexCall(name: string, input: unknown, folder: string): ToolPar
   if (paths.length > 0) return { ...call, ...editOf(paths) };
   const command = commandOf(input);
   if (command !== "") return { ...call, kind: "execute", title: command };
-  const { path, query, url, task_name: task } = recordIn(input);
+  const { path, query, url, task_name: task } = fieldsOf(input);
   const subject = relativePath(textIn(path ?? query ?? url ?? task ?? input), folder);
   const title = `${name} ${subject}`.trim();
   if (name === "view_image" && subject !== "") return { ...call, title, kind: "read", paths: [subject] };
@@ -22,8 +23,8 @@ export function codexCall(name: string, input: unknown, folder: string): ToolPar
 
 /** Reads the output of a call. The exit code is in JSON, or in lines before the output. Pure. */
 export function codexOutcome(call: ToolPart, text: string, folder: string): ToolOutcome {
-  const { output, metadata } = recordIn(text.startsWith('{"output"') ? parsedJson(text) : null);
-  const exitCode = recordIn(metadata)["exit_code"] ?? EXIT_CODE.exec(text.split("\nOutput:", 1)[0] ?? "")?.[1];
+  const { output, metadata } = fieldsOf(text.startsWith('{"output"') ? parsedJson(text) : null);
+  const exitCode = fieldsOf(metadata)["exit_code"] ?? EXIT_CODE.exec(text.split("\nOutput:", 1)[0] ?? "")?.[1];
   const isError = exitCode === undefined ? FAILURE.test(text) : exitCode !== 0 && exitCode !== "0";
   return { text: typeof output === "string" ? output : text, isError, diffs: isError ? [] : patchOf(call, folder) };
 }
@@ -37,8 +38,8 @@ export function finishedCommand(event: Fields): ToolPart {
 
 /** Converts the event of an applied patch. Pure. */
 export function finishedPatch(event: Fields, folder: string): ToolPart {
-  const diffs = Object.entries(recordIn(event["changes"])).map(([name, change]): Diff => {
-    const { type, content, unified_diff: hunks, move_path: target } = recordIn(change);
+  const diffs = Object.entries(fieldsOf(event["changes"])).map(([name, change]): Diff => {
+    const { type, content, unified_diff: hunks, move_path: target } = fieldsOf(change);
     const path = relativePath(textIn(target) || name, folder);
     if (type === "add") return { path, oldText: null, newText: textIn(content) };
     return type === "delete" ? { path, oldText: textIn(content), newText: "" } : diffOf(path, textIn(hunks));
@@ -63,14 +64,14 @@ function editOf(paths: readonly string[]): Pick<ToolPart, "kind" | "title" | "pa
 
 /** Returns a command line without the shell that runs it. */
 function commandOf(input: unknown): string {
-  const { cmd, command = cmd } = recordIn(input);
+  const { cmd, command = cmd } = fieldsOf(input);
   const words = listIn(command).map(textIn);
   return textIn(command) || (/^-(l?c|Command)$/.test(words[1] ?? "") && words.length === 3 ? words.slice(2) : words).join(" ");
 }
 
 /** Reads the patch of a call. Older versions run `apply_patch` as a command. */
 function patchOf({ name, input }: ToolPart, folder: string): Diff[] {
-  const text = name === "apply_patch" ? textIn(recordIn(input)["input"] ?? input) : commandOf(input);
+  const text = name === "apply_patch" ? textIn(fieldsOf(input)["input"] ?? input) : commandOf(input);
   if (!text.includes("*** Begin Patch")) return [];
   const pieces = (text.split("\n*** End Patch", 1)[0] ?? "").split(PATCHED_FILE);
   const diffs: Diff[] = [];

@@ -1,10 +1,11 @@
 import { getHeapStatistics } from "node:v8";
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
+import type { Fields } from "../../../../core/util/objects.ts";
 import { TransferError } from "../../transfer-error.ts";
 import type { OmitParts } from "../conversations/conversation.ts";
 import type { ExportFile } from "../conversations/nested-archives.ts";
 import type { ThreadContext } from "../thread-context.ts";
-import type { AgentLog, Fields, LogHeader, LogReader } from "./agent-log.ts";
+import type { AgentLog, LogHeader, LogReader } from "./agent-log.ts";
 import { withSubagents } from "./agent-log.ts";
 import { ClaudeCodeReader, claudeCodeHeader } from "./claude-code-log.ts";
 import { CodexReader, codexHeader } from "./codex-log.ts";

@@ -3,11 +3,10 @@ import { createGunzip, createZstdDecompress } from "node:zlib";
 import { encodingOf } from "../../../../../packages/text-files/decode-text.ts";
 import { eachLine } from "../../../../core/util/file-pieces.ts";
 import { hasMoreValues, parsedJson } from "../../../../core/util/json.ts";
-import { isRecord } from "../../../../core/util/objects.ts";
+import { type Fields, isRecord } from "../../../../core/util/objects.ts";
 import { TransferError } from "../../transfer-error.ts";
 import type { ArchiveLimits } from "../archive-format.ts";
 import type { ExportFile } from "../conversations/nested-archives.ts";
-import type { Fields } from "./agent-log.ts";
 
 /** Decompressors by the first bytes of their input. */
 const DECOMPRESSORS = [

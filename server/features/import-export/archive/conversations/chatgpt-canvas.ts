@@ -1,5 +1,6 @@
+import { fieldsOf } from "../../../../core/util/objects.ts";
 import { resolveMarks } from "./chatgpt-marks.ts";
-import { type Diff, type DocumentVersion, type Json, listIn, type OmitParts, recordIn, textIn } from "./conversation.ts";
+import { type Diff, type DocumentVersion, type Json, listIn, type OmitParts, textIn } from "./conversation.ts";
 import { type Documents, documentName } from "./documents.ts";
 import type { PythonPatterns } from "./python-patterns.ts";
 
@@ -24,7 +25,7 @@ export class Canvas {
   note(canvas: Json): Diff[] {
     const temporaryId = textIn(canvas["user_created_temp_textdoc_id"]);
     if (temporaryId !== "") this.#temporaryIds.set(textIn(canvas["textdoc_id"]), temporaryId);
-    const created = listIn(canvas["user_created_textdocs"]).map(recordIn);
+    const created = listIn(canvas["user_created_textdocs"]).map(fieldsOf);
     return created.flatMap((document) => this.#create(textIn(document["user_created_temp_textdoc_id"]), document));
   }
 
@@ -35,7 +36,7 @@ export class Canvas {
     if (tool !== "canmore.update_textdoc") return [];
     this.#current = (this.#temporaryIds.get(id) ?? id) || this.#current;
     const name = documentName(textIn(canvas["title"]), textIn(canvas["textdoc_type"]));
-    const [first, ...later] = listIn(input["updates"]).flatMap((update) => this.#update(recordIn(update), name));
+    const [first, ...later] = listIn(input["updates"]).flatMap((update) => this.#update(fieldsOf(update), name));
     return first === undefined ? [] : [{ ...first, newText: (later.at(-1) ?? first).newText }];
   }
 

@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import type { ToolKind } from "../../../../../generated/gateway/types.ts";
 import { hasMoreValues, parsedJson } from "../../../../core/util/json.ts";
-import { isRecord } from "../../../../core/util/objects.ts";
+import { fieldsOf, isRecord } from "../../../../core/util/objects.ts";
 import { Canvas } from "./chatgpt-canvas.ts";
 import { resolveMarks, withoutPrivateCharacters } from "./chatgpt-marks.ts";
 import {
@@ -16,7 +16,6 @@ import {
   type Part,
   paragraphs,
   parseTime,
-  recordIn,
   textIn,
   unknownType,
 } from "./conversation.ts";
@@ -46,11 +45,11 @@ const TEXT_FIELDS = ["title", "url", "text", "result", "content"];
 
 /** Reads a conversation of ChatGPT's export: a tree of messages, of which one branch is shown. */
 export function chatGptConversation(json: Json, omit: OmitParts, patterns = new PythonPatterns()): Conversation {
-  const nodes = new Map(Object.entries(recordIn(json["mapping"])).map(([id, node]) => [id, recordIn(node)]));
+  const nodes = new Map(Object.entries(fieldsOf(json["mapping"])).map(([id, node]) => [id, fieldsOf(node)]));
   const leaf = nodes.get(textIn(json["current_node"])) ?? newestLeaf(nodes);
   const branch = leaf === undefined ? [] : branchTo(leaf, (node) => nodes.get(textIn(node["parent"])));
   const hasMessage = (node: Json) => node["message"] !== null && node["message"] !== undefined;
-  const shown = branch.filter(hasMessage).map((node) => recordIn(node["message"]));
+  const shown = branch.filter(hasMessage).map((node) => fieldsOf(node["message"]));
   omit(OMITTED.branches, [...nodes.values()].filter(hasMessage).length - shown.length);
   return {
     product: "chatgpt",
@@ -66,7 +65,7 @@ export function chatGptConversation(json: Json, omit: OmitParts, patterns = new 
 function newestLeaf(nodes: ReadonlyMap<string, Json>): Json | undefined {
   const parents = new Set([...nodes.values()].map((node) => node["parent"]));
   const leaves = [...nodes].flatMap(([id, node]) => (parents.has(id) ? [] : [node]));
-  const time = (node: Json) => parseTime(recordIn(node["message"])["create_time"]) ?? 0;
+  const time = (node: Json) => parseTime(fieldsOf(node["message"])["create_time"]) ?? 0;
   return leaves.sort((one, other) => time(one) - time(other)).at(-1);
 }
 
@@ -107,7 +106,7 @@ function stepsOf(branch: readonly Json[]): Step[] {
 
 function messageParts(message: Json, canvas: Canvas, omit: OmitParts): Part[] {
   const [role, type, metadata] = [authorRole(message), contentType(message), messageMetadata(message)];
-  const created = canvas.note(recordIn(metadata["canvas"]));
+  const created = canvas.note(fieldsOf(metadata["canvas"]));
   if (isHidden(message) || !["user", "assistant", "tool"].includes(role) || type.endsWith("_editable_context")) {
     omit(OMITTED.hidden);
     return [];
@@ -133,7 +132,7 @@ function toolParts({ message, tool: name, replies }: Step, canvas: Canvas, omit:
   const files = new Map(contents.flatMap((content) => content.files).map((file) => [file.id, file]));
   if (input === null && text === "") return [...files.values()];
   const isError = replies.length > 0 && replies.every(hasFailed);
-  const diffs = isError ? [] : canvas.apply(name, recordIn(input), recordIn(messageMetadata(replies[0] ?? {})["canvas"]));
+  const diffs = isError ? [] : canvas.apply(name, fieldsOf(input), fieldsOf(messageMetadata(replies[0] ?? {})["canvas"]));
   // The answer was interrupted, or ChatGPT has redacted the call.
   if (!isError && toolFamily(name) === "canmore" && !isRecord(input)) omit(OMITTED.edits);
   const paths = diffs.map(({ path }) => path);
@@ -152,15 +151,15 @@ function hasFailed(reply: Json): boolean {
   const { canvas, aggregate_result } = messageMetadata(reply);
   return (
     contentType(reply) === "system_error" ||
-    recordIn(canvas)["is_failure"] === true ||
-    textIn(recordIn(aggregate_result)["status"]).startsWith("failed")
+    fieldsOf(canvas)["is_failure"] === true ||
+    textIn(fieldsOf(aggregate_result)["status"]).startsWith("failed")
   );
 }
 
 function toolName(message: Json): string {
   const role = authorRole(message);
   if (role === "assistant") return message["recipient"] === "all" ? "" : textIn(message["recipient"]);
-  const name = textIn(recordIn(message["author"])["name"]) || "tool";
+  const name = textIn(fieldsOf(message["author"])["name"]) || "tool";
   return role === "tool" && name !== REASONING_TOOL ? name : "";
 }
 
@@ -173,21 +172,21 @@ function isHidden(message: Json): boolean {
 }
 
 function authorRole(message: Json): string {
-  return textIn(recordIn(message["author"])["role"]);
+  return textIn(fieldsOf(message["author"])["role"]);
 }
 
 function contentType(message: Json): string {
-  return textIn(recordIn(message["content"])["content_type"]);
+  return textIn(fieldsOf(message["content"])["content_type"]);
 }
 
 function messageMetadata(message: Json): Json {
-  return recordIn(message["metadata"]);
+  return fieldsOf(message["metadata"]);
 }
 
 /** Reads the text and the files of a ChatGPT message, whatever its content type. Pure. */
 function messageContent(message: Json, omit: OmitParts): { text: string; files: FilePart[] } {
-  const content = recordIn(message["content"]);
-  const metadata = recordIn(message["metadata"]);
+  const content = fieldsOf(message["content"]);
+  const metadata = fieldsOf(message["metadata"]);
   const texts: string[] = [];
   const files = new Map<string, FilePart>();
   const point = (pointer: unknown, name: string) => {
@@ -195,18 +194,18 @@ function messageContent(message: Json, omit: OmitParts): { text: string; files: 
     files.set(id, { type: "file", name, id });
   };
   for (const given of Array.isArray(content["parts"]) ? content["parts"] : [content]) {
-    const part = typeof given === "string" ? { text: given } : recordIn(given);
-    const asset = recordIn(part["audio_asset_pointer"] ?? part["screenshot"] ?? part);
+    const part = typeof given === "string" ? { text: given } : fieldsOf(given);
+    const asset = fieldsOf(part["audio_asset_pointer"] ?? part["screenshot"] ?? part);
     const type = textIn(asset["content_type"]);
     if (type.endsWith("asset_pointer")) point(asset["asset_pointer"], type.includes("audio") ? "audio" : "image");
     else if (type === "thoughts") texts.push(paragraphs(listIn(part["thoughts"]).map(thoughtText)));
     else if (TEXT_FIELDS.some((field) => typeof part[field] === "string")) texts.push(paragraphs(TEXT_FIELDS.map((field) => part[field])));
     else if (given !== null) omit(unknownType(type));
   }
-  for (const { image_url } of listIn(recordIn(metadata["aggregate_result"])["messages"]).map(recordIn)) {
+  for (const { image_url } of listIn(fieldsOf(metadata["aggregate_result"])["messages"]).map(fieldsOf)) {
     if (image_url) point(image_url, "chart");
   }
-  for (const { id, name, mime_type, mimeType } of listIn(metadata["attachments"]).map(recordIn)) {
+  for (const { id, name, mime_type, mimeType } of listIn(metadata["attachments"]).map(fieldsOf)) {
     files.set(textIn(id ?? name), { type: "file", name: textIn(name), id: textIn(id), mimeType: textIn(mime_type ?? mimeType) });
   }
   return { text: texts.filter(Boolean).join("\n"), files: [...files.values()] };
@@ -214,11 +213,11 @@ function messageContent(message: Json, omit: OmitParts): { text: string; files: 
 
 /** Lists the pages that a search has found. */
 function searchResults(metadata: Json): string[] {
-  const entries = listIn(metadata["search_result_groups"]).flatMap((group) => listIn(recordIn(group)["entries"]).map(recordIn));
+  const entries = listIn(metadata["search_result_groups"]).flatMap((group) => listIn(fieldsOf(group)["entries"]).map(fieldsOf));
   return entries.map(({ title, url, snippet }) => [title, url, snippet].map(textIn).join("\n").trim());
 }
 
 function thoughtText(thought: unknown): string {
-  const { summary, content } = recordIn(thought);
+  const { summary, content } = fieldsOf(thought);
   return paragraphs([textIn(summary) && `**${textIn(summary)}**`, content]);
 }

@@ -1,6 +1,7 @@
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import { parsedJson } from "../../../../core/util/json.ts";
-import { type Json, listIn, OMITTED, type OmitParts, recordIn, textIn } from "./conversation.ts";
+import { fieldsOf } from "../../../../core/util/objects.ts";
+import { type Json, listIn, OMITTED, type OmitParts, textIn } from "./conversation.ts";
 import { citationOf } from "./source-links.ts";
 
 /** Marks that only ChatGPT can show, of all generations, with the space before them. */
@@ -12,7 +13,7 @@ const DRAFT_FENCE = /^:::(?:writing\{(.*)\})? *$/gm;
 
 /** Replaces the marks in an answer by the links and names that ChatGPT showed for them. Pure. */
 export function resolveMarks(text: string, metadata: Json, omit: OmitParts): string {
-  const references = listIn(metadata["content_references"]).map(recordIn);
+  const references = listIn(metadata["content_references"]).map(fieldsOf);
   const meanings = olderCitations(text, metadata);
   for (const reference of references) {
     const meaning = meaningOf(reference);
@@ -29,7 +30,7 @@ export function resolveMarks(text: string, metadata: Json, omit: OmitParts): str
   });
   const footnotes = references.flatMap(({ type, sources }) => (type === "sources_footnote" ? listIn(sources) : []));
   const linked = new Set(footnotes.length === 0 ? [] : resolved.match(/https?:[^\s)]+/g));
-  const others = citationOf(footnotes.filter((source) => !linked.has(textIn(recordIn(source)["url"]))));
+  const others = citationOf(footnotes.filter((source) => !linked.has(textIn(fieldsOf(source)["url"]))));
   return withoutDraftFences(resolved.replace(REMAINS, "")) + (others && `\n\n${others}`);
 }
 
@@ -52,7 +53,7 @@ function meaningOf(reference: Json): string {
 
 /** Reads the citations that name their mark by its position, in code points. */
 function olderCitations(text: string, metadata: Json): Map<string, string> {
-  const citations = new Map(listIn(metadata["citations"]).map((citation) => [recordIn(citation)["start_ix"], recordIn(citation)]));
+  const citations = new Map(listIn(metadata["citations"]).map((citation) => [fieldsOf(citation)["start_ix"], fieldsOf(citation)]));
   const meanings = new Map<string, string>();
   if (citations.size === 0) return meanings;
   let [unit, point] = [0, 0];

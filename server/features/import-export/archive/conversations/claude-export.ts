@@ -1,3 +1,4 @@
+import { fieldsOf } from "../../../../core/util/objects.ts";
 import { claudeFile, claudeToolPart, withCitations } from "./claude-tools.ts";
 import {
   branchTo,
@@ -11,7 +12,6 @@ import {
   type Part,
   paragraphs,
   parseTime,
-  recordIn,
   textIn,
   unknownType,
 } from "./conversation.ts";
@@ -22,7 +22,7 @@ const CONVERTED_ATTACHMENT = /\.(pdf|docx?|xlsx?|pptx?|od[tsp]|rtf|epub)$/i;
 
 /** Reads a conversation of Claude's export: a list of messages, which may name their parents. Pure. */
 export function claudeConversation(json: Json, omit: OmitParts): Conversation {
-  const all = listIn(json["chat_messages"]).map(recordIn);
+  const all = listIn(json["chat_messages"]).map(fieldsOf);
   const byId = new Map(all.flatMap((message) => (typeof message["uuid"] === "string" ? [[message["uuid"], message] as const] : [])));
   const parentOf = (message: Json) => byId.get(textIn(message["parent_message_uuid"]));
   const leaf = byId.get(textIn(json["current_leaf_message_uuid"])) ?? all.at(-1);
@@ -44,7 +44,7 @@ export function claudeConversation(json: Json, omit: OmitParts): Conversation {
 function toMessage(message: Json, documents: Documents, omit: OmitParts): Message | undefined {
   const { sender } = message;
   if (sender !== "human" && sender !== "user" && sender !== "assistant") return void omit("messages of unknown senders");
-  const blocks = listIn(message["content"]).map(recordIn);
+  const blocks = listIn(message["content"]).map(fieldsOf);
   // The field `text` repeats the blocks, with placeholders for tool calls.
   const hasContent = blocks.some(({ type, text, thinking }) => type === "tool_use" || text || thinking);
   if (!hasContent) blocks.push({ type: "text", text: textIn(message["text"]) || message["content"] });
@@ -55,10 +55,10 @@ function toMessage(message: Json, documents: Documents, omit: OmitParts): Messag
 
 /** Reads `attachments`, which have a text, and `files`, which have only a name and may repeat them. */
 function attachedFiles(message: Json): FilePart[] {
-  const attachments = listIn(message["attachments"]).map(recordIn);
+  const attachments = listIn(message["attachments"]).map(fieldsOf);
   const names = new Set(attachments.map(({ file_name }) => file_name));
   const others = listIn(message["files"] ?? message["files_v2"])
-    .map(recordIn)
+    .map(fieldsOf)
     .filter(({ file_name }) => !names.has(file_name));
   return [...attachments, ...others].map(({ file_name, extracted_content: text }) => {
     const name = textIn(file_name);

@@ -1,6 +1,7 @@
 import { posix } from "node:path";
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import type { ToolKind } from "../../../../../generated/gateway/types.ts";
+import { fieldsOf } from "../../../../core/util/objects.ts";
 import {
   type Diff,
   type FilePart,
@@ -10,7 +11,6 @@ import {
   type OmitParts,
   paragraphs,
   parseTime,
-  recordIn,
   type ToolPart,
   textIn,
   unknownType,
@@ -32,7 +32,7 @@ const WORK_FOLDER = /^\/(mnt\/user-data\/outputs|home\/claude)\//;
 
 /** Converts a block `tool_use` with its `tool_result`, and repeats what it did to artifacts and files. */
 export function claudeToolPart(use: Json, reply: Json | undefined, documents: Documents, omit: OmitParts): ToolPart {
-  const [name, input] = [textIn(use["name"]), recordIn(use["input"])];
+  const [name, input] = [textIn(use["name"]), fieldsOf(use["input"])];
   const isError = reply?.["is_error"] === true;
   const diffs = isError ? [] : apply(name, input, documents);
   const paths = diffs.map(({ path }) => path);
@@ -40,7 +40,7 @@ export function claudeToolPart(use: Json, reply: Json | undefined, documents: Do
   const kind = diffs.length > 0 ? "edit" : KINDS.get(name);
   const call = { type: "tool", name, input, paths, kind, title: subject && `${name}: ${subject}` } as const;
   if (reply === undefined && diffs.length === 0) return call;
-  const items = listIn(reply?.["content"]).map(recordIn);
+  const items = listIn(reply?.["content"]).map(fieldsOf);
   omit(OMITTED.files, items.filter(({ type, file_path }) => type === "local_resource" && !documents.pathOf(fileKey(file_path))).length);
   const files = items.filter(({ type }) => type === "image").map(claudeFile);
   const text = paragraphs([reply?.["content"], ...items.filter(({ type }) => type !== "image").map((item) => outputText(item, omit))]);
@@ -49,19 +49,19 @@ export function claudeToolPart(use: Json, reply: Json | undefined, documents: Do
 
 /** Converts a block `image` or `document`. */
 export function claudeFile({ type, title, source }: Json): FilePart {
-  const { type: encoding, data, media_type } = recordIn(source);
+  const { type: encoding, data, media_type } = fieldsOf(source);
   const bytes = typeof data === "string" ? Buffer.from(data, encoding === "base64" ? "base64" : "utf8") : undefined;
   return { type: "file", name: textIn(title ?? type), mimeType: textIn(media_type), bytes };
 }
 
 /** Inserts links after the passages that have citations, whose positions count code points. */
 export function withCitations(text: string, citations: unknown): string {
-  const byEnd = Map.groupBy(listIn(citations).map(recordIn), ({ end_index }) => (typeof end_index === "number" ? end_index : text.length));
+  const byEnd = Map.groupBy(listIn(citations).map(fieldsOf), ({ end_index }) => (typeof end_index === "number" ? end_index : text.length));
   let [result, start, end, point] = ["", 0, 0, 0];
   for (const [position, cited] of [...byEnd].sort(([one], [other]) => one - other)) {
     for (; end < text.length && (point < position || /\w/.test(text.charAt(end))); point++)
       end += (text.codePointAt(end) ?? 0) > 0xffff ? 2 : 1;
-    const links = citationOf(cited.map((citation) => ({ ...citation, ...recordIn(citation["details"]) })));
+    const links = citationOf(cited.map((citation) => ({ ...citation, ...fieldsOf(citation["details"]) })));
     result += text.slice(start, end) + (links && ` ${links}`);
     start = end;
   }

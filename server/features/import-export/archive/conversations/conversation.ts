@@ -1,5 +1,4 @@
 import type { DiffBlock, ToolKind } from "../../../../../generated/gateway/types.ts";
-import { isRecord } from "../../../../core/util/objects.ts";
 import { LAST_TIME, type LogProduct } from "../session-source.ts";
 
 /** A conversation of another product. Times are in Unix milliseconds; null if the product gives none. */
@@ -138,10 +137,6 @@ export type Json = Record<string, unknown>;
 
 export function textIn(value: unknown): string {
   return typeof value === "string" ? value : "";
-}
-
-export function recordIn(value: unknown): Record<string, unknown> {
-  return isRecord(value) ? value : {};
 }
 
 export function listIn(value: unknown): readonly unknown[] {

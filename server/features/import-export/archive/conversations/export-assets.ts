@@ -3,9 +3,10 @@ import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import { hasMoreValues, parsedJson } from "../../../../core/util/json.ts";
+import { fieldsOf } from "../../../../core/util/objects.ts";
 import type { Tally } from "../../tally.ts";
 import { TransferError } from "../../transfer-error.ts";
-import { type Conversation, filesOf, type Json, listIn, type Message, mergedByTime, parseTime, recordIn, textIn } from "./conversation.ts";
+import { type Conversation, filesOf, type Json, listIn, type Message, mergedByTime, parseTime, textIn } from "./conversation.ts";
 import type { ExportFile } from "./nested-archives.ts";
 
 /** ID with which ChatGPT begins the name of an upload, an image or a recording. */
@@ -42,7 +43,7 @@ export class ExportAssets {
     const file = [...this.#unused].find(({ name }) => posix.basename(name) === LIBRARY);
     if (file === undefined) return;
     const text = (await this.read(file))?.toString() ?? "";
-    const entries = hasMoreValues([text], LIMITS.archiveJsonValues) ? [] : listIn(parsedJson(text)).map(recordIn);
+    const entries = hasMoreValues([text], LIMITS.archiveJsonValues) ? [] : listIn(parsedJson(text)).map(fieldsOf);
     const images = entries.filter((entry) => entry["image_gen_generation_id"]);
     for (const [id, own] of Map.groupBy(images, (image) => textIn(image["origination_thread_id"]))) this.#images.set(id, own);
     if (entries.length > 0) this.#unused.delete(file);

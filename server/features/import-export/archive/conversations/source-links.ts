@@ -1,12 +1,13 @@
 import { truncate } from "../../../../core/security/error-message.ts";
+import { fieldsOf } from "../../../../core/util/objects.ts";
 import { inOneLine } from "../../../../core/util/text.ts";
-import { recordIn, textIn } from "./conversation.ts";
+import { textIn } from "./conversation.ts";
 
 const LABEL_LENGTH = 100;
 
 /** Writes a source in Markdown: a link to a web page, or the name of a file. Returns an empty string if it is neither. */
 export function sourceLink(source: unknown): string {
-  const { url, title, name } = recordIn(source);
+  const { url, title, name } = fieldsOf(source);
   const address = /^https?:/i.test(textIn(url)) ? URL.parse(textIn(url)) : null;
   const given = textIn(title) || textIn(name) || (address?.hostname ?? "");
   const label = inOneLine(truncate(given, LABEL_LENGTH)).replace(/[\\[\]<>`*|]/g, "\\$&");
