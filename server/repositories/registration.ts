@@ -4,6 +4,7 @@ import type { NewRepository } from "../../generated/gateway/types.ts";
 import { GatewayError, invalidField } from "../core/request/gateway-error.ts";
 import { truncate } from "../core/security/error-message.ts";
 import { permittedHost } from "../core/security/restricted-fetch.ts";
+import { omitNull } from "../core/util/objects.ts";
 import type { FolderAccess } from "./folders/folder-access.ts";
 import { checkRepositoryFolder } from "./folders/folder-check.ts";
 import { isSameRepository, serverLocation, withoutEnding } from "./git-address.ts";
@@ -105,9 +106,7 @@ export function presentCloneSettings(stored: CloneSettings): Pick<NewRepository,
   return {
     ...(setupCommand !== null && { setupCommand }),
     ...(copyFiles !== null && { copyFiles: [...copyFiles] }),
-    ...(runCommand !== null && { runCommand }),
-    ...(branchPattern !== null && { branchPattern }),
-    ...(testCommand !== null && { testCommand }),
+    ...omitNull({ runCommand, branchPattern, testCommand }),
     ...(testPaths !== null && { testPaths: [...testPaths] }),
     ...(testTimeLimitMs !== null && { testTimeLimitMs }),
     ...(workerLabels !== null && { workerLabels: [...workerLabels] }),

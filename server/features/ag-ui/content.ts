@@ -3,7 +3,7 @@ import { PATHS } from "../../../generated/gateway/paths.ts";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { AgUiMessage, InlineAttachment, Media } from "../../../generated/gateway/types.ts";
 import { defaultFileName, FILES_ONLY, safeFileName } from "../../agents/runtime/store-attachment.ts";
-import { isRecord, textField } from "../../core/util/objects.ts";
+import { fieldsOf, textField } from "../../core/util/objects.ts";
 
 /** The limit of `NewTurn.attachments`. */
 const MAX_FILES = 20;
@@ -37,7 +37,7 @@ export function contentOf({ content }: Pick<AgUiMessage, "content">): Content {
 
 /** Also reads the parts of the type `binary`, which clients before AG-UI 1.0 send. */
 function readPart(given: unknown): string | MessageFile {
-  const part = isRecord(given) ? given : {};
+  const part = fieldsOf(given);
   if (part["type"] === "text") return textIn(part, "text");
   const { source, metadata } = part;
   const value = textIn(source, "value") || textIn(part, "data") || textIn(part, "url");

@@ -1,3 +1,4 @@
+import type { UnreadableSecret } from "../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { OperatorAuthority } from "../../core/platform/operator-authority.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
@@ -7,15 +8,6 @@ import { type Actor, eventEntry } from "../../core/storage/journal-entry.ts";
 import { onAllGateways, Unreachable } from "../../core/util/gateways.ts";
 import type { SealedRecord, SealedRecords } from "../../core/util/sealed-record.ts";
 import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";
-
-/** A secret that cannot be decrypted, and so keeps its key. */
-export interface UnreadableSecret {
-  readonly tenantId: string;
-  /** Path of the resource. */
-  readonly subject: string;
-  /** Names the missing key. */
-  readonly message: string;
-}
 
 /** Result of a rotation. */
 export interface RotationResult {

@@ -13,6 +13,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { isWriteConflict, retryOnConflict } from "../../core/request/resource.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
+import { isoTime } from "../../core/util/text.ts";
 import { storeActor } from "../settings/config-caller.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
 import { roomsNamespace } from "../settings/namespaces.ts";
@@ -67,7 +68,7 @@ export class StoredRooms implements DefinitionStore {
   async create(definition: RoomDefinition | RecordedDefinition, by: RoomUser | null): Promise<void> {
     const { id, name, description, maxSize, createdBy } = definition;
     const given: RoomRecord = "record" in definition ? definition.record : { name, ...omitUndefined({ description, maxSize }) };
-    const at = this.#instant();
+    const at = isoTime(this.#options.now());
     const record = { incarnation: randomUUID(), ...given, ...omitUndefined({ createdBy }), createdAt: at, updatedAt: at };
     const [violation] = specViolations(record);
     if (violation !== undefined) throw new RoomError("INVALID_REQUEST", `${violation.path.slice(1)} ${violation.message}.`);
@@ -97,7 +98,7 @@ export class StoredRooms implements DefinitionStore {
     return this.#basedOn(id, async (configuration, current) => {
       const changed = await change(current);
       if (changed === null) return current;
-      const record = { ...changed, updatedAt: this.#instant() };
+      const record = { ...changed, updatedAt: isoTime(this.#options.now()) };
       await this.#apply(id, await writeAs(by, (actor) => configuration.set(this.#namespace, id, record, { cas: current.version, actor })));
       return this.#known.get(id)?.definition ?? current;
     });
@@ -198,10 +199,6 @@ export class StoredRooms implements DefinitionStore {
     const definition = toDefinition(tenantId, id, { ...record, ...settingsOf(record) }, entry.version);
     this.#known.set(id, { definition, revision: entry.revision });
     if (!hidden.has(id)) rooms().define(definition);
-  }
-
-  #instant(): string {
-    return new Date(this.#options.now()).toISOString();
   }
 }
 

@@ -14,6 +14,7 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import type { SessionFinder } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import type { Restriction } from "../../sessions/log/broadcaster.ts";
 import type { ConfigCaller, ConfigSubscriber } from "./config-caller.ts";
 import { storeActor } from "./config-caller.ts";
@@ -59,7 +60,7 @@ export class ConfigurationService implements ConfigMethods<ConfigCaller> {
     requireSetting(membership, namespace, key);
     const tenant = await this.#options.store.tenant(membership.tenantId);
     if (target.projectId !== undefined) {
-      const write = { op: "set", namespace, key, value, ...casOption(cas), ...expiryOption(expiresAt) } as const;
+      const write = { op: "set", namespace, key, value, ...omitUndefined({ cas, expiresAt }) } as const;
       const { version = 0 } = await this.#writeToProject(tenant, target.projectId, write, membership);
       return { version };
     }
@@ -73,7 +74,7 @@ export class ConfigurationService implements ConfigMethods<ConfigCaller> {
     const { namespace, target } = await this.#find(params, membership, "write");
     const tenant = await this.#options.store.tenant(membership.tenantId);
     if (target.projectId !== undefined) {
-      const write = { op: "delete", namespace, key, ...casOption(cas) } as const;
+      const write = { op: "delete", namespace, key, ...omitUndefined({ cas }) } as const;
       const { deleted = false } = await this.#writeToProject(tenant, target.projectId, write, membership);
       return { deleted };
     }
@@ -101,8 +102,8 @@ export class ConfigurationService implements ConfigMethods<ConfigCaller> {
       if (id !== undefined && !projects.has(id)) projects.set(id, { id, at });
       const { op, key, cas } = operation;
       if (op !== "delete") requireSetting(membership, namespace, key);
-      if (op === "delete") steps.push({ op, namespace, key, ...casOption(cas) });
-      else steps.push({ op, namespace, key, value: operation.value, ...casOption(cas), ...expiryOption(operation.expiresAt) });
+      if (op === "delete") steps.push({ op, namespace, key, ...omitUndefined({ cas }) });
+      else steps.push({ op, namespace, key, value: operation.value, ...omitUndefined({ cas, expiresAt: operation.expiresAt }) });
     }
     const { tenantId } = membership;
     const tenant = await this.#options.store.tenant(tenantId);
@@ -205,12 +206,4 @@ export class ConfigurationService implements ConfigMethods<ConfigCaller> {
       throw new GatewayError("VERSION_CONFLICT", error.message, facts);
     }
   }
-}
-
-function casOption(cas: number | undefined): { cas?: number } {
-  return cas === undefined ? {} : { cas };
-}
-
-function expiryOption(expiresAt: number | undefined): { expiresAt?: number } {
-  return expiresAt === undefined ? {} : { expiresAt };
 }

@@ -2,6 +2,7 @@ import type { WebhookAttempt, WebhookDeliveryState } from "../../../generated/ga
 import { type Columns, fromRows, group, json } from "../../core/storage/columns.ts";
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import { omitNull } from "../../core/util/objects.ts";
 import type { EndpointResponse } from "./endpoint-client.ts";
 
 /** Time for which deliveries are kept, in ms. The journal keeps its entries at least as long. */
@@ -150,8 +151,7 @@ function toAttempt({ at, durationMs, status, error, response }: EndpointResponse
   return {
     at: new Date(at).toISOString(),
     durationMs,
-    ...(status === null ? {} : { status }),
-    ...(error === null ? {} : { error }),
+    ...omitNull({ status, error }),
     ...(response === "" ? {} : { response }),
   };
 }

@@ -1,10 +1,8 @@
 import type { RepositorySetup, SetupChoice } from "../../../generated/gateway/types.ts";
 import { shellWord } from "../../../packages/text-files/shell-words.ts";
-import { fieldsOf, isRecord, omitUndefined } from "../../core/util/objects.ts";
+import { type Fields, fieldsOf, isRecord, omitUndefined } from "../../core/util/objects.ts";
 
 /* Converts the settings of Conductor and Paseo. All functions are pure. */
-
-type Fields = Readonly<Record<string, unknown>>;
 
 /** The settings of another tool in our terms. They are not validated yet. */
 export interface ToolSetup {

@@ -7,6 +7,7 @@ import { exactPattern, excludeFiles } from "../../files/workspace/git-exclusions
 import { removeFile } from "../../files/workspace/versions/staged-restore.ts";
 import { listFolder, removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { readInside, withEntry } from "../../files/workspace/workspace-path.ts";
+import type { TreeFile } from "../../sessions/changes/tree-diff.ts";
 import { type Git, GitError } from "../../sessions/git/git.ts";
 import type { GitPlace } from "../../sessions/git/git-sandboxes.ts";
 import { fields, OWN_GIT, openWorkTree, updateIndex } from "../../sessions/git/work-tree.ts";
@@ -17,12 +18,6 @@ import { readConfig } from "../git-commands.ts";
  * settings and keeps the user's hooks, and a missing file is safe with every agent and version. The files are marked `skip-worktree`, so
  * checkpoints, changes and commits keep the committed version, and a sparse checkout stops git from writing them when commits arrive.
  */
-
-/** An entry of the index. */
-interface Entry {
-  readonly mode: string;
-  readonly id: string;
-}
 
 /** The file that takes the place of a withheld one. */
 export interface Substitute {
@@ -52,7 +47,7 @@ function recordOf(path: string, content: Buffer): string {
 /** Withholds and releases the files of one workspace. Use it only while no agent runs there. */
 export class WithheldFiles {
   /** By path. An entry with a conflict has no ID. */
-  readonly index = new Map<string, Entry>();
+  readonly index = new Map<string, TreeFile>();
   readonly #marked = new Set<string>();
   /** Paths that are not UTF-8, which only git could remove. */
   readonly #undecodable = new Set<string>();

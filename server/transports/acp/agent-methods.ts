@@ -1,7 +1,7 @@
 import type { AuthenticateRequest, AuthMethod, InitializeRequest, InitializeResponse } from "@agentclientprotocol/sdk";
 import type { ServerInfo } from "../../../generated/gateway/types.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
-import { isRecord } from "../../core/util/objects.ts";
+import { fieldsOf } from "../../core/util/objects.ts";
 import type { Authenticator } from "../../identity/people/auth/authenticator.ts";
 import type { AcpAdmission } from "./acp-admission.ts";
 import type { AcpConnection } from "./acp-connection.ts";
@@ -36,7 +36,7 @@ export class AgentMethods {
   /** @throws GatewayError INVALID_REQUEST if the connection is already initialized */
   async initialize({ clientCapabilities }: InitializeRequest, client: AcpConnection): Promise<InitializeResponse> {
     if (client.capabilities !== null) throw new GatewayError("INVALID_REQUEST", "The connection is already initialized.");
-    client.capabilities = isRecord(clientCapabilities) ? clientCapabilities : {};
+    client.capabilities = fieldsOf(clientCapabilities);
     const { devMode, server } = this.#options;
     // Only announce deletion if the client is known to have the permission.
     const mayDelete = (client.membership?.may("session:delete") || client.membership?.may("session:delete_own")) ?? false;

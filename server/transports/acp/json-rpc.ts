@@ -2,7 +2,7 @@ import { ERROR_CODES } from "../../../generated/gateway/error-codes.ts";
 import type { AcpErrorData } from "../../../generated/gateway/types.ts";
 import { type CallId, errorFrame } from "../../../generated/runtime/rpc.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { isRecord } from "../../core/util/objects.ts";
+import { fieldsOf, isRecord } from "../../core/util/objects.ts";
 import { isLegible, parseJson, parseJsonInSlices, salvage } from "../pipeline/decode.ts";
 
 /** A JSON-RPC 2.0 message from a client. */
@@ -65,8 +65,7 @@ function toRpcResponse(value: Record<string, unknown>, id: CallId | undefined): 
   if (id === undefined) return rejected(null, "A response must have the ID of its request.");
   if ("result" in value === "error" in value) return rejected(id, "A response must have either a result or an error.");
   if (!("error" in value)) return { kind: "response", id, outcome: { result: value["result"] } };
-  const error = isRecord(value["error"]) ? value["error"] : {};
-  const { code, message } = error;
+  const { code, message } = fieldsOf(value["error"]);
   const failure = { code: typeof code === "number" ? code : 0, message: typeof message === "string" ? message : "" };
   return { kind: "response", id, outcome: { error: failure } };
 }

@@ -3,6 +3,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ProblemDetails } from "../../../generated/gateway/types.ts";
 import type { GatewayError } from "../../core/request/gateway-error.ts";
 import { httpStatus } from "../../core/request/report-error.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import { STATUS_CODES } from "./node-http.ts";
 
 /** Time that a client has to read the error before its connection is destroyed, in ms. */
@@ -21,9 +22,7 @@ export function toProblem({ code, message, data }: GatewayError, requestId: stri
     code,
     detail: message,
     instance: requestId,
-    ...(data.details === undefined ? {} : { details: data.details }),
-    ...(data.retryAfterMs === undefined ? {} : { retryAfterMs: data.retryAfterMs }),
-    ...(data.turn === undefined ? {} : { turn: data.turn }),
+    ...omitUndefined({ details: data.details, retryAfterMs: data.retryAfterMs, turn: data.turn }),
   };
 }
 

@@ -6,6 +6,7 @@ import { codePoints, explain } from "../../../generated/runtime/validation.ts";
 import { parseExact, validateExact } from "../../../packages/text-files/exact-json.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { exceededBound, outerFields, parsedJson } from "../../core/util/json.ts";
+import { type Fields, fieldsOf, isRecord } from "../../core/util/objects.ts";
 import { parseInSlices, SMALL_JSON } from "../../core/util/sliced-json.ts";
 import { decodeInSlices, pauseIfLarge } from "../../core/util/time-slice.ts";
 
@@ -51,10 +52,8 @@ export async function decodeLarge(frame: Buffer): Promise<DecodedMessage | Undec
 
 function toMessage(frame: Buffer, value: unknown): DecodedMessage | Undecodable {
   if (value instanceof GatewayError) return { rejection: value, ...echo(salvage(frame)) };
-  if (typeof value !== "object" || value === null || Array.isArray(value)) {
-    return { rejection: new GatewayError("INVALID_MESSAGE", "A message must be a JSON object.") };
-  }
-  return check(value as Record<string, unknown>);
+  if (!isRecord(value)) return { rejection: new GatewayError("INVALID_MESSAGE", "A message must be a JSON object.") };
+  return check(value);
 }
 
 /** Parses JSON as `parseExact` does. Returns the error instead of throwing it. */
@@ -120,13 +119,9 @@ function check(value: Record<string, unknown>): DecodedMessage | Undecodable {
 }
 
 /** Returns what can be read of an object that `parseJson` has rejected because of a limit or invalid Unicode. Unchecked. */
-export function salvage(frame: Buffer): Record<string, unknown> {
-  try {
-    const value: unknown = JSON.parse((frame.length > SALVAGED_BYTES ? outerFields(frame) : frame.toString()).replace(BYTE_ORDER_MARK, ""));
-    return typeof value === "object" && value !== null ? (value as Record<string, unknown>) : {};
-  } catch {
-    return {};
-  }
+export function salvage(frame: Buffer): Fields {
+  const text = frame.length > SALVAGED_BYTES ? outerFields(frame) : frame.toString();
+  return fieldsOf(parsedJson(text.replace(BYTE_ORDER_MARK, "")));
 }
 
 /** Returns the fields of an invalid message that are valid by themselves, to echo them in the error. */

@@ -18,7 +18,7 @@ import type { Membership } from "../../core/request/membership.ts";
 import { isVisitor } from "../../core/request/visitor.ts";
 import type { Actor } from "../../core/storage/journal-entry.ts";
 import { bearerOf } from "../../core/util/http-headers.ts";
-import { omitUndefined } from "../../core/util/objects.ts";
+import { omitUndefined, textField } from "../../core/util/objects.ts";
 import type { Denials } from "../../features/audit/denials.ts";
 import type { RoomDirectory } from "../../features/rooms/room-directory.ts";
 import { GUEST, holdRoomAccess, isWeaker, type MemberUser } from "../../features/rooms/room-user.ts";
@@ -89,7 +89,7 @@ async function admit(socket: Socket, options: GatewayHostOptions): Promise<Admis
   const { auth } = socket.handshake;
   lifecycle.check();
   const address = addressOf(request);
-  const token = optionalString(auth["token"]);
+  const token = textField(auth, "token");
   const caller = await guard.roomClient(bearerOf(request.headers) ?? token?.replace(BEARER, "") ?? null, address);
   if (caller === null) throw new GatewayError("UNAUTHENTICATED", "Pass an access token, a room token or an API key as auth.token.");
   const { membership } = caller;
@@ -98,7 +98,7 @@ async function admit(socket: Socket, options: GatewayHostOptions): Promise<Admis
   const here = () => options.rooms.of(membership.tenantId);
   const { rooms } = await (peers === null ? here() : peers.atOwner(socket, address, here));
   const isDeveloper = devMode && membership.key === null && !isVisitor(membership.userId);
-  const claimed = isDeveloper ? (optionalString(auth["userId"]) ?? token) : undefined;
+  const claimed = isDeveloper ? (textField(auth, "userId") ?? token) : undefined;
   return new AdmittedCaller(rooms, claimed === undefined ? membership.userId : guestId(claimed), caller, address, options);
 }
 
@@ -231,8 +231,4 @@ function describeError(error: unknown): Failure | undefined {
  */
 function guestId(claimed: string): string {
   return `${GUEST}${hash("sha256", claimed).slice(0, 12)}`;
-}
-
-function optionalString(value: unknown): string | undefined {
-  return typeof value === "string" && value !== "" ? value : undefined;
 }

@@ -3,6 +3,7 @@ import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { locate, toBytePath } from "../../../core/util/byte-path.ts";
 import { yieldIfBusy } from "../../../core/util/time-slice.ts";
+import { foldersAbove } from "../../../files/workspace/workspace-path.ts";
 import { Git } from "../../../sessions/git/git.ts";
 import { streamObjects } from "../../../sessions/git/read-objects.ts";
 import { type Stamps, stampOf } from "./folder-scan.ts";
@@ -23,7 +24,7 @@ type Entries = readonly (readonly [path: string, entry: Entry])[];
 /** Returns the entries at, above and below some paths, and the checkpoints if they have content of these. Pure. */
 export function entriesAt(manifest: Manifest, paths: readonly string[]): Entries {
   const wanted = new Set(paths.map(toBytePath));
-  const above = new Set([...wanted].flatMap(parentsOf));
+  const above = foldersAbove(wanted);
   const tops = [...wanted].filter((path) => isFolder(manifest.entries.get(path))).map((path) => `${path}/`);
   const entries = [...manifest.entries].filter(([path]) => wanted.has(path) || above.has(path) || tops.some((top) => path.startsWith(top)));
   const lacksObjects = !wanted.has("checkpoints") && entries.some(([, { object }]) => object !== undefined);
@@ -113,8 +114,4 @@ function writeAt(location: string | Buffer, bytes: Buffer, position: number): vo
 
 function isFolder(entry: Entry | undefined): boolean {
   return entry !== undefined && (entry.target ?? entry.runs ?? entry.object) === undefined;
-}
-
-function parentsOf(path: string): string[] {
-  return [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index));
 }

@@ -3,6 +3,7 @@ import { v7 as uuidv7 } from "uuid";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { isConditionFailure } from "../../../../packages/event-log/storage-error.ts";
 import { parseExact } from "../../../../packages/text-files/exact-json.ts";
+import type { HookResponse } from "../../../core/modules/integration.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { checkSignature, type SignatureScheme, type SignedRequest } from "../../../core/security/signature-schemes.ts";
@@ -26,13 +27,7 @@ export interface WebhookReceiverOptions extends Pick<ModuleContext, "storage" | 
   readonly directory: Pick<SessionDirectory, "hasTenant" | "openTenant">;
 }
 
-/** Answer to the request of another service. */
-export interface WebhookResponse {
-  readonly status: number;
-  readonly body: string;
-}
-
-const ACCEPTED: WebhookResponse = { status: 202, body: "" };
+const ACCEPTED: Required<HookResponse> = { status: 202, body: "" };
 
 /** Headers that prompts may use. Others can contain secrets. */
 const SHOWN_HEADER = /^(?:x-(?!.*(?:signature|token|secret|forwarded|real-ip))|webhook-(?!signature)|user-agent$)/;
@@ -51,7 +46,7 @@ export class WebhookReceiver {
    * @throws GatewayError NOT_FOUND for a wrong URL; AUTH_FAILED for a wrong signature; INVALID_STATE if the automation is paused;
    *   RATE_LIMITED if its queue is full; INVALID_JSON if its JSON exceeds a limit
    */
-  async receive(automationId: string, secret: string, request: SignedRequest): Promise<WebhookResponse> {
+  async receive(automationId: string, secret: string, request: SignedRequest): Promise<Required<HookResponse>> {
     const { storage, runs, now } = this.#options;
     const { tenantId, automation, secrets } = await this.#find(automationId, secret);
     const trigger = automation.definition.triggers.find(({ type }) => type === "webhook");

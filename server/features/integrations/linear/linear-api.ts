@@ -1,4 +1,4 @@
-import { isRecord } from "../../../core/util/objects.ts";
+import { fieldsOf, isRecord, objectsIn } from "../../../core/util/objects.ts";
 import { RejectedError } from "../conversations/channel.ts";
 import { retryAfterOf, ServiceApi, type ServiceResponse } from "../conversations/service-api.ts";
 
@@ -50,9 +50,8 @@ export class LinearApi {
 }
 
 function errorsIn(body: unknown): { readonly type: string; readonly code: string; readonly message: string }[] {
-  const errors = isRecord(body) && Array.isArray(body["errors"]) ? body["errors"] : [];
-  return errors.filter(isRecord).map(({ message, extensions }) => {
-    const { type, code, userPresentableMessage } = isRecord(extensions) ? extensions : {};
+  return objectsIn(fieldsOf(body)["errors"]).map(({ message, extensions }) => {
+    const { type, code, userPresentableMessage } = fieldsOf(extensions);
     return {
       type: String(type ?? "unknown").toLowerCase(),
       code: String(code ?? ""),

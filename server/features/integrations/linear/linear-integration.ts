@@ -4,7 +4,7 @@ import type { Membership } from "../../../core/request/membership.ts";
 import { restrictedFetch } from "../../../core/security/restricted-fetch.ts";
 import { isHmacOf, type SignedRequest } from "../../../core/security/signature-schemes.ts";
 import { parsedJson } from "../../../core/util/json.ts";
-import { isRecord } from "../../../core/util/objects.ts";
+import { fieldsOf, isRecord } from "../../../core/util/objects.ts";
 import { RejectedError } from "../conversations/channel.ts";
 import type { ConversationParts } from "../conversations/open-conversations.ts";
 import { fileFetch, unansweredCheck } from "../conversations/service-api.ts";
@@ -70,7 +70,7 @@ export class LinearIntegration implements Integration {
     if (connection === null || secret === undefined || !isHmacOf(headers["linear-signature"] ?? "", secret, body)) return { status: 401 };
     const age = isRecord(payload) ? Math.abs(this.#parts.now() - Number(payload["webhookTimestamp"])) : Number.NaN;
     if (!isRecord(payload) || !(age <= MAX_AGE_MS)) return { status: 401 };
-    const data = isRecord(payload["data"]) ? payload["data"] : {};
+    const data = fieldsOf(payload["data"]);
     const issueId = payload["type"] === "Comment" ? data["issueId"] : payload["type"] === "Issue" ? data["id"] : undefined;
     if (typeof issueId === "string") {
       // Linear expects a response within 5 s. If this fails, the next poll finds the change.

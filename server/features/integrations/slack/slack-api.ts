@@ -1,4 +1,4 @@
-import { isRecord } from "../../../core/util/objects.ts";
+import { type Fields, isRecord } from "../../../core/util/objects.ts";
 import { FormatError, type IncomingFile, RejectedError } from "../conversations/channel.ts";
 import { fileFetch, retryAfterOf, ServiceApi, type ServiceApiOptions } from "../conversations/service-api.ts";
 
@@ -22,8 +22,6 @@ const IS_COMPLETE: Readonly<Record<string, (result: Fields) => boolean>> = {
 
 /** Hosts that get the token of the bot. Files that people only link to are elsewhere. */
 const SLACK_HOST = /(^|\.)slack\.com$/;
-
-type Fields = Readonly<Record<string, unknown>>;
 
 /** Slack has rejected a call for a reason that may pass. */
 export class SlackError extends Error {

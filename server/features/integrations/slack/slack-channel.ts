@@ -1,4 +1,4 @@
-import { isRecord } from "../../../core/util/objects.ts";
+import { fieldsAt, textField } from "../../../core/util/objects.ts";
 import {
   type Channel,
   FormatError,
@@ -78,9 +78,7 @@ export class SlackChannel implements Channel<SlackMessage> {
   }
 
   async find(thread: string, key: string): Promise<string | null> {
-    const found = (await this.#messages(thread, Infinity)).find(({ metadata }) => {
-      return isRecord(metadata) && isRecord(metadata["event_payload"]) && metadata["event_payload"]["key"] === key;
-    });
+    const found = (await this.#messages(thread, Infinity)).find(({ metadata }) => fieldsAt(metadata, "event_payload")["key"] === key);
     return found?.ts ?? null;
   }
 
@@ -133,7 +131,7 @@ export class SlackChannel implements Channel<SlackMessage> {
       const page = { channel, ts, limit: THREAD_MESSAGES, include_all_metadata: true, ...(cursor === "" ? {} : { cursor }) };
       const { messages, response_metadata: next } = await this.#api.call("conversations.replies", page, timeoutMs);
       for (const message of messages as SlackText[]) found.set(message.ts, message);
-      cursor = isRecord(next) && typeof next["next_cursor"] === "string" ? next["next_cursor"] : "";
+      cursor = textField(next, "next_cursor") ?? "";
     } while (cursor !== "");
     return [...found.values()].sort((left, right) => (left.ts < right.ts ? -1 : 1));
   }

@@ -1,4 +1,4 @@
-import { isRecord, objectsIn } from "../../../core/util/objects.ts";
+import { type Fields, isRecord, objectsIn } from "../../../core/util/objects.ts";
 import { excerpt } from "../../../core/util/text.ts";
 import type { IncomingFile } from "../conversations/channel.ts";
 import { linkText, markupText } from "./slack-markup.ts";
@@ -24,8 +24,6 @@ export interface SlackContent {
   readonly text: string;
   readonly files: readonly IncomingFile[];
 }
-
-type Fields = Readonly<Record<string, unknown>>;
 
 /** Maximum length of the attachments of a message as text, in characters. */
 const ATTACHED_TEXT = 40_000;

@@ -1,4 +1,4 @@
-import { isRecord } from "../../../core/util/objects.ts";
+import { fieldsOf, isRecord, objectsIn } from "../../../core/util/objects.ts";
 import type { Person } from "../conversations/channel.ts";
 
 /** The bot, and the workspace that it belongs to. */
@@ -16,7 +16,7 @@ export interface SlackBot {
 export function isForBot(payload: Readonly<Record<string, unknown>>, { userId, teamId, enterpriseId }: SlackBot): boolean {
   const { team_id: team, context_team_id: contextTeam, authorizations } = payload;
   if (team === teamId || contextTeam === teamId) return true;
-  return (Array.isArray(authorizations) ? authorizations : []).filter(isRecord).some((installation) => {
+  return objectsIn(authorizations).some((installation) => {
     if (installation["team_id"] === teamId) return true;
     const isOfOrganization = enterpriseId !== null && installation["enterprise_id"] === enterpriseId;
     return isOfOrganization && (installation["is_enterprise_install"] === true || installation["user_id"] === userId);
@@ -31,7 +31,7 @@ export function isForBot(payload: Readonly<Record<string, unknown>>, { userId, t
  */
 export function personOf(id: string, user: unknown, { teamId, enterpriseId }: SlackBot): Person {
   if (!isRecord(user)) return { name: id, email: null, isExternal: true };
-  const { email, display_name: displayName, real_name: realName } = isRecord(user["profile"]) ? user["profile"] : {};
+  const { email, display_name: displayName, real_name: realName } = fieldsOf(user["profile"]);
   const name = String(displayName || realName || user["name"] || id);
   const { enterprise_id: organization } = isRecord(user["enterprise_user"]) ? user["enterprise_user"] : user;
   const isOfCompany = user["team_id"] === teamId || (enterpriseId !== null && organization === enterpriseId);

@@ -1,6 +1,6 @@
 import { outgoingFetch } from "../../../../packages/network/fetch.ts";
 import type { EmbeddingConfig } from "../../../core/config/embedding.ts";
-import { isRecord } from "../../../core/util/objects.ts";
+import { fieldsOf, objectsIn } from "../../../core/util/objects.ts";
 import { EMBEDDING_MS, type Vector } from "../index/vectors.ts";
 import { textPrefix } from "../text/words.ts";
 
@@ -83,7 +83,7 @@ export class EmbeddingEndpoint {
       throw error;
     }
     const body: unknown = await response.json().catch(() => null);
-    const items = isRecord(body) && Array.isArray(body["data"]) ? body["data"].filter(isRecord) : [];
+    const items = objectsIn(fieldsOf(body)["data"]);
     const vectors = texts.map((_text, at) => items.find((item, position) => (item["index"] ?? position) === at)?.["embedding"]);
     if (vectors.every(isVector)) return vectors;
     return { error: new Error("The answer of the embedding model lacks a valid vector."), isTooLarge: false };

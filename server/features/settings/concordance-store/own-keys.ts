@@ -3,6 +3,8 @@ import { mkdir, readFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { replaceFile } from "../../../core/util/durable-files.ts";
 import { syncPath } from "../../../core/util/files.ts";
+import { parsedJson } from "../../../core/util/json.ts";
+import { fieldsOf } from "../../../core/util/objects.ts";
 import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
 
 /** API keys of the embedded Concordance. */
@@ -34,23 +36,11 @@ function key(): string {
 }
 
 function parsed(text: string): OwnKeys {
-  const { apiKey, agentKey, peerKey } = read(text);
+  const { apiKey, agentKey, peerKey } = fieldsOf(parsedJson(text));
   if (isKey(apiKey) && isKey(agentKey) && isKey(peerKey)) return { apiKey, agentKey, peerKey };
-  throw broken();
-}
-
-function read(text: string): Partial<Record<keyof OwnKeys, unknown>> {
-  try {
-    return (JSON.parse(text) ?? {}) as Partial<Record<keyof OwnKeys, unknown>>;
-  } catch {
-    throw broken();
-  }
+  throw new Error("The file with the keys of the embedded Concordance is damaged. Remove it to create new keys.");
 }
 
 function isKey(value: unknown): value is string {
   return typeof value === "string" && /^\S+$/.test(value);
-}
-
-function broken(): Error {
-  return new Error("The file with the keys of the embedded Concordance is damaged. Remove it to create new keys.");
 }

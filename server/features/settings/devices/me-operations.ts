@@ -5,6 +5,7 @@ import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Call } from "../../../core/request/call.ts";
 import type { Membership } from "../../../core/request/membership.ts";
 import { checkPreconditions, created, found, retryOnConflict, versioned } from "../../../core/request/resource.ts";
+import { omitUndefined } from "../../../core/util/objects.ts";
 import { storeActor } from "../config-caller.ts";
 import type { ConfigStore } from "../config-store.ts";
 import { patchDocument, patchOperations, readDocument } from "../entry-documents.ts";
@@ -67,9 +68,7 @@ export class MeOperations implements rest.MeOperations<Call> {
     const device: Device = {
       id: deviceId,
       name,
-      ...(platform === undefined ? {} : { platform }),
-      ...(pushToken === undefined ? {} : { pushToken }),
-      ...(capabilities === undefined ? {} : { capabilities }),
+      ...omitUndefined({ platform, pushToken, capabilities }),
       updatedAt: new Date(this.#options.now()).toISOString(),
     };
     return retryOnConflict(async () => {

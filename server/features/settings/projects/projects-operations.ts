@@ -9,6 +9,7 @@ import { checkSettingFields } from "../../../core/request/known-fields.ts";
 import type { Membership } from "../../../core/request/membership.ts";
 import { checkPreconditions, created, found, isWriteConflict, retryOnConflict, versioned } from "../../../core/request/resource.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
+import { isoTime } from "../../../core/util/text.ts";
 import { type Approvers, modeChoices } from "../../../sessions/approvers.ts";
 import { checkRepositoryChoice } from "../../../sessions/session-repositories.ts";
 import { storeActor } from "../config-caller.ts";
@@ -41,7 +42,7 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
     const id = await call.resourceId();
     const tenant = await this.#tenant(membership);
     const places = projectPlaces(membership);
-    const at = this.#instant();
+    const at = isoTime(this.#options.now());
     const { name, description, metadata = {}, agentType, repository, source, settings } = body;
     checkSettingFields(settings);
     checkRepositoryChoice(body);
@@ -76,7 +77,7 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
       const before = await find(tenant, places, id);
       checkPreconditions(preconditions, before.version, "project");
       if (settings !== undefined) await this.#admitMode(membership, settings ?? undefined, toProject(before).settings);
-      const changed = Object.entries({ ...toProject(before), ...changes, updatedAt: this.#instant() });
+      const changed = Object.entries({ ...toProject(before), ...changes, updatedAt: isoTime(this.#options.now()) });
       const project = Object.fromEntries(changed.filter(([, value]) => value !== null));
       // The version also prevents that a project is created again that was deleted meanwhile.
       return respondWith(
@@ -104,10 +105,6 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
   async #admitMode({ tenantId, userId }: Call["membership"], settings: Project["settings"], before: Project["settings"]): Promise<void> {
     if (isDeepStrictEqual(modeChoices(settings), modeChoices(before))) return;
     await this.#options.approvers.admit({ tenantId, userId, creator: null, action: "choose the mode" });
-  }
-
-  #instant(): string {
-    return new Date(this.#options.now()).toISOString();
   }
 }
 

@@ -7,6 +7,7 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Claims } from "../../../core/request/membership.ts";
 import { truncate } from "../../../core/security/error-message.ts";
 import type { Gateways } from "../../../core/util/gateways.ts";
+import { withoutSlash } from "../../../core/util/text.ts";
 import { AttemptLimiter } from "./attempt-limiter.ts";
 import type { AudienceGuard } from "./audience-guard.ts";
 import type { TokenVerifier } from "./authenticator.ts";
@@ -123,7 +124,7 @@ export class JwtVerifier implements TokenVerifier {
 
 /** Returns the accepted forms of the issuer: with and without a trailing slash, and without `https://`, as Google writes it. */
 function spellings(issuer: string): string[] {
-  const plain = issuer.replace(/(?<!\/)\/+$/, "");
+  const plain = withoutSlash(issuer);
   return [issuer, plain, `${plain}/`, plain.replace(/^https?:\/\//i, "")];
 }
 

@@ -1,5 +1,6 @@
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { found } from "../../../core/request/resource.ts";
 import { hashOfToken, isSameSecret } from "../../../core/security/tokens.ts";
 import type { Actor } from "../../../core/storage/journal-entry.ts";
 import type { Queue } from "../../../core/util/queues.ts";
@@ -67,8 +68,7 @@ export class Directories {
   /** Runs a change after the earlier changes of the tenant's members, with the rules of that time. @throws GatewayError NOT_FOUND */
   change<Result>({ tenantId, provider, actor }: Directory, run: (directory: Directory) => Promise<Result>): Promise<Result> {
     return this.#options.changes.run(tenantId, async () => {
-      const current = await this.#options.store.read(tenantId, provider.name);
-      if (current === null) throw new GatewayError("NOT_FOUND", "The sign-in provider does not exist.");
+      const current = found(await this.#options.store.read(tenantId, provider.name), "sign-in provider");
       return run(this.of(tenantId, current, actor));
     });
   }

@@ -9,7 +9,7 @@ import type {
   StringPropertySchema,
 } from "@agentclientprotocol/sdk";
 import type { QuestionOption } from "../../../../generated/gateway/types.ts";
-import { isRecord } from "../../../core/util/objects.ts";
+import { fieldsOf, isRecord } from "../../../core/util/objects.ts";
 
 /** An unchecked JSON Schema. */
 type Schema = Readonly<Record<string, unknown>>;
@@ -31,7 +31,7 @@ export const TEXT_FIELD = "answer";
 export function formOfFields(fields: Schema): ElicitationSchema | null {
   if (fields["type"] !== undefined && fields["type"] !== "object") return null;
   const properties: Record<string, ElicitationPropertySchema> = Object.create(null);
-  for (const [name, property] of Object.entries(isRecord(fields["properties"]) ? fields["properties"] : {})) {
+  for (const [name, property] of Object.entries(fieldsOf(fields["properties"]))) {
     const shown = isRecord(property) ? formProperty(property) : null;
     if (shown === null) return null;
     properties[name] = shown;

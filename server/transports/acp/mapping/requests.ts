@@ -7,7 +7,7 @@ import type {
 } from "@agentclientprotocol/sdk";
 import type { AcpRequestMeta, PermissionRequested, QuestionRequested } from "../../../../generated/gateway/types.ts";
 import type { RequestAnswer } from "../../../agents/runtime/turn-outcome.ts";
-import { isRecord } from "../../../core/util/objects.ts";
+import { isRecord, omitUndefined } from "../../../core/util/objects.ts";
 import { shownContent } from "./content-blocks.ts";
 import { formOfFields, formOfOptions, formOfText, OPTION_FIELD } from "./elicitation-form.ts";
 import { askedToolCallId, type KnownToolCall, locationsBelow } from "./tool-call-updates.ts";
@@ -25,8 +25,7 @@ export function permissionRequest(event: PermissionRequested, toolCall: KnownToo
     toolCall: {
       toolCallId: askedToolCallId(event),
       title: event.title,
-      ...(toolName === undefined ? {} : { name: toolName }),
-      ...(kind === undefined ? {} : { kind }),
+      ...omitUndefined({ name: toolName, kind }),
       ...("input" in event ? { rawInput: event.input } : {}),
       ...(locations === undefined ? {} : { locations: locationsBelow(cwd, locations) }),
       ...(content === undefined ? {} : { content: shownContent(content, cwd, () => null) }),

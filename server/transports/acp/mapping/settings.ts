@@ -8,6 +8,7 @@ import type {
 } from "@agentclientprotocol/sdk";
 import type { AgentCommand, SessionOption, SessionOptionChoice } from "../../../../generated/gateway/types.ts";
 import type { AgentSettings } from "../../../agents/runtime/agent-settings.ts";
+import { omitUndefined } from "../../../core/util/objects.ts";
 
 /** Group of choices without one if other choices have a group. The protocol does not allow both in a list. */
 const OTHER_GROUP = "Other";
@@ -18,7 +19,7 @@ export function modeState(settings: AgentSettings | null): SessionModeState | nu
   const { currentModeId, available } = settings.modes;
   return {
     currentModeId,
-    availableModes: available.map(({ modeId, name, description }) => ({ id: modeId, name, ...described(description) })),
+    availableModes: available.map(({ modeId, name, description }) => ({ id: modeId, name, ...omitUndefined({ description }) })),
   };
 }
 
@@ -35,7 +36,7 @@ export function configOptions(settings: AgentSettings | null, takesBooleans: boo
 /** Returns null if the type of the value does not match the option, or the client does not support it. */
 function configOption(option: SessionOption, takesBooleans: boolean): SessionConfigOption | null {
   const { optionId, name, description, category, kind, value, choices = [] } = option;
-  const head = { id: optionId, name, ...described(description), ...(category === undefined ? {} : { category }) };
+  const head = { id: optionId, name, ...omitUndefined({ description, category }) };
   if (kind === "boolean") return takesBooleans && typeof value === "boolean" ? { ...head, type: "boolean", currentValue: value } : null;
   return typeof value === "string" ? { ...head, type: "select", currentValue: value, options: selectOptions(choices) } : null;
 }
@@ -53,11 +54,7 @@ function selectOptions(choices: readonly SessionOptionChoice[]): SessionConfigSe
 }
 
 function selectOption({ value, name, description }: SessionOptionChoice): SessionConfigSelectOption {
-  return { value, name, ...described(description) };
-}
-
-function described(description: string | undefined): { description?: string } {
-  return description === undefined ? {} : { description };
+  return { value, name, ...omitUndefined({ description }) };
 }
 
 /** Converts the complete list of an agent's commands. */

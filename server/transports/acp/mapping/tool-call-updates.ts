@@ -16,6 +16,7 @@ import type {
 import { OutputTail } from "../../../agents/process/output-tail.ts";
 import { hostTerminalId } from "../../../agents/runtime/turn-host.ts";
 import { BoundedMap } from "../../../core/util/bounded-map.ts";
+import { omitUndefined } from "../../../core/util/objects.ts";
 import { pathBelow } from "./client-folder.ts";
 import { shownContent, textContent } from "./content-blocks.ts";
 
@@ -169,9 +170,7 @@ export class ToolCallUpdates {
       {
         sessionUpdate: "tool_call_update",
         toolCallId: id,
-        ...(title === undefined ? {} : { title }),
-        ...(kind === undefined ? {} : { kind }),
-        ...(status === undefined ? {} : { status }),
+        ...omitUndefined({ title, kind, status }),
         ...("input" in event ? { rawInput: event.input } : {}),
         ...(locations === undefined ? {} : { locations: locationsBelow(this.#cwd, locations) }),
         ...(content === undefined ? {} : { content: this.#shown(content, ownsTerminals) }),

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
-import { isRecord } from "../../../../core/util/objects.ts";
+import { fieldsOf, isRecord } from "../../../../core/util/objects.ts";
 import { type Attributes, attributeKey, attributeOf, booleanOf, pathNames } from "./attributes.ts";
 import { demandedValues, type Filter, matches, parseFilter } from "./filter.ts";
 import { ScimError } from "./messages.ts";
@@ -82,7 +82,7 @@ function changedValue(current: unknown, { name, filter }: Step, rest: readonly S
   const isList = Array.isArray(current) || LISTS.has(name.toLowerCase());
   const items: unknown[] = [current ?? []].flat();
   if (filter !== undefined || (isList && rest.length > 0)) return withNewPrimary(items, changedItems(items, filter, rest, op, value));
-  if (rest.length > 0) return change(isRecord(current) ? current : {}, rest, op, value);
+  if (rest.length > 0) return change(fieldsOf(current), rest, op, value);
   if (isList) return value === undefined ? undefined : withNewPrimary(items, changedList(items, op, value));
   if (op === "remove") return undefined;
   return isRecord(current) && isRecord(value) ? merged(current, value) : value;
