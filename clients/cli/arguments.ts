@@ -31,10 +31,10 @@ export const GATEWAY_OPTIONS = {
 
 export const HELP_OPTION = { help: { type: "boolean", short: "h", about: "show this help" } } as const satisfies Options;
 
-/** Parses the options of a command. Pure. @throws UsageError */
-export function parseArguments<const Own extends Options>(args: readonly string[], options: Own) {
+/** Parses the options and arguments of a command. Pure. @throws UsageError */
+export function parseArguments<const Own extends Options>(args: readonly string[], options: Own, allowPositionals = false) {
   try {
-    return parseArgs({ args: [...args], options }).values;
+    return parseArgs({ args: [...args], options, allowPositionals });
   } catch (error) {
     throw new UsageError((error as Error).message);
   }

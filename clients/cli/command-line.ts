@@ -1,5 +1,4 @@
-import { parseArgs } from "node:util";
-import type { Option, Options } from "./arguments.ts";
+import { type Option, type Options, parseArguments } from "./arguments.ts";
 import { UsageError } from "./errors.ts";
 import { checkSessionReference } from "./session-reference.ts";
 
@@ -34,7 +33,7 @@ export function readCommandLine(
   { options, arguments: known = [] }: { readonly options: Options; readonly arguments?: readonly Argument[] },
   words: readonly string[],
 ): CommandLine | null {
-  const { values, positionals } = parsed(words, options, known.length > 0);
+  const { values, positionals } = parseArguments(words, options, known.length > 0);
   if (values["help"] === true) return null;
   for (const [index, argument] of known.entries()) checkArgument(argument, positionals[index]);
   const superfluous = known.at(-1)?.isRest ? undefined : positionals[known.length];
@@ -56,14 +55,6 @@ export async function withSessionIds(
   const args = await Promise.all(line.args.map((value, index) => resolved(known[index], value)));
   const values = Object.entries(line.options).map(async ([name, value]) => [name, await resolved(options[name], value)]);
   return { args, options: Object.fromEntries(await Promise.all(values)) } as CommandLine;
-}
-
-function parsed(words: readonly string[], options: Options, allowPositionals: boolean) {
-  try {
-    return parseArgs({ args: [...words], options, allowPositionals });
-  } catch (error) {
-    throw new UsageError((error as Error).message);
-  }
 }
 
 function optionValue(name: string, option: Option, value: unknown): unknown {

@@ -21,7 +21,7 @@ export interface BridgeSettings {
  * @throws UsageError
  */
 export function readBridgeSettings(args: readonly string[], env: Readonly<Record<string, string | undefined>>): BridgeSettings | null {
-  const values = parseArguments(args, ACP_OPTIONS);
+  const { values } = parseArguments(args, ACP_OPTIONS);
   if (values.help) return null;
   if (values.token !== undefined && values["token-file"] !== undefined) {
     throw new UsageError("Use either --token or --token-file, not both.");

@@ -34,7 +34,7 @@ export interface ChatOptions {
  * @throws UsageError
  */
 export function readChatOptions(args: readonly string[], env: Readonly<Record<string, string | undefined>>): ChatOptions | null {
-  const values = parseArguments(args, CHAT_OPTIONS);
+  const { values } = parseArguments(args, CHAT_OPTIONS);
   if (values.help) return null;
   const chosenBy = sessionOptionOf(values);
   if (chosenBy !== null && [values.agent, values.name, values.repository].some((value) => value !== undefined)) {

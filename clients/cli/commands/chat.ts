@@ -1,19 +1,14 @@
 import { GATEWAY_OPTIONS, HELP_OPTION, type Options } from "../arguments.ts";
 import { command } from "../command.ts";
 import { SETTING_OPTIONS } from "../options/agent-settings.ts";
-import { MCP_CONFIG_OPTION, REPOSITORY_OPTION, SOURCE_OPTIONS } from "../options/shared-options.ts";
+import { AGENT_AND_NAME_OPTIONS, MCP_CONFIG_OPTION, REPOSITORY_OPTION, SOURCE_OPTIONS } from "../options/shared-options.ts";
 import { CONTINUE_OPTION } from "../session-reference.ts";
 
 export const CHAT_OPTIONS = {
   ...GATEWAY_OPTIONS,
   session: { type: "string", value: "ID", about: "join this session and show its history (default: create a session)" },
   ...CONTINUE_OPTION,
-  agent: {
-    type: "string",
-    value: "TYPE",
-    about: "agent of the new session, as listed by diminuendo agents (default: that of the gateway)",
-  },
-  name: { type: "string", value: "NAME", about: "name of the new session" },
+  ...AGENT_AND_NAME_OPTIONS,
   ...SOURCE_OPTIONS,
   repository: REPOSITORY_OPTION,
   ...SETTING_OPTIONS,

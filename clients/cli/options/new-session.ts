@@ -5,19 +5,14 @@ import { readSettings, SETTING_OPTIONS } from "./agent-settings.ts";
 import { defaultAgent } from "./default-agent.ts";
 import { readMcpConfig } from "./mcp-config.ts";
 import { readRepository, readTaskSource } from "./repository-options.ts";
-import { MCP_CONFIG_OPTION, REPOSITORY_OPTION, SOURCE_OPTIONS } from "./shared-options.ts";
+import { AGENT_AND_NAME_OPTIONS, MCP_CONFIG_OPTION, REPOSITORY_OPTION, SOURCE_OPTIONS } from "./shared-options.ts";
 
 /** Audience of a session. */
 export const VISIBILITY_OPTION = { type: "string", value: "WHO", choices: ["tenant", "private"] } as const;
 
 /** Options that describe a new session. */
 export const NEW_SESSION_OPTIONS = {
-  agent: {
-    type: "string",
-    value: "TYPE",
-    about: "agent of the new session, as listed by diminuendo agents (default: that of the gateway)",
-  },
-  name: { type: "string", value: "NAME", about: "name of the new session" },
+  ...AGENT_AND_NAME_OPTIONS,
   project: { type: "string", value: "ID", about: "project of the new session, whose agent, settings and repository are the defaults" },
   visibility: { ...VISIBILITY_OPTION, about: "who can see the new session (default: the setting of the tenant)" },
   ...SOURCE_OPTIONS,

@@ -16,6 +16,15 @@ export const ACCEPT_LOSS_OPTION = {
   "accept-loss": { type: "boolean", about: "continue although files of sessions are only on a worker's disk, and not in the bucket" },
 } as const satisfies Options;
 
+export const AGENT_AND_NAME_OPTIONS = {
+  agent: {
+    type: "string",
+    value: "TYPE",
+    about: "agent of the new session, as listed by diminuendo agents (default: that of the gateway)",
+  },
+  name: { type: "string", value: "NAME", about: "name of the new session" },
+} as const satisfies Options;
+
 export const REPOSITORY_OPTION = {
   type: "string",
   value: "OWNER/NAME[@REF]",

@@ -2,7 +2,7 @@ import { text as textOf } from "node:stream/consumers";
 import type { Comparison, NewComparison, RestClient } from "#sdk";
 import type { Options } from "../../arguments.ts";
 import type { OptionValues } from "../../command-line.ts";
-import { isConfirmed } from "../../confirmation.ts";
+import { hasTerminal, isConfirmed } from "../../confirmation.ts";
 import { CommandError, UsageError } from "../../errors.ts";
 import { ATTACH_OPTION, uploadAttachments } from "../../local-file.ts";
 import { noteMissingSandbox } from "../../options/agent-settings.ts";
@@ -81,7 +81,7 @@ export async function startComparison(
   const position = sessionId === undefined || turn === undefined ? {} : { seq: await endOfTurn(rest, sessionId, turn) };
   process.stderr.write(`${formatEstimate(estimate)}\n`);
   await noteMissingSandbox(rest, attempts, options.approve);
-  const asks = !options.yes && !isPiped && process.stdin.isTTY && process.stderr.isTTY;
+  const asks = !options.yes && !isPiped && hasTerminal();
   if (asks && !(await isConfirmed("Start?"))) return null;
   const attachments = await uploadAttachments(rest, options.attach);
   const body: NewComparison = { text, attempts, attachments, ...position, permissions: options.approve ? "allow" : "ask" };

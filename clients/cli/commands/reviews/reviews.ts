@@ -1,7 +1,7 @@
 import type { Finding, RestClient, Review } from "#sdk";
 import { describeReview, isReviewRunning } from "#sdk/view/review-text";
 import { command } from "../../command.ts";
-import { isConfirmed } from "../../confirmation.ts";
+import { hasTerminal, isConfirmed } from "../../confirmation.ts";
 import { CommandError, UsageError } from "../../errors.ts";
 import { EXIT } from "../../exit-codes.ts";
 import type { Clients } from "../../gateway/clients.ts";
@@ -53,7 +53,7 @@ export const COMMANDS = [
       if (options.estimate) return { json: estimate, text: formatEstimate(estimate, permissions) };
       if (estimate.changes.files === 0) throw new CommandError("The session has no changes to review.");
       process.stderr.write(`${formatEstimate(estimate, permissions)}\n`);
-      if (!options.yes && process.stdin.isTTY && process.stderr.isTTY && !(await isConfirmed("Start?"))) return { exitCode: EXIT.failed };
+      if (!options.yes && hasTerminal() && !(await isConfirmed("Start?"))) return { exitCode: EXIT.failed };
       const { body } = await rest.reviews.create({ sessionId, body: { agentType: estimate.agentType, ...chosen } });
       return followReview({ rest, gateway }, body, options);
     },

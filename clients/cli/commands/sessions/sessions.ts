@@ -5,6 +5,7 @@ import type { ReadableStream } from "node:stream/web";
 import type { Session } from "#sdk";
 import { columns } from "../../../../packages/text-files/columns.ts";
 import { UNSTORED_WARNING } from "../../../../packages/text-files/unstored-warnings.ts";
+import { collect } from "../../../shared/collect.ts";
 import { moneyText } from "../../../shared/cost-text.ts";
 import { command } from "../../command.ts";
 import { isConfirmed } from "../../confirmation.ts";
@@ -43,12 +44,8 @@ export const COMMANDS = [
     async run({ options, rest }) {
       const { limit = DEFAULT_LIMIT } = options;
       const query = options.search;
-      const found: Session[] = [];
       const filter = { limit: Math.min(limit, 100), includeArchived: options.all, ...(query === undefined ? {} : { query }) };
-      for await (const session of rest.sessions.list(filter)) {
-        found.push(session);
-        if (found.length === limit) break;
-      }
+      const found = await collect(rest.sessions.list(filter), limit);
       if (found.length === 0)
         return { json: found, note: query === undefined ? "No sessions. Create one with: diminuendo chat" : "No session found." };
       return { json: found, text: table(found, await activityReader(rest), process.stdout.columns) };
