@@ -12,6 +12,7 @@ import { Dialog } from "../ui/dialog.tsx";
 import { Checkbox, Field, Form, Problem } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 import { roleName } from "../ui/role-name.ts";
+import { Select } from "../ui/select.tsx";
 import { SelectField } from "../ui/select-field.tsx";
 import { memberLabel, PAGE } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
@@ -144,15 +145,10 @@ function RoleField({ roles }: { roles: readonly RoleDefinition[] }): JSX.Element
   const description = roles.find(({ name }) => name === chosen)?.description;
   return (
     <div class="field">
+      {/* biome-ignore lint/a11y/noLabelWithoutControl: Select is the control */}
       <label class="field">
         Role
-        <select class="input" name="role" value={chosen} onChange={({ currentTarget }) => setChosen(currentTarget.value)}>
-          {roles.map(({ name }) => (
-            <option key={name} value={name}>
-              {roleName(name)}
-            </option>
-          ))}
-        </select>
+        <Select name="role" value={chosen} choices={roles.map(({ name }) => [name, roleName(name)])} onChange={setChosen} />
       </label>
       {description && <span class="soft">{description}</span>}
     </div>

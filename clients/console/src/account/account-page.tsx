@@ -1,6 +1,7 @@
-import type { ComponentChildren, JSX } from "preact";
+import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { chooseTenant, chosenTenant } from "../page/tenant.ts";
+import { Row, Section } from "../settings/row.tsx";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
@@ -87,67 +88,59 @@ export function AccountPage(): JSX.Element {
       </header>
       {account.tenants.length > 1 && <Tenants tenants={account.tenants} />}
       {!isSso && (
-        <section>
-          <h2>Passkeys</h2>
-          <p class="soft">Sign in with your fingerprint, your face or the PIN of your device, without a password.</p>
-          <div class="card rows">
-            {passkeys.map(({ id, name, createdAt }) => (
-              <Entry key={id} name={name || "Passkey"} description={`Added on ${formatDate(createdAt)}`}>
-                <Button size="small" disabled={isBusy} onClick={() => change("passkey/delete-passkey", { id })}>
-                  Remove
-                </Button>
-              </Entry>
-            ))}
-            <div class="setting alone">
-              <Button size="small" disabled={isBusy} onClick={() => run(add)}>
-                Add a passkey
+        <Section title="Passkeys" description="Sign in with your fingerprint, your face or the PIN of your device, without a password.">
+          {passkeys.map(({ id, name, createdAt }) => (
+            <Row key={id} name={name || "Passkey"} description={`Added on ${formatDate(createdAt)}`}>
+              <Button size="small" disabled={isBusy} onClick={() => change("passkey/delete-passkey", { id })}>
+                Remove
               </Button>
-            </div>
+            </Row>
+          ))}
+          <div class="setting alone">
+            <Button size="small" disabled={isBusy} onClick={() => run(add)}>
+              Add a passkey
+            </Button>
           </div>
-        </section>
+        </Section>
       )}
       {account.ssoProviders.length === 0 && <SingleSignOn isInAccount />}
       {account.ssoProviders.length > 0 && (
-        <section>
-          <h2>Single sign-on</h2>
-          <p class="soft">
-            {isSso
+        <Section
+          title="Single sign-on"
+          description={
+            isSso
               ? "You have signed in with single sign-on. If you also have a password or a passkey here, sign in with it to change them."
-              : SINGLE_SIGN_ON_HINT}
-          </p>
-          <div class="card rows">
-            {account.ssoProviders.map(({ id, company, tenantId }) => (
-              <Entry key={id} name={company} description={tenantId} />
-            ))}
-          </div>
-        </section>
+              : SINGLE_SIGN_ON_HINT
+          }
+        >
+          {account.ssoProviders.map(({ id, company, tenantId }) => (
+            <Row key={id} name={company} description={tenantId} />
+          ))}
+        </Section>
       )}
       {services.length + linkable.length > 0 && (
-        <section>
-          <h2>Linked accounts</h2>
-          <div class="card rows">
-            {services.map((service) => (
-              <Entry
-                key={service}
-                name={SERVICE_NAMES[service]}
-                description="You can sign in with this account. Removing it signs your other devices out."
-              >
-                {!isSso && (hasPassword || services.length > 1) && (
-                  <Button size="small" disabled={isBusy} onClick={() => run(() => unlink(service))}>
-                    Remove
-                  </Button>
-                )}
-              </Entry>
-            ))}
-            {linkable.map((service) => (
-              <Entry key={service} name={SERVICE_NAMES[service]} description="Not linked.">
-                <Button size="small" disabled={isBusy} onClick={() => run(() => link(service))}>
-                  Link {SERVICE_NAMES[service]}
+        <Section title="Linked accounts">
+          {services.map((service) => (
+            <Row
+              key={service}
+              name={SERVICE_NAMES[service]}
+              description="You can sign in with this account. Removing it signs your other devices out."
+            >
+              {!isSso && (hasPassword || services.length > 1) && (
+                <Button size="small" disabled={isBusy} onClick={() => run(() => unlink(service))}>
+                  Remove
                 </Button>
-              </Entry>
-            ))}
-          </div>
-        </section>
+              )}
+            </Row>
+          ))}
+          {linkable.map((service) => (
+            <Row key={service} name={SERVICE_NAMES[service]} description="Not linked.">
+              <Button size="small" disabled={isBusy} onClick={() => run(() => link(service))}>
+                Link {SERVICE_NAMES[service]}
+              </Button>
+            </Row>
+          ))}
+        </Section>
       )}
       {waiting !== null && (
         <Dialog title="Confirm that it is you" isForm onClose={() => setWaiting(null)}>
@@ -164,64 +157,48 @@ export function AccountPage(): JSX.Element {
       )}
       {!isSso && hasPassword && <TwoFactor isOn={user.twoFactorEnabled === true} onChange={load} />}
       {!isSso && hasPassword && <ChangePassword onChange={load} />}
-      <section>
-        <h2>Devices</h2>
-        <div class="card rows">
-          {sessions.map(({ id, userAgent, updatedAt, address, isCurrent }) => (
-            <Entry
-              key={id}
-              name={deviceName(userAgent)}
-              description={`Last used ${formatDate(updatedAt)}${address === "" ? "" : ` from ${address}`}`}
-            >
-              {isCurrent ? (
-                <span class="soft">This device</span>
-              ) : (
-                <Button size="small" disabled={isBusy} onClick={() => change("sessions/end", { id })}>
-                  Sign out
-                </Button>
-              )}
-            </Entry>
-          ))}
-          {sessions.length > 1 && (
-            <div class="setting alone">
-              <Button size="small" disabled={isBusy} onClick={() => change("sessions/end", { others: true })}>
-                Sign out all other devices
+      <Section title="Devices">
+        {sessions.map(({ id, userAgent, updatedAt, address, isCurrent }) => (
+          <Row
+            key={id}
+            name={deviceName(userAgent)}
+            description={`Last used ${formatDate(updatedAt)}${address === "" ? "" : ` from ${address}`}`}
+          >
+            {isCurrent ? (
+              <span class="soft">This device</span>
+            ) : (
+              <Button size="small" disabled={isBusy} onClick={() => change("sessions/end", { id })}>
+                Sign out
               </Button>
-            </div>
-          )}
-        </div>
-      </section>
-      {account.applications.length > 0 && (
-        <section>
-          <h2>Applications</h2>
-          <p class="soft">They use sessions in your name. A new password, or signing out all other devices, also revokes them.</p>
-          <div class="card rows">
-            {account.applications.map(({ id, name, publisher, destination, tenantId, scopes, updatedAt }) => (
-              <Entry
-                key={id}
-                name={`${name} (${publisher ?? destination})`}
-                description={`${tenantId} · ${scopes.join(", ")} · Last used ${formatDate(updatedAt)}`}
-              >
-                <Button size="small" aria-label={`Revoke ${name}`} disabled={isBusy} onClick={() => change("applications/revoke", { id })}>
-                  Revoke
-                </Button>
-              </Entry>
-            ))}
+            )}
+          </Row>
+        ))}
+        {sessions.length > 1 && (
+          <div class="setting alone">
+            <Button size="small" disabled={isBusy} onClick={() => change("sessions/end", { others: true })}>
+              Sign out all other devices
+            </Button>
           </div>
-        </section>
+        )}
+      </Section>
+      {account.applications.length > 0 && (
+        <Section
+          title="Applications"
+          description="They use sessions in your name. A new password, or signing out all other devices, also revokes them."
+        >
+          {account.applications.map(({ id, name, publisher, destination, tenantId, scopes, updatedAt }) => (
+            <Row
+              key={id}
+              name={`${name} (${publisher ?? destination})`}
+              description={`${tenantId} · ${scopes.join(", ")} · Last used ${formatDate(updatedAt)}`}
+            >
+              <Button size="small" aria-label={`Revoke ${name}`} disabled={isBusy} onClick={() => change("applications/revoke", { id })}>
+                Revoke
+              </Button>
+            </Row>
+          ))}
+        </Section>
       )}
-    </div>
-  );
-}
-
-function Entry({ name, description, children }: { name: string; description: string; children?: ComponentChildren }): JSX.Element {
-  return (
-    <div class="setting">
-      <div>
-        <span>{name}</span>
-        <p class="soft">{description}</p>
-      </div>
-      {children}
     </div>
   );
 }
@@ -232,19 +209,15 @@ function Tenants({ tenants }: Pick<Account, "tenants">): JSX.Element {
     openPage("");
   };
   return (
-    <section>
-      <h2>Tenant</h2>
-      <p class="soft">What the console shows in this tab</p>
-      <div class="card rows">
-        {tenants.map(({ tenantId, role }) => (
-          <Entry key={tenantId} name={tenantId} description={role}>
-            <Button size="small" aria-current={tenantId === chosenTenant()} onClick={() => open(tenantId)}>
-              Open
-            </Button>
-          </Entry>
-        ))}
-      </div>
-    </section>
+    <Section title="Tenant" description="What the console shows in this tab">
+      {tenants.map(({ tenantId, role }) => (
+        <Row key={tenantId} name={tenantId} description={role}>
+          <Button size="small" aria-current={tenantId === chosenTenant()} onClick={() => open(tenantId)}>
+            Open
+          </Button>
+        </Row>
+      ))}
+    </Section>
   );
 }
 
@@ -258,27 +231,24 @@ function ChangePassword({ onChange }: { onChange: () => Promise<void> }): JSX.El
     await onChange();
   };
   return (
-    <section>
-      <h2>Password</h2>
-      <div class="card rows">
-        <div class="setting">
-          <p role="status">
-            {isDone ? "The password was changed, and all other devices were signed out." : "A new password signs out all other devices."}
-          </p>
-          <Button size="small" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-            Change password
-          </Button>
-        </div>
-        {isOpen && (
-          <div class="padded">
-            <Form action="Change password" onSubmit={submit}>
-              <Field label="Current password" name="current" type="password" autoComplete="current-password" autoFocus />
-              <NewPassword />
-            </Form>
-          </div>
-        )}
+    <Section title="Password">
+      <div class="setting">
+        <p role="status">
+          {isDone ? "The password was changed, and all other devices were signed out." : "A new password signs out all other devices."}
+        </p>
+        <Button size="small" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          Change password
+        </Button>
       </div>
-    </section>
+      {isOpen && (
+        <div class="padded">
+          <Form action="Change password" onSubmit={submit}>
+            <Field label="Current password" name="current" type="password" autoComplete="current-password" autoFocus />
+            <NewPassword />
+          </Form>
+        </div>
+      )}
+    </Section>
   );
 }
 

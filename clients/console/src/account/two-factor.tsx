@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { encode } from "uqr";
+import { Section } from "../settings/row.tsx";
 import { Button } from "../ui/button.tsx";
 import { Field, Form } from "../ui/form.tsx";
 import { auth } from "./auth-client.ts";
@@ -30,47 +31,44 @@ export function TwoFactor({ isOn, onChange }: { isOn: boolean; onChange: () => P
     await onChange();
   };
   return (
-    <section>
-      <h2>Two-factor authentication</h2>
-      <div class="card rows">
-        <div class="setting">
-          <p>After your password, a code from an authenticator app is required.</p>
-          {isOn && <span class="good">On</span>}
-          <Button size="small" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-            {isOn ? "Turn off" : "Turn on"}
-          </Button>
-        </div>
-        {isOpen && enrolment === null && (
-          <div class="padded">
-            <Form action={isOn ? "Turn off" : "Continue"} onSubmit={begin}>
-              <Field label="Current password" name="password" type="password" autoComplete="current-password" autoFocus />
-            </Form>
-          </div>
-        )}
-        {isOpen && enrolment !== null && (
-          <div class="padded enrolment">
-            <p>Scan this with your authenticator app, or enter the key by hand.</p>
-            <QrCode content={enrolment.totpURI} />
-            <code>{new URL(enrolment.totpURI).searchParams.get("secret")}</code>
-            <p>Keep these backup codes in a safe place. Each works once, when you do not have the app.</p>
-            <ul class="backup-codes mono">
-              {enrolment.backupCodes.map((code) => (
-                <li key={code}>{code}</li>
-              ))}
-            </ul>
-            <Form action="Turn on" onSubmit={confirm}>
-              <Field
-                label="Code from your authenticator app"
-                name="code"
-                inputMode="numeric"
-                autoComplete="one-time-code"
-                pattern="\s*\d{6}\s*"
-              />
-            </Form>
-          </div>
-        )}
+    <Section title="Two-factor authentication">
+      <div class="setting">
+        <p>After your password, a code from an authenticator app is required.</p>
+        {isOn && <span class="good">On</span>}
+        <Button size="small" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          {isOn ? "Turn off" : "Turn on"}
+        </Button>
       </div>
-    </section>
+      {isOpen && enrolment === null && (
+        <div class="padded">
+          <Form action={isOn ? "Turn off" : "Continue"} onSubmit={begin}>
+            <Field label="Current password" name="password" type="password" autoComplete="current-password" autoFocus />
+          </Form>
+        </div>
+      )}
+      {isOpen && enrolment !== null && (
+        <div class="padded enrolment">
+          <p>Scan this with your authenticator app, or enter the key by hand.</p>
+          <QrCode content={enrolment.totpURI} />
+          <code>{new URL(enrolment.totpURI).searchParams.get("secret")}</code>
+          <p>Keep these backup codes in a safe place. Each works once, when you do not have the app.</p>
+          <ul class="backup-codes mono">
+            {enrolment.backupCodes.map((code) => (
+              <li key={code}>{code}</li>
+            ))}
+          </ul>
+          <Form action="Turn on" onSubmit={confirm}>
+            <Field
+              label="Code from your authenticator app"
+              name="code"
+              inputMode="numeric"
+              autoComplete="one-time-code"
+              pattern="\s*\d{6}\s*"
+            />
+          </Form>
+        </div>
+      )}
+    </Section>
   );
 }
 

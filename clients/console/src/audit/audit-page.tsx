@@ -10,17 +10,18 @@ import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { ExportButton } from "../ui/file-buttons.tsx";
 import { Icon } from "../ui/icon.tsx";
+import { Select } from "../ui/select.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { memberLabel, useApiKeys, useMembers } from "../ui/use-lists.ts";
 import { EntryRow } from "./entry-row.tsx";
-import { type AuditFilters, type AuditRequest, auditRequest, filterQuery, KINDS, type Kind, NO_FILTERS, readFilters } from "./filters.ts";
+import { type AuditFilters, type AuditRequest, auditRequest, filterQuery, type Kind, NO_FILTERS, readFilters } from "./filters.ts";
 import { dayName } from "./times.ts";
 import { useEntries } from "./use-entries.ts";
 
 /** Time after the last key press at which a search begins, in ms. */
 const TYPING_MS = 250;
 
-const KIND_NAMES = {
+const KIND_NAMES: Record<Kind, string> = {
   members: "Members and roles",
   "sign-ins": "Sign-ins",
   keys: "API keys",
@@ -131,29 +132,20 @@ function FilterBar({ filters, onChange }: FilterBarProps): JSX.Element {
           onInput={({ currentTarget }) => onChange({ search: currentTarget.value })}
         />
       </label>
+      {/* biome-ignore lint/a11y/noLabelWithoutControl: Select is the control */}
       <label class="field">
         <span>Who</span>
-        <select class="input" value={actor} onChange={({ currentTarget }) => onChange({ actor: currentTarget.value })}>
+        <Select value={actor} choices={[...people, ["system", "The gateway"]]} onChange={(next) => onChange({ actor: next })}>
           <option value="">Everybody</option>
           {!isKnown && <option value={actor}>{nameOfActor(actor, keys)}</option>}
-          {people.map(([value, name]) => (
-            <option key={value} value={value}>
-              {name}
-            </option>
-          ))}
-          <option value="system">The gateway</option>
-        </select>
+        </Select>
       </label>
+      {/* biome-ignore lint/a11y/noLabelWithoutControl: Select is the control */}
       <label class="field">
         <span>What</span>
-        <select class="input" value={kind} onChange={({ currentTarget }) => onChange({ kind: currentTarget.value })}>
+        <Select value={kind} choices={Object.entries(KIND_NAMES)} onChange={(next) => onChange({ kind: next })}>
           <option value="">Everything</option>
-          {(Object.keys(KINDS) as Kind[]).map((name) => (
-            <option key={name} value={name}>
-              {KIND_NAMES[name]}
-            </option>
-          ))}
-        </select>
+        </Select>
       </label>
       <label class="field">
         <span>From</span>

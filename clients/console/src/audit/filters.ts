@@ -17,7 +17,7 @@ export const NO_FILTERS: AuditFilters = { search: "", actor: "", kind: "", subje
 const NAMES = Object.keys(NO_FILTERS) as (keyof AuditFilters)[];
 
 /** Prefixes of the types of each kind of entry. */
-export const KINDS = {
+const KINDS = {
   members: "member.joined,member.added,member.role_changed,member.email_changed,member.removed,member.erased,invitation.,role.",
   "sign-ins": "member.signed,member.sign_in",
   keys: "api_key.",

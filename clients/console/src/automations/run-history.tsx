@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { RecordedRun, RunCause } from "#sdk";
+import { collect } from "../../../shared/collect.ts";
 import { creditText } from "../../../shared/cost-text.ts";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
@@ -110,10 +111,6 @@ function RunRow({ run, createdBy, isWorkflow, onChanged }: RunRowProps): JSX.Ele
 }
 
 async function runsOf(automationId: string, count: number): Promise<{ runs: readonly RecordedRun[]; hasMore: boolean }> {
-  const runs: RecordedRun[] = [];
-  for await (const run of rest.automations.runs({ automationId, limit: Math.min(100, count + 1) })) {
-    runs.push(run);
-    if (runs.length > count) return { runs: runs.slice(0, count), hasMore: true };
-  }
-  return { runs, hasMore: false };
+  const runs = await collect(rest.automations.runs({ automationId, limit: Math.min(100, count + 1) }), count + 1);
+  return { runs: runs.slice(0, count), hasMore: runs.length > count };
 }

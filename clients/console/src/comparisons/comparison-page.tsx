@@ -21,7 +21,7 @@ import { lazy } from "../ui/lazy.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useDialog } from "../ui/use-dialog.ts";
-import type { Loaded } from "../ui/use-loaded.ts";
+import type { Loaded, Reloadable } from "../ui/use-loaded.ts";
 import { ComparisonCard } from "./comparison-card.tsx";
 import { runsOf, STATE_NAMES } from "./comparison-state.ts";
 import { OutputDialog } from "./output-dialog.tsx";
@@ -154,10 +154,7 @@ function RunMatrix({ comparison }: { comparison: Comparison }): JSX.Element {
 }
 
 /** Keeps a value up to date while the page is visible. After a temporary failure it returns the last value with the problem. */
-function useRefreshed<Value>(
-  load: () => Promise<Value>,
-  isActive: (value: Value) => boolean,
-): Loaded<Value> & { readonly reload: () => void } {
+function useRefreshed<Value>(load: () => Promise<Value>, isActive: (value: Value) => boolean): Reloadable<Value> {
   const [state, setState] = useState<Loaded<Value>>({ value: null, problem: null });
   const [reloads, reload] = useReloads(state.problem !== null);
   const isConnected = connection.value === "open";

@@ -1,11 +1,12 @@
 import type { JSX } from "preact";
-import { useId, useState } from "preact/hooks";
+import { useId } from "preact/hooks";
 import type { SessionOption } from "#sdk";
 import { type AgentSettings, distinctOptions, type SessionView } from "#sdk/view";
 import { accountText } from "../../../shared/account-text.ts";
 import { isAutomaticMode, lacksSandbox } from "../../../shared/sandbox-notes.ts";
 import { agents } from "../gateway/agents.ts";
 import { client } from "../gateway/client.ts";
+import { useAction } from "../ui/form.tsx";
 import { Menu } from "../ui/menu.tsx";
 import { namedModels } from "./main-settings.ts";
 
@@ -19,20 +20,13 @@ const NO_SETTINGS: AgentSettings = { modes: null, options: [] };
 
 /** Mode and options of a session's agent. Changes are shown once the agent has confirmed them. */
 export function AgentControls({ sessionId, agentType, view }: AgentControlsProps): JSX.Element {
-  const [isChanging, setChanging] = useState(false);
-  const [problem, setProblem] = useState<string | null>(null);
+  const { run, isBusy: isChanging, problem } = useAction();
   const settings = view.settings ?? NO_SETTINGS;
   const { modes, account } = settings;
   const options = distinctOptions(settings);
   const model = options.find(({ category, kind }) => category === "model" && kind === "select");
   const others = options.filter((option) => option !== model);
   const hasMenu = others.length > 0 || account !== undefined;
-  const change = async (request: Promise<unknown>) => {
-    setChanging(true);
-    setProblem(null);
-    await request.catch((error: Error) => setProblem(error.message));
-    setChanging(false);
-  };
   const agent = agents.value?.find((candidate) => candidate.agentType === agentType);
   const isExposed = agent !== undefined && lacksSandbox(agent);
   const replaced = view.workspaceEvents.findLast((event) => event.type === "conversation.started" && event.previousAgentType !== undefined);
@@ -47,7 +41,7 @@ export function AgentControls({ sessionId, agentType, view }: AgentControlsProps
       choices={modes.available.map(({ modeId, name }) => ({ value: modeId, name }))}
       warns={isExposed}
       isDisabled={isChanging}
-      onChange={(modeId) => void change(client.setMode({ sessionId, modeId }))}
+      onChange={(modeId) => run(() => client.setMode({ sessionId, modeId }))}
     />
   );
   return (
@@ -59,7 +53,7 @@ export function AgentControls({ sessionId, agentType, view }: AgentControlsProps
           value={String(model.value)}
           choices={namedModels(model.choices ?? [])}
           isDisabled={isChanging}
-          onChange={(value) => void change(client.setOption({ sessionId, optionId: model.optionId, value }))}
+          onChange={(value) => run(() => client.setOption({ sessionId, optionId: model.optionId, value }))}
         />
       )}
       {model === undefined && fixedModel !== undefined && (
@@ -77,7 +71,7 @@ export function AgentControls({ sessionId, agentType, view }: AgentControlsProps
               option={option}
               warns={isExposed && option.category === "mode"}
               isDisabled={isChanging}
-              onChange={(value) => void change(client.setOption({ sessionId, optionId: option.optionId, value }))}
+              onChange={(value) => run(() => client.setOption({ sessionId, optionId: option.optionId, value }))}
             />
           ))}
           {account !== undefined && <div class="option soft">{accountText(account)}</div>}

@@ -1,15 +1,12 @@
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
 import { client, may } from "../gateway/client.ts";
 import { Button } from "../ui/button.tsx";
+import { useAction } from "../ui/form.tsx";
 
 /** In place of the text field of an archived session: the reason, and the way to continue it. */
 export function ArchivedNote({ sessionId }: { sessionId: string }): JSX.Element {
-  const [problem, setProblem] = useState<string | null>(null);
-  const unarchive = () => {
-    setProblem(null);
-    client.unarchiveSession({ sessionId }).catch((error: Error) => setProblem(error.message));
-  };
+  const { run, problem } = useAction();
+  const unarchive = () => run(() => client.unarchiveSession({ sessionId }));
   return (
     <p class="soft closed">
       This session is archived. Unarchive it to continue.

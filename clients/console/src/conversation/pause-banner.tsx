@@ -11,6 +11,7 @@ import { draftOf } from "../page/drafts.ts";
 import { agentChoices } from "../shell/features-in-use.ts";
 import { Button } from "../ui/button.tsx";
 import { Checkbox, Problem, useAction } from "../ui/form.tsx";
+import { Select } from "../ui/select.tsx";
 
 interface PauseBannerProps {
   readonly session: Session;
@@ -58,20 +59,7 @@ export function PauseBanner({ session, pause, queue }: PauseBannerProps): JSX.El
             Stop
           </Button>
         )}
-        {mayDirect && others.length > 1 && (
-          <select
-            class="input"
-            aria-label="Agent that takes over"
-            value={other}
-            onChange={({ currentTarget }) => choose(currentTarget.value)}
-          >
-            {others.map(([type, title]) => (
-              <option key={type} value={type}>
-                {title}
-              </option>
-            ))}
-          </select>
-        )}
+        {mayDirect && others.length > 1 && <Select aria-label="Agent that takes over" value={other} choices={others} onChange={choose} />}
       </div>
       {mayDirect && other !== undefined && pause.reason === "usageLimit" && (
         <Checkbox checked={isStanding} onChange={setStanding}>

@@ -12,6 +12,7 @@ import { announce } from "../page/announce.ts";
 import { now } from "../page/clock.ts";
 import { ago, bytes } from "../page/format.ts";
 import { Button } from "../ui/button.tsx";
+import { useAction } from "../ui/form.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { Switch } from "../ui/switch.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
@@ -61,11 +62,7 @@ export function Versions({ sessionId, path, view, isDeleted, isChangeable }: Ver
 
 /** Makes an earlier version the newest one. No version is lost, so that nobody has to confirm it. */
 function RestoreButton({ isDisabled, onRestore }: { isDisabled: boolean; onRestore: () => Promise<void> }): JSX.Element {
-  const [problem, setProblem] = useState<string | null>(null);
-  const restore = () => {
-    setProblem(null);
-    onRestore().catch((error: Error) => setProblem(error.message));
-  };
+  const { run, problem } = useAction();
   return (
     <>
       {problem !== null && (
@@ -73,7 +70,7 @@ function RestoreButton({ isDisabled, onRestore }: { isDisabled: boolean; onResto
           {problem}
         </span>
       )}
-      <Button size="small" disabled={isDisabled} onClick={restore}>
+      <Button size="small" disabled={isDisabled} onClick={() => run(onRestore)}>
         Restore this version
       </Button>
     </>

@@ -7,8 +7,10 @@ import { sessions } from "../gateway/sessions.ts";
 import { clockTime, duration, number } from "../page/format.ts";
 import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
+import { Problem } from "../ui/form.tsx";
 import { Link } from "../ui/link.tsx";
 import { ListSection } from "../ui/list-section.tsx";
+import { Select } from "../ui/select.tsx";
 import { Dot } from "../ui/status.tsx";
 import { useWatched } from "./use-watched.ts";
 
@@ -35,15 +37,11 @@ export function ClaimsSection({ gateways }: { gateways: readonly GatewayStatus[]
   const claims = useWatched((page) => rest.gateways.listClaims({ ...page, ...(gatewayId === "" ? {} : { gatewayId }) }), SHOWN_CLAIMS, [
     gatewayId,
   ]);
+  const owners = gateways.map(({ id, name }) => [id, name] as const);
   const filter = (
-    <select class="input job-filter" aria-label="Owner" value={gatewayId} onChange={({ currentTarget }) => choose(currentTarget.value)}>
+    <Select class="input job-filter" aria-label="Owner" value={gatewayId} choices={owners} onChange={choose}>
       <option value="">All gateways</option>
-      {gateways.map(({ id, name }) => (
-        <option key={id} value={id}>
-          {name}
-        </option>
-      ))}
-    </select>
+    </Select>
   );
   return (
     <ListSection
@@ -71,9 +69,7 @@ export function TakeoversSection({ gateways }: { gateways: readonly GatewayStatu
   return (
     <>
       {strandedTexts(gateways, takeovers.value ?? []).map((text) => (
-        <p key={text} class="bad breakable" role="alert">
-          {text}
-        </p>
+        <Problem key={text} class="breakable" message={text} />
       ))}
       <ListSection
         title="Takeovers"

@@ -13,6 +13,7 @@ import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { Menu, MenuItem } from "../ui/menu.tsx";
 import { requested } from "../ui/requested.ts";
+import { Select } from "../ui/select.tsx";
 import { Dot, Skeleton } from "../ui/status.tsx";
 import { useFirstItems } from "../ui/use-lists.ts";
 
@@ -73,19 +74,15 @@ function Jobs(): JSX.Element {
               Run all again
             </Button>
           )}
-          <select
+          <Select
             class="input job-filter"
             aria-label="Show"
             value={state ?? ""}
-            onChange={({ currentTarget }) => setState((currentTarget.value || null) as JobState | null)}
+            choices={Object.entries(STATE_NAMES)}
+            onChange={(next) => setState((next || null) as JobState | null)}
           >
             <option value="">All jobs</option>
-            {(Object.keys(STATE_NAMES) as JobState[]).map((name) => (
-              <option key={name} value={name}>
-                {STATE_NAMES[name]}
-              </option>
-            ))}
-          </select>
+          </Select>
         </div>
       </header>
       <p class="soft">What the gateway does in the background. A job that fails is tried again by itself, for up to a day.</p>

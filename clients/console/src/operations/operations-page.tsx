@@ -5,6 +5,7 @@ import { trueStatus } from "../../../shared/true-status.ts";
 import { groups } from "../gateway/sessions.ts";
 import { duration, number } from "../page/format.ts";
 import { ROOT } from "../page/root.ts";
+import { Section } from "../settings/row.tsx";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
@@ -44,31 +45,25 @@ export function OperationsPage(): JSX.Element {
             </div>
           )}
         </section>
-        <section>
-          <h2>Dependencies</h2>
-          <div class="card rows">
-            {readinessProblem.value !== null && <p class="bad padded">{readinessProblem}</p>}
-            {readiness.value === null && readinessProblem.value === null && <Skeleton lines={2} />}
-            {readiness.value?.checks.map((check) => (
-              <Check key={check.name} check={check} />
-            ))}
-          </div>
-        </section>
+        <Section title="Dependencies">
+          {readinessProblem.value !== null && <p class="bad padded">{readinessProblem}</p>}
+          {readiness.value === null && readinessProblem.value === null && <Skeleton lines={2} />}
+          {readiness.value?.checks.map((check) => (
+            <Check key={check.name} check={check} />
+          ))}
+        </Section>
         {failed.length > 0 && (
-          <section>
-            <h2>Sessions in error</h2>
-            <div class="card rows">
-              {failed.map(({ session, failure }) => (
-                <div key={session.id} class="setting">
-                  <div class="cut">
-                    <Link to={{ page: "conversation", sessionId: session.id }}>{session.name}</Link>
-                    {failure !== undefined && <p class="soft cut">{failure.message}</p>}
-                  </div>
-                  {failure !== undefined && <code>{failure.code}</code>}
+          <Section title="Sessions in error">
+            {failed.map(({ session, failure }) => (
+              <div key={session.id} class="setting">
+                <div class="cut">
+                  <Link to={{ page: "conversation", sessionId: session.id }}>{session.name}</Link>
+                  {failure !== undefined && <p class="soft cut">{failure.message}</p>}
                 </div>
-              ))}
-            </div>
-          </section>
+                {failure !== undefined && <code>{failure.code}</code>}
+              </div>
+            ))}
+          </Section>
         )}
         <p class="soft">
           Prometheus reads the same numbers at /metrics, and OpenTelemetry collectors receive them. <a href={METRICS_PAGE}>Documentation</a>

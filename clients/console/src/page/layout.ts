@@ -1,4 +1,5 @@
-import { type ReadonlySignal, signal } from "@preact/signals";
+import { computed, type ReadonlySignal, signal } from "@preact/signals";
+import { preferences } from "./preferences.ts";
 import { type Stored, stored } from "./stored.ts";
 
 function matching(query: string): ReadonlySignal<boolean> {
@@ -13,6 +14,9 @@ function matching(query: string): ReadonlySignal<boolean> {
 /** Whether the pane has room beside the conversation. Otherwise it takes its place. */
 export const isWide = matching("(min-width: 1100px)");
 export const isPhone = matching("(max-width: 759px)");
+
+const isSystemDark = matching("(prefers-color-scheme: dark)");
+export const isDarkTheme = computed(() => (preferences.value.theme === "system" ? isSystemDark.value : preferences.value.theme === "dark"));
 
 /** The size of a part of the page, in percent of its container. */
 export interface Share extends Stored<number> {

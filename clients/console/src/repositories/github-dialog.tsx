@@ -1,10 +1,12 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { GithubIssue, GithubRepository } from "#sdk";
+import { collect } from "../../../shared/collect.ts";
 import { chosenRepository } from "../gateway/repositories.ts";
 import { rest } from "../gateway/rest.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
+import { Choice } from "../ui/fields.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { recentFirst, recentRepositories, rememberRepository } from "./recent-repositories.ts";
@@ -61,7 +63,7 @@ export function GithubDialog({ onIssue, onClose }: GithubDialogProps): JSX.Eleme
 function Repositories({ search, onChoose }: { search: string; onChoose: (repository: GithubRepository) => void }): JSX.Element {
   const { value, problem } = useLoaded(async () => {
     if (search !== "") await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
-    return first(rest.github.repositories({ limit: SHOWN, query: search }), SHOWN);
+    return collect(rest.github.repositories({ limit: SHOWN, query: search }), SHOWN);
   }, [search]);
   if (problem !== null) return <p class="bad">{problem.message}</p>;
   if (value === null) return <Skeleton lines={4} />;
@@ -90,27 +92,18 @@ interface DetailsProps extends GithubDialogProps {
 function Details({ repository, onIssue, onBack, onClose }: DetailsProps): JSX.Element {
   const { owner, name, defaultBranch } = repository;
   const [branch, setBranch] = useState(defaultBranch);
-  const branches = useLoaded(() => first(rest.github.branches({ owner, repository: name, limit: BRANCHES }), BRANCHES), [owner, name]);
-  const issues = useLoaded(() => first(rest.github.issues({ owner, repository: name, limit: SHOWN }), SHOWN), [owner, name]);
+  const branches = useLoaded(() => collect(rest.github.branches({ owner, repository: name, limit: BRANCHES }), BRANCHES), [owner, name]);
+  const issues = useLoaded(() => collect(rest.github.issues({ owner, repository: name, limit: SHOWN }), SHOWN), [owner, name]);
   const problem = branches.problem ?? issues.problem;
   const choose = (issue?: GithubIssue) => {
     chosenRepository.value = { owner, name, ...(branch === defaultBranch ? {} : { ref: branch }) };
     if (issue !== undefined) onIssue([issue.title, issue.body.trim(), issue.url].filter((part) => part !== "").join("\n\n"));
     onClose();
   };
-  const others = (branches.value ?? []).filter((found) => found.name !== defaultBranch);
+  const others = (branches.value ?? []).map((found) => found.name).filter((other) => other !== defaultBranch);
   return (
     <Dialog title={`${owner}/${name}`} class="large" onClose={onClose}>
-      <label class="field">
-        Branch
-        <select class="input" value={branch} onChange={({ currentTarget }) => setBranch(currentTarget.value)}>
-          {[{ name: defaultBranch }, ...others].map((found) => (
-            <option key={found.name} value={found.name}>
-              {found.name}
-            </option>
-          ))}
-        </select>
-      </label>
+      <Choice label="Branch" value={branch} choices={[defaultBranch, ...others].map((each) => [each, each])} onChange={setBranch} />
       {problem !== null && <p class="bad">{problem.message}</p>}
       <div class="dialog-actions">
         <Button onClick={onBack}>Choose another</Button>
@@ -137,14 +130,4 @@ function Details({ repository, onIssue, onBack, onClose }: DetailsProps): JSX.El
       )}
     </Dialog>
   );
-}
-
-/** Returns the first items of a list. */
-async function first<Item>(items: AsyncIterable<Item>, max: number): Promise<readonly Item[]> {
-  const found: Item[] = [];
-  for await (const item of items) {
-    found.push(item);
-    if (found.length === max) break;
-  }
-  return found;
 }

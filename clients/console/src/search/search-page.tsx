@@ -16,6 +16,7 @@ import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
+import { Select } from "../ui/select.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { PAGE as PROJECTS } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
@@ -104,17 +105,14 @@ function Facets({ filters, search, onChange }: FacetsProps): JSX.Element {
         return (
           <div key={facet} class="field">
             <label for={`${id}-${facet}`}>{FACET_NAMES[facet]}</label>
-            <select
+            <Select
               id={`${id}-${facet}`}
-              class="input"
               value={chosen}
-              onChange={({ currentTarget }) => onChange({ [facet]: currentTarget.value })}
+              choices={choices.map(({ value, count }) => [value, `${names[facet](value)} (${number(count)})`])}
+              onChange={(value) => onChange({ [facet]: value })}
             >
               <option value="">All</option>
-              {choices.map(({ value, count }) => (
-                <option key={value} value={value}>{`${names[facet](value)} (${number(count)})`}</option>
-              ))}
-            </select>
+            </Select>
           </div>
         );
       })}

@@ -18,7 +18,7 @@ export function Section({ title, description, children }: SectionProps): JSX.Ele
 }
 
 /** A name, and what can be chosen for it. */
-export function Row({ name, description, children }: { name: string; description?: string; children: ComponentChildren }): JSX.Element {
+export function Row({ name, description, children }: { name: string; description?: string; children?: ComponentChildren }): JSX.Element {
   return (
     <div class="setting">
       <div>

@@ -9,6 +9,7 @@ import { Choice } from "../ui/fields.tsx";
 import { Checkbox, Field, Form } from "../ui/form.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { roleName } from "../ui/role-name.ts";
+import { Select } from "../ui/select.tsx";
 import { memberLabel } from "../ui/use-lists.ts";
 import { changeProvider, EMERGENCY_OWNER_HINT, FIELD_NAMES, GROUP_ROLES_HINT, type Provider, SUCCESSOR_HINT } from "./providers.ts";
 
@@ -133,18 +134,12 @@ function GroupFields({ rules, roles, onChange }: GroupFieldsProps): JSX.Element 
             value={rule.group}
             onInput={({ currentTarget }) => onChange(rules.with(index, { ...rule, group: currentTarget.value }))}
           />
-          <select
-            class="input"
+          <Select
             aria-label={`Role of group ${index + 1}`}
             value={rule.role}
-            onChange={({ currentTarget }) => onChange(rules.with(index, { ...rule, role: currentTarget.value }))}
-          >
-            {[...new Set([...names, rule.role])].map((name) => (
-              <option key={name} value={name}>
-                {roleName(name)}
-              </option>
-            ))}
-          </select>
+            choices={[...new Set([...names, rule.role])].map((name) => [name, roleName(name)])}
+            onChange={(role) => onChange(rules.with(index, { ...rule, role }))}
+          />
           <Button
             variant="icon"
             aria-label={`Move group ${index + 1} up`}

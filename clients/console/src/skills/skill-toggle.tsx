@@ -6,6 +6,7 @@ import { rest } from "../gateway/rest.ts";
 import { Button } from "../ui/button.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
+import { Toggle } from "../ui/toggle.tsx";
 
 const INHERITED_FROM = { tenant: "as in the whole tenant", project: "as in the project", session: "" };
 
@@ -42,15 +43,11 @@ export function SkillToggle({ skill, scope, onChanged }: SkillToggleProps): JSX.
           Undo
         </Button>
       )}
-      <input
-        type="checkbox"
-        role="switch"
-        class="toggle"
-        aria-label={`Use ${skill.name}`}
-        aria-checked={chosen ?? skill.enabled}
-        checked={chosen ?? skill.enabled}
-        disabled={!mayChange}
-        onChange={({ currentTarget }) => change(currentTarget.checked ? "enable" : "disable")}
+      <Toggle
+        label={`Use ${skill.name}`}
+        isOn={chosen ?? skill.enabled}
+        isDisabled={!mayChange}
+        onChange={(isOn) => change(isOn ? "enable" : "disable")}
       />
       <Problem message={problem} />
     </div>

@@ -11,6 +11,7 @@ import { DropArea } from "../ui/drop-area.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { requested } from "../ui/requested.ts";
+import { Select } from "../ui/select.tsx";
 import { useDialog } from "../ui/use-dialog.ts";
 import { useProjects } from "../ui/use-lists.ts";
 import { droppedForm, FolderButton } from "./folder-button.tsx";
@@ -28,16 +29,12 @@ function Skills(): JSX.Element {
   return (
     <>
       {(projects.value ?? []).length > 0 && (
+        // biome-ignore lint/a11y/noLabelWithoutControl: Select is the control
         <label class="skill-scope">
           Switch skills on for
-          <select class="input" value={projectId} onChange={({ currentTarget }) => setProjectId(currentTarget.value)}>
+          <Select value={projectId} choices={(projects.value ?? []).map(({ id, name }) => [id, name])} onChange={setProjectId}>
             <option value="">the whole tenant</option>
-            {projects.value?.map(({ id, name }) => (
-              <option key={id} value={id}>
-                {name}
-              </option>
-            ))}
-          </select>
+          </Select>
         </label>
       )}
       <SkillList key={projectId} scope={projectId === "" ? {} : { projectId }} />

@@ -1,6 +1,6 @@
-import { computed, signal } from "@preact/signals";
+import { computed } from "@preact/signals";
 import type { ITheme } from "@xterm/xterm";
-import { preferences } from "../page/preferences.ts";
+import { isDarkTheme } from "../page/layout.ts";
 
 const LIGHT: ITheme = {
   background: "#ffffff",
@@ -50,14 +50,5 @@ const DARK: ITheme = {
   brightWhite: "#ffffff",
 };
 
-const media = matchMedia("(prefers-color-scheme: dark)");
-const isSystemDark = signal(media.matches);
-media.addEventListener("change", () => {
-  isSystemDark.value = media.matches;
-});
-
 /** Colours of terminals in the console's current theme. `terminal.css` has the same backgrounds. */
-export const terminalTheme = computed(() => {
-  const { theme } = preferences.value;
-  return (theme === "system" ? isSystemDark.value : theme === "dark") ? DARK : LIGHT;
-});
+export const terminalTheme = computed(() => (isDarkTheme.value ? DARK : LIGHT));

@@ -1,5 +1,6 @@
 import type { ComponentChildren, JSX } from "preact";
 import { Field } from "./form.tsx";
+import { Select } from "./select.tsx";
 
 interface ChoiceProps<Value extends string> {
   readonly label: string;
@@ -14,15 +15,10 @@ interface ChoiceProps<Value extends string> {
 export function Choice<Value extends string>({ label, value, choices, required, onChange }: ChoiceProps<Value>): JSX.Element {
   const all = choices.some(([known]) => known === value) ? choices : [[value, value] as const, ...choices];
   return (
+    // biome-ignore lint/a11y/noLabelWithoutControl: Select is the control
     <label class="field">
       {label}
-      <select class="input" required={required} value={value} onChange={({ currentTarget }) => onChange(currentTarget.value as Value)}>
-        {all.map(([each, name]) => (
-          <option key={each} value={each}>
-            {name}
-          </option>
-        ))}
-      </select>
+      <Select required={required} value={value} choices={all} onChange={(chosen) => onChange(chosen as Value)} />
     </label>
   );
 }

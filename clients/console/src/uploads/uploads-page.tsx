@@ -13,7 +13,7 @@ import { Dialog } from "../ui/dialog.tsx";
 import { DropArea } from "../ui/drop-area.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { FileButton } from "../ui/file-buttons.tsx";
-import { Field, Form } from "../ui/form.tsx";
+import { Field, Form, Problem } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 import { Skeleton } from "../ui/status.tsx";
 import { PAGE } from "../ui/use-lists.ts";
@@ -166,9 +166,7 @@ function TransferRow({ transfer }: { transfer: Transfer }): JSX.Element {
             <p class="soft">{sent === null ? "Waiting" : `${sizeText(sent)} of ${sizeText(file.size)}`}</p>
           </>
         ) : (
-          <p class="bad" role="alert">
-            {problem}
-          </p>
+          <Problem message={problem} />
         )}
       </div>
       {problem !== null && <Button onClick={retry}>Retry</Button>}

@@ -10,6 +10,7 @@ import { Dialog } from "../ui/dialog.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { ExportButton } from "../ui/file-buttons.tsx";
 import { Field, Form } from "../ui/form.tsx";
+import { Select } from "../ui/select.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { BudgetSection } from "./budget-section.tsx";
@@ -95,18 +96,7 @@ function Report({ isOwn, charged }: { isOwn: boolean; charged?: boolean }): JSX.
       <section>
         <header class="list-header">
           <h2>{isOwn ? "My usage" : "Usage"}</h2>
-          <select
-            class="input usage-period"
-            aria-label="Period"
-            value={period}
-            onChange={({ currentTarget }) => setPeriod(currentTarget.value)}
-          >
-            {PERIODS.map(([value, name]) => (
-              <option key={value} value={value}>
-                {name}
-              </option>
-            ))}
-          </select>
+          <Select class="input usage-period" aria-label="Period" value={period} choices={PERIODS} onChange={setPeriod} />
         </header>
         {byDay.value === null ? <Skeleton lines={4} /> : <DayChart days={fillDays(days, byDay.value)} isCharged={isCharged} />}
       </section>

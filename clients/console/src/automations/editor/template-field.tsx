@@ -7,12 +7,11 @@ interface TemplateFieldProps {
   readonly value: string;
   readonly placeholders: readonly string[];
   readonly rows?: number;
-  readonly isOptional?: boolean;
   readonly onChange: (value: string) => void;
 }
 
 /** A long text with placeholders, which buttons insert at the cursor. */
-export function TemplateField({ label, value, placeholders, rows = 5, isOptional = false, onChange }: TemplateFieldProps): JSX.Element {
+export function TemplateField({ label, value, placeholders, rows = 5, onChange }: TemplateFieldProps): JSX.Element {
   const id = useId();
   const field = useRef<HTMLTextAreaElement>(null);
   const insert = (placeholder: string) => {
@@ -31,7 +30,7 @@ export function TemplateField({ label, value, placeholders, rows = 5, isOptional
         class="input"
         dir="auto"
         rows={rows}
-        required={!isOptional}
+        required
         value={value}
         onInput={({ currentTarget }) => onChange(currentTarget.value)}
       />

@@ -1,18 +1,10 @@
-import { computed, signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
-import { preferences } from "../../page/preferences.ts";
+import { isDarkTheme } from "../../page/layout.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { useLoaded } from "../../ui/use-loaded.ts";
 import { CopyButton } from "../code-block.tsx";
-
-const darkSystem = matchMedia("(prefers-color-scheme: dark)");
-const isSystemDark = signal(darkSystem.matches);
-darkSystem.addEventListener("change", ({ matches }) => {
-  isSystemDark.value = matches;
-});
-const isDarkTheme = computed(() => (preferences.value.theme === "system" ? isSystemDark.value : preferences.value.theme === "dark"));
 
 /**
  * A Mermaid diagram. It is an image, so that it can run and load nothing. Its source is shown until it is drawn, and if it cannot be.
