@@ -1,10 +1,10 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { chooseTenant, chosenTenant } from "../page/tenant.ts";
-import { Row, Section } from "../settings/row.tsx";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
+import { Row, Section } from "../ui/row.tsx";
 import { AuthError, auth, currentSignIn, type User } from "./auth-client.ts";
 import type { Application } from "./consent-page.tsx";
 import { NewPassword } from "./join-page.tsx";

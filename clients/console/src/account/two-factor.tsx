@@ -1,9 +1,9 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { encode } from "uqr";
-import { Section } from "../settings/row.tsx";
 import { Button } from "../ui/button.tsx";
 import { Field, Form } from "../ui/form.tsx";
+import { Section } from "../ui/row.tsx";
 import { auth } from "./auth-client.ts";
 
 interface Enrolment {

@@ -4,13 +4,13 @@ import { useEffect, useState } from "preact/hooks";
 import type { Import, ImportReport } from "#sdk";
 import { isAgentLog } from "#sdk/view/agent-logs";
 import { rest } from "../gateway/rest.ts";
-import { Row, Section } from "../settings/row.tsx";
 import { Button } from "../ui/button.tsx";
 import { DropArea } from "../ui/drop-area.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { FileButton } from "../ui/file-buttons.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { Link } from "../ui/link.tsx";
+import { Row, Section } from "../ui/row.tsx";
 import { TransferRow } from "./transfer-row.tsx";
 import { SHOWN, useTransfers } from "./use-transfers.ts";
 

@@ -8,9 +8,9 @@ import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
 import { counted } from "../page/format.ts";
 import { prefer, preferences } from "../page/preferences.ts";
-import { Row, Section } from "../settings/row.tsx";
 import { Button } from "../ui/button.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
+import { Row, Section } from "../ui/row.tsx";
 import { Toggle } from "../ui/toggle.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 

@@ -4,10 +4,10 @@ import type { NotificationChannel, NotificationChannels, NotificationSettings } 
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
-import { Row, Section } from "../settings/row.tsx";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
+import { Row, Section } from "../ui/row.tsx";
 import { SelectField } from "../ui/select-field.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { Toggle } from "../ui/toggle.tsx";

@@ -5,9 +5,9 @@ import { rest } from "../gateway/rest.ts";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { rejectionText } from "../ui/requested.ts";
+import { type Rejection, RowProblem } from "../ui/row.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { type Rejection, RowProblem } from "./row.tsx";
 import { readValue, writtenValue } from "./setting-value.ts";
 
 type Settings = Readonly<Record<string, unknown>>;

@@ -11,11 +11,11 @@ import { ROOT } from "../page/root.ts";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { rejectionText } from "../ui/requested.ts";
+import { type Rejection, Row, RowProblem, Section } from "../ui/row.tsx";
 import { Switch } from "../ui/switch.tsx";
 import { Toggle } from "../ui/toggle.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { Configuration } from "./configuration.tsx";
-import { type Rejection, Row, RowProblem, Section } from "./row.tsx";
 import { SettingsFrame } from "./settings-frame.tsx";
 
 const THEME_NAMES = { system: "System", light: "Light", dark: "Dark" };

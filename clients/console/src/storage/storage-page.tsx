@@ -10,12 +10,12 @@ import { useIsOperator } from "../gateway/use-may-see.ts";
 import { now } from "../page/clock.ts";
 import { ago } from "../page/format.ts";
 import { usePolling } from "../page/reloading.ts";
-import { Row, Section } from "../settings/row.tsx";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { Link } from "../ui/link.tsx";
 import { ListSection } from "../ui/list-section.tsx";
+import { Row, Section } from "../ui/row.tsx";
 import { type Reloadable, useLoaded } from "../ui/use-loaded.ts";
 
 const POLL_MS = 2000;
