@@ -5,9 +5,9 @@ import type { FrameHandlers, Frames, Mutant, MutantRun, PassedAnswer, PassedRequ
 export const JSON_TYPE = { "content-type": "application/json" };
 
 /** Description of a mutant. */
-type MutantDescription = Pick<Mutant, "name" | "rule" | "about">;
+export type MutantDescription = Pick<Mutant, "name" | "rule" | "about">;
 
-/** Creates a mutant of the gateway that changes the frames of `/ws`. `make` is called for each connection. */
+/** Creates a mutant that changes the frames of WebSockets. `make` is called for each connection. */
 export function onSocket(about: MutantDescription, make: () => FrameHandlers): Mutant {
   return { ...about, service: "gateway", begin: () => ({ socket: make }) };
 }
@@ -22,22 +22,33 @@ export function onClientFrame(about: MutantDescription, toServer: (frame: JsonOb
   return onSocket(about, () => ({ toServer }));
 }
 
-/** Creates a mutant that confuses identities, by replacing the token of one with that of another. */
-export function confusingIdentities(
-  about: MutantDescription,
-  impersonate: Readonly<Record<string, string>>,
-  service: Mutant["service"] = "gateway",
-): Mutant {
-  return { ...about, service, begin: () => ({ impersonate }) };
+/** Creates a mutant that removes a parameter from the calls of a JSON-RPC method. */
+export function ignoringParameter(about: MutantDescription, method: string, name: string): Mutant {
+  return onClientFrame(about, (frame) =>
+    frame["method"] === method && isObject(frame["params"])
+      ? changed(frame, { params: changed(frame["params"], { [name]: undefined }) })
+      : frame,
+  );
 }
 
-/** Creates a mutant that changes HTTP requests and responses. */
-export function onHttp(
-  about: MutantDescription,
-  begin: () => Pick<MutantRun, "request" | "answer" | "streamHeaders" | "event">,
-  service: Mutant["service"] = "gateway",
-): Mutant {
-  return { ...about, service, begin };
+/** Creates a mutant that confuses identities, by replacing the token of one with that of another. */
+export function confusingIdentities(about: MutantDescription, impersonate: Readonly<Record<string, string>>): Mutant {
+  return { ...about, service: "gateway", begin: () => ({ impersonate }) };
+}
+
+/** Creates a mutant that changes HTTP requests and responses. `begin` is called for each check. */
+export function onHttp(about: MutantDescription, begin: () => Pick<MutantRun, "request" | "answer" | "streamHeaders" | "event">): Mutant {
+  return { ...about, service: "gateway", begin };
+}
+
+/** Creates a mutant that changes HTTP requests, or responds to them itself. */
+export function onRequest(about: MutantDescription, request: (request: PassedRequest) => PassedRequest | PassedAnswer): Mutant {
+  return onHttp(about, () => ({ request }));
+}
+
+/** Creates a mutant that changes HTTP responses. */
+export function onAnswer(about: MutantDescription, answer: (request: PassedRequest, answer: PassedAnswer) => PassedAnswer): Mutant {
+  return onHttp(about, () => ({ answer }));
 }
 
 /** Returns a copy of a frame with changed fields. Undefined removes a field. */
@@ -47,10 +58,10 @@ export function changed(frame: JsonObject, fields: Record<string, JsonObject[str
   );
 }
 
-/** Removes a header from a request. */
-export function withoutHeader(request: PassedRequest, name: string): PassedRequest {
-  const { [name]: _gone, ...headers } = request.headers;
-  return { ...request, headers };
+/** Removes a header from a request or a response. */
+export function withoutHeader<T extends { headers: Record<string, string> }>(message: T, name: string): T {
+  const { [name]: _gone, ...headers } = message.headers;
+  return { ...message, headers };
 }
 
 /** Removes a query parameter from a request. */
@@ -70,20 +81,11 @@ export function withoutField(answer: PassedAnswer, name: string): PassedAnswer {
   return { ...answer, body: JSON.parse(JSON.stringify(answer.body, (key, value) => (key === name ? undefined : value))) };
 }
 
-/** Changes the bodies of successful responses to some requests. */
-export function changedBodies(concerns: (request: PassedRequest) => boolean, change: (body: JsonObject) => JsonObject) {
-  return () => ({
-    answer: (request: PassedRequest, answer: PassedAnswer): PassedAnswer =>
-      answer.status === 200 && concerns(request) ? { ...answer, body: change(answer.body as JsonObject) } : answer,
-  });
-}
-
 /** Creates a mutant that changes the JSON object in some responses. @param route matches the method and the path, as in `GET /health` */
 export function onBody(about: MutantDescription, route: RegExp, change: (body: JsonObject) => JsonObject, status = 200): Mutant {
-  return onHttp(about, () => ({
-    answer: ({ method, path }, answer) =>
-      route.test(`${method} ${path}`) && answer.status === status && isObject(answer.body)
-        ? { ...answer, body: change(answer.body) }
-        : answer,
-  }));
+  return onAnswer(about, ({ method, path }, answer) =>
+    route.test(`${method} ${path}`) && answer.status === status && isObject(answer.body)
+      ? { ...answer, body: change(answer.body) }
+      : answer,
+  );
 }

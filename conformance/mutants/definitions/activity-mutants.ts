@@ -41,13 +41,11 @@ export const ACTIVITY_MUTANTS: readonly Mutant[] = [
   onServerFrame({ name: "queue-order-kept", rule: "WS-QUEUE-1", about: "Reports the old order of the queue." }, (frame) =>
     frame["type"] === "queue.updated" && Array.isArray(frame["order"]) ? changed(frame, { order: frame["order"].toReversed() }) : frame,
   ),
-  onSocket({ name: "withdrawn-turn-runs", rule: "WS-QUEUE-2", about: "Keeps a withdrawn turn in the queue." }, () => ({
-    toServer(frame, wire) {
-      if (frame["type"] !== "withdraw_turn") return frame;
-      wire.answer({ ...frame, type: "ack", messageType: "withdraw_turn" });
-      return null;
-    },
-  })),
+  onClientFrame({ name: "withdrawn-turn-runs", rule: "WS-QUEUE-2", about: "Keeps a withdrawn turn in the queue." }, (frame, wire) => {
+    if (frame["type"] !== "withdraw_turn") return frame;
+    wire.answer({ ...frame, type: "ack", messageType: "withdraw_turn" });
+    return null;
+  }),
   onServerFrame(
     { name: "not-queued-other-code", rule: "WS-QUEUE-3", about: "A turn that is not queued fails with the wrong code." },
     (frame) => (frame["code"] === "TURN_NOT_QUEUED" ? changed(frame, { code: "INVALID_STATE" }) : frame),

@@ -1,5 +1,5 @@
 import type { Mutant } from "../mutant.ts";
-import { changed, onHttp, onServerFrame, replacedInBody } from "../tamper.ts";
+import { changed, onAnswer, onRequest, onServerFrame, replacedInBody } from "../tamper.ts";
 
 /** Servers that violate the requirements for the start of agent processes, and for their models. */
 export const AGENT_START_MUTANTS: readonly Mutant[] = [
@@ -75,36 +75,35 @@ const NO_CONTENT = { status: 204, headers: { "x-request-id": "mutant" }, body: n
 
 /** Servers that violate the requirements for the agents of tenants. */
 export const TENANT_AGENT_MUTANTS: readonly Mutant[] = [
-  onHttp({ name: "agent-not-deleted", rule: "REST-TENANT-AGENT-1", about: "Confirms the deletion of an agent, and keeps it." }, () => ({
-    request: (request) => (request.method === "DELETE" && request.path.startsWith("/api/v1/agents/") ? NO_CONTENT : request),
-  })),
+  onRequest(
+    { name: "agent-not-deleted", rule: "REST-TENANT-AGENT-1", about: "Confirms the deletion of an agent, and keeps it." },
+    (request) => (request.method === "DELETE" && request.path.startsWith("/api/v1/agents/") ? NO_CONTENT : request),
+  ),
 ];
 
 /** Servers that violate the requirements for MCP servers. */
 export const MCP_MUTANTS: readonly Mutant[] = [
-  onHttp({ name: "mcp-state-unchecked", rule: "REST-MCP-OAUTH-1", about: "Completes a sign-in with any state." }, () => ({
-    answer: ({ path }, answer) =>
-      /\/mcp-connections\/[^/]+\/complete$/.test(path)
-        ? {
-            ...answer,
-            status: 200,
-            headers: { ...answer.headers, "content-type": "application/json" },
-            body: '{"name":"docs","status":"connected"}',
-          }
-        : answer,
-  })),
-  onHttp({ name: "mcp-servers-forgotten", rule: "REST-MCP-1", about: "Lists no MCP servers for a session." }, () => ({
-    answer: ({ method, path }, answer) =>
+  onAnswer({ name: "mcp-state-unchecked", rule: "REST-MCP-OAUTH-1", about: "Completes a sign-in with any state." }, ({ path }, answer) =>
+    /\/mcp-connections\/[^/]+\/complete$/.test(path)
+      ? {
+          ...answer,
+          status: 200,
+          headers: { ...answer.headers, "content-type": "application/json" },
+          body: '{"name":"docs","status":"connected"}',
+        }
+      : answer,
+  ),
+  onAnswer(
+    { name: "mcp-servers-forgotten", rule: "REST-MCP-1", about: "Lists no MCP servers for a session." },
+    ({ method, path }, answer) =>
       method === "GET" && answer.status === 200 && /\/sessions\/[^/]+\/mcp-servers$/.test(path)
         ? { ...answer, body: JSON.stringify({ items: [], nextCursor: null }) }
         : answer,
-  })),
-  onHttp(
+  ),
+  onRequest(
     { name: "mcp-server-unasked", rule: "REST-MCP-3", about: "Gives a session a server of the tenant that it does not name." },
-    () => ({
-      request: (request) =>
-        request.path === "/api/v1/sessions" ? replacedInBody(request, /"scripted"\}/, '"scripted","mcpServerNames":["docs"]}') : request,
-    }),
+    (request) =>
+      request.path === "/api/v1/sessions" ? replacedInBody(request, /"scripted"\}/, '"scripted","mcpServerNames":["docs"]}') : request,
   ),
   onServerFrame(
     { name: "mcp-failure-misnamed", rule: "REST-MCP-2", about: "Names another MCP server than the one that has failed." },

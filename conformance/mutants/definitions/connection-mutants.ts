@@ -31,15 +31,16 @@ export const CONNECTION_MUTANTS: readonly Mutant[] = [
         headers["sec-websocket-protocol"] === undefined ? headers : { ...headers, "sec-websocket-protocol": "diminuendo.v1" },
     }),
   },
-  onSocket({ name: "unknown-field-refused", rule: "WS-VERSION-4", about: "Rejects a `ping` with an unknown field." }, () => ({
-    toServer(frame, wire) {
+  onClientFrame(
+    { name: "unknown-field-refused", rule: "WS-VERSION-4", about: "Rejects a `ping` with an unknown field." },
+    (frame, wire) => {
       const { type, ref, ts: _ts, ...unknown } = frame;
       if (type !== "ping" || Object.keys(unknown).length === 0) return frame;
       const error = { type: "error", code: "INVALID_MESSAGE", message: "Unknown field.", messageType: "ping" };
       wire.answer(ref === undefined ? error : { ...error, ref });
       return null;
     },
-  })),
+  ),
   onSocket({ name: "connected-first", rule: "WS-HELLO-1", about: "Sends `connected` before `welcome`." }, () => {
     let welcome: Parameters<typeof changed>[0] | null = null;
     return {
@@ -105,16 +106,14 @@ export const CONNECTION_MUTANTS: readonly Mutant[] = [
       return false;
     },
   })),
-  onSocket({ name: "depth-limit-one-less", rule: "WS-FRAME-5", about: "Rejects JSON of the maximum depth." }, () => ({
-    toServer(frame, wire) {
-      if (depthOf(frame) !== LIMITS.jsonDepth) return frame;
-      wire.answer(changed({ type: "error", code: "INVALID_JSON", message: "Too deep." }, { ref: frame["ref"] }));
-      return null;
-    },
-  })),
-  onSocket({ name: "no-limit-on-values", rule: "WS-VALUES-1", about: "Accepts JSON with any number of values." }, () => ({
-    toServer: (frame) => (Array.isArray(frame["pad"]) && frame["pad"].length > 1 ? changed(frame, { pad: [] }) : frame),
-  })),
+  onClientFrame({ name: "depth-limit-one-less", rule: "WS-FRAME-5", about: "Rejects JSON of the maximum depth." }, (frame, wire) => {
+    if (depthOf(frame) !== LIMITS.jsonDepth) return frame;
+    wire.answer(changed({ type: "error", code: "INVALID_JSON", message: "Too deep." }, { ref: frame["ref"] }));
+    return null;
+  }),
+  onClientFrame({ name: "no-limit-on-values", rule: "WS-VALUES-1", about: "Accepts JSON with any number of values." }, (frame) =>
+    Array.isArray(frame["pad"]) && frame["pad"].length > 1 ? changed(frame, { pad: [] }) : frame,
+  ),
   onServerFrame({ name: "undocumented-field-type", rule: "WS-FRAME-7", about: "The time in `turn_started` is a string." }, (frame) =>
     frame["type"] === "turn_started" ? changed(frame, { ts: String(frame["ts"]) }) : frame,
   ),
@@ -168,13 +167,14 @@ export const CONNECTION_MUTANTS: readonly Mutant[] = [
     const { name } = frame;
     return typeof name === "string" && [...name].length === NAME_LENGTH + 1 ? changed(frame, { name: [...name].slice(1).join("") }) : frame;
   }),
-  onSocket({ name: "counts-code-units", rule: "WS-FIELD-2", about: "Measures lengths in UTF-16 units instead of code points." }, () => ({
-    toServer(frame, wire) {
+  onClientFrame(
+    { name: "counts-code-units", rule: "WS-FIELD-2", about: "Measures lengths in UTF-16 units instead of code points." },
+    (frame, wire) => {
       const { name, type, ref } = frame;
       if (typeof name !== "string" || name.length <= NAME_LENGTH || [...name].length > NAME_LENGTH) return frame;
       const details = [{ path: "/name", message: `must NOT have more than ${NAME_LENGTH} characters` }];
       wire.answer(changed({ type: "error", code: "INVALID_MESSAGE", message: "Invalid.", messageType: type ?? "", details }, { ref }));
       return null;
     },
-  })),
+  ),
 ];

@@ -1,28 +1,19 @@
 import type { Json, JsonObject } from "../../trace/format.ts";
 import type { Mutant, PassedAnswer, PassedRequest } from "../mutant.ts";
-import { changed, changedBodies, onHttp, replacedInBody } from "../tamper.ts";
-
-const WEBHOOK = /^\/api\/v1\/webhooks\/[^/]+$/;
+import { changed, onBody, onHttp, onRequest, replacedInBody } from "../tamper.ts";
 
 /** Servers that violate the requirements for webhooks. */
 export const WEBHOOK_MUTANTS: readonly Mutant[] = [
-  onHttp(
+  onBody(
     { name: "webhook-shows-its-secret", rule: "REST-WEBHOOK-1", about: "Everybody who reads a webhook gets its secret." },
-    changedBodies(
-      ({ path }) => WEBHOOK.test(path),
-      (body) => changed(body, { secret: "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw" }),
-    ),
+    / \/api\/v1\/webhooks\/[^/]+$/,
+    (body) => changed(body, { secret: "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw" }),
   ),
-  onHttp({ name: "webhook-inside", rule: "REST-WEBHOOK-2", about: "Accepts private addresses." }, () => ({
-    request: (request) =>
-      request.path === "/api/v1/webhooks" ? replacedInBody(request, "http://127.0.0.1/", "https://hooks.invalid/") : request,
-  })),
-  onHttp(
-    { name: "webhook-forgets-attempts", rule: "REST-WEBHOOK-3", about: "Records only the last attempt." },
-    changedBodies(
-      ({ path }) => path.endsWith("/redeliver"),
-      (body) => changed(body, { attempts: (body["attempts"] as JsonObject[]).slice(-1) }),
-    ),
+  onRequest({ name: "webhook-inside", rule: "REST-WEBHOOK-2", about: "Accepts private addresses." }, (request) =>
+    request.path === "/api/v1/webhooks" ? replacedInBody(request, "http://127.0.0.1/", "https://hooks.invalid/") : request,
+  ),
+  onBody({ name: "webhook-forgets-attempts", rule: "REST-WEBHOOK-3", about: "Records only the last attempt." }, /\/redeliver$/, (body) =>
+    changed(body, { attempts: (body["attempts"] as JsonObject[]).slice(-1) }),
   ),
 ];
 
@@ -51,10 +42,11 @@ export const JOURNAL_MUTANTS: readonly Mutant[] = [
     { name: "journal-shows-addresses", rule: "REST-JOURNAL-3", about: "Every member sees the addresses of the others." },
     changedEntries((entry) => changed(entry, { address: "203.0.113.7" })),
   ),
-  onHttp({ name: "journal-stream-from-the-start", rule: "REST-JOURNAL-4", about: "Every stream begins with the oldest entry." }, () => ({
-    request: (request) =>
+  onRequest(
+    { name: "journal-stream-from-the-start", rule: "REST-JOURNAL-4", about: "Every stream begins with the oldest entry." },
+    (request) =>
       request.headers["last-event-id"] === undefined ? request : { ...request, headers: { ...request.headers, "last-event-id": "0" } },
-  })),
+  ),
   onHttp(
     { name: "audit-without-differences", rule: "REST-JOURNAL-5", about: "Entries have no JSON Patch." },
     changedEntries((entry) => changed(entry, { diff: undefined })),

@@ -2,7 +2,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { isObject } from "../../trace/match.ts";
 import { jsonOrText } from "../../wire/body.ts";
 import type { Mutant, PassedRequest } from "../mutant.ts";
-import { changed, onHttp, onSocket, withoutHeader } from "../tamper.ts";
+import { changed, onHttp, onRequest, onSocket, withoutHeader } from "../tamper.ts";
 
 /** Changes the `If-Match` of a request, if it has one. */
 function withIfMatch(request: PassedRequest, change: (listed: string) => string): PassedRequest {
@@ -41,24 +41,23 @@ export const NETWORK_MUTANTS: readonly Mutant[] = [
       },
     };
   }),
-  onHttp({ name: "if-none-match-ignored", rule: "REST-CACHE-1", about: "Sends unchanged content again." }, () => ({
-    request: (request) => (request.method === "GET" ? withoutHeader(request, "if-none-match") : request),
-  })),
-  onHttp({ name: "known-version-overwritten", rule: "REST-CACHE-2", about: "Ignores tags in the `If-None-Match` of a write." }, () => ({
-    request: (request) =>
-      request.method === "GET" || request.headers["if-none-match"] === "*" ? request : withoutHeader(request, "if-none-match"),
-  })),
-  onHttp({ name: "if-match-first-tag", rule: "REST-CACHE-3", about: "Reads only the first tag of `If-Match`." }, () => ({
-    request: (request) => withIfMatch(request, (listed) => listed.replace(/,.*/, "")),
-  })),
-  onHttp({ name: "if-match-strong", rule: "REST-CACHE-3", about: "Rejects tags that a proxy has made weak." }, () => ({
-    request: (request) => withIfMatch(request, (listed) => listed.replace(/W\/"[^"]*"/g, '"weak"')),
-  })),
+  onRequest({ name: "if-none-match-ignored", rule: "REST-CACHE-1", about: "Sends unchanged content again." }, (request) =>
+    request.method === "GET" ? withoutHeader(request, "if-none-match") : request,
+  ),
+  onRequest(
+    { name: "known-version-overwritten", rule: "REST-CACHE-2", about: "Ignores tags in the `If-None-Match` of a write." },
+    (request) => (request.method === "GET" || request.headers["if-none-match"] === "*" ? request : withoutHeader(request, "if-none-match")),
+  ),
+  onRequest({ name: "if-match-first-tag", rule: "REST-CACHE-3", about: "Reads only the first tag of `If-Match`." }, (request) =>
+    withIfMatch(request, (listed) => listed.replace(/,.*/, "")),
+  ),
+  onRequest({ name: "if-match-strong", rule: "REST-CACHE-3", about: "Rejects tags that a proxy has made weak." }, (request) =>
+    withIfMatch(request, (listed) => listed.replace(/W\/"[^"]*"/g, '"weak"')),
+  ),
   onHttp({ name: "streams-buffered", rule: "REST-PROXY-1", about: "Lets proxies buffer event streams." }, () => ({
     streamHeaders: ({ "x-accel-buffering": _gone, ...headers }) => headers,
   })),
-  onHttp({ name: "empty-last-event-id-is-zero", rule: "REST-PROXY-1", about: "An empty `Last-Event-ID` replays the log." }, () => ({
-    request: (request) =>
-      request.headers["last-event-id"] === "" ? { ...request, headers: { ...request.headers, "last-event-id": "0" } } : request,
-  })),
+  onRequest({ name: "empty-last-event-id-is-zero", rule: "REST-PROXY-1", about: "An empty `Last-Event-ID` replays the log." }, (request) =>
+    request.headers["last-event-id"] === "" ? { ...request, headers: { ...request.headers, "last-event-id": "0" } } : request,
+  ),
 ];

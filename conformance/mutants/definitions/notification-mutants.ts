@@ -1,5 +1,5 @@
 import type { Mutant } from "../mutant.ts";
-import { changed, JSON_TYPE, onBody, onHttp, onServerFrame } from "../tamper.ts";
+import { changed, JSON_TYPE, onAnswer, onBody, onServerFrame } from "../tamper.ts";
 
 /** An item that was read. */
 const ITEM = {
@@ -20,9 +20,9 @@ export const NOTIFICATION_MUTANTS: readonly Mutant[] = [
   onServerFrame({ name: "request-stays-open", rule: "WS-INBOX-1", about: "Does not report that somebody has answered." }, (frame) =>
     frame["type"] === "inbox_item" && frame["closedAt"] !== null ? null : frame,
   ),
-  onHttp({ name: "inbox-of-others", rule: "REST-INBOX-1", about: "Lets people read the items of others." }, () => ({
-    answer: ({ path }, answer) => (/^\/api\/v1\/inbox\/[^/]+\/read$/.test(path) && answer.status === 404 ? READ : answer),
-  })),
+  onAnswer({ name: "inbox-of-others", rule: "REST-INBOX-1", about: "Lets people read the items of others." }, ({ path }, answer) =>
+    /^\/api\/v1\/inbox\/[^/]+\/read$/.test(path) && answer.status === 404 ? READ : answer,
+  ),
   onBody({ name: "read-items-count", rule: "REST-INBOX-2", about: "Counts items that were read." }, /^GET \/api\/v1\/inbox(\?|$)/, (body) =>
     changed(body, { unread: Array.isArray(body["items"]) ? body["items"].length : 0 }),
   ),

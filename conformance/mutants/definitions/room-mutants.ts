@@ -1,8 +1,17 @@
 import type { Mutant } from "../mutant.ts";
-import { changed, onClientFrame, onHttp, onServerFrame, replacedInBody, withoutHeader } from "../tamper.ts";
+import {
+  changed,
+  type MutantDescription,
+  onAnswer,
+  onClientFrame,
+  onRequest,
+  onServerFrame,
+  replacedInBody,
+  withoutHeader,
+} from "../tamper.ts";
 
 /** Creates a mutant that confirms events which it has to reject with an error code. */
-function confirming(about: Pick<Mutant, "name" | "rule" | "about">, code: string): Mutant {
+function confirming(about: MutantDescription, code: string): Mutant {
   const sent = { type: "triggered", seq: 1, epoch: "one", ts: 1, duplicate: false };
   return onServerFrame(about, (frame) =>
     frame["messageType"] === "trigger" && frame["code"] === code
@@ -12,10 +21,8 @@ function confirming(about: Pick<Mutant, "name" | "rule" | "about">, code: string
 }
 
 /** Creates a mutant that changes the body with which rooms are created, or that of another path. */
-function creating(about: Pick<Mutant, "name" | "rule" | "about">, from: string, to: string, path = "/api/v1/rooms"): Mutant {
-  return onHttp(about, () => ({
-    request: (request) => (request.path === path ? replacedInBody(request, from, to) : request),
-  }));
+function creating(about: MutantDescription, from: string, to: string, path = "/api/v1/rooms"): Mutant {
+  return onRequest(about, (request) => (request.path === path ? replacedInBody(request, from, to) : request));
 }
 
 /** Servers that violate the requirements for rooms. */
@@ -63,10 +70,11 @@ export const ROOM_MUTANTS: readonly Mutant[] = [
     '"visitors":{"maxTurnsPerDay":9},"answerEvent"',
   ),
   creating({ name: "room-always-public", rule: "REST-ROOM-1", about: "Shows private rooms to all members." }, '"private"', '"public"'),
-  onHttp({ name: "room-deleted-by-anybody", rule: "REST-ROOM-2", about: "Lets every member delete a room." }, () => ({
-    answer: ({ method, path }, answer) =>
+  onAnswer(
+    { name: "room-deleted-by-anybody", rule: "REST-ROOM-2", about: "Lets every member delete a room." },
+    ({ method, path }, answer) =>
       method === "DELETE" && path.startsWith("/api/v1/rooms/") && answer.status === 403 ? { status: 204, headers: {}, body: "" } : answer,
-  })),
+  ),
   creating(
     { name: "room-token-allows-all", rule: "REST-VISITOR-1", about: "Lets visitors send any event." },
     '"message"',
@@ -79,7 +87,7 @@ export const ROOM_MUTANTS: readonly Mutant[] = [
     '"other"',
     "/api/v1/room-tokens/revoke",
   ),
-  onHttp({ name: "room-stream-starts-live", rule: "REST-ROOM-3", about: "Ignores Last-Event-ID." }, () => ({
-    request: (request) => (request.path.startsWith("/api/v1/rooms/") ? withoutHeader(request, "last-event-id") : request),
-  })),
+  onRequest({ name: "room-stream-starts-live", rule: "REST-ROOM-3", about: "Ignores Last-Event-ID." }, (request) =>
+    request.path.startsWith("/api/v1/rooms/") ? withoutHeader(request, "last-event-id") : request,
+  ),
 ];

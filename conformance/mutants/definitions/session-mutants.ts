@@ -1,7 +1,7 @@
 import type { JsonObject } from "../../trace/format.ts";
 import { isObject } from "../../trace/match.ts";
 import type { Mutant } from "../mutant.ts";
-import { changed, confusingIdentities, onClientFrame, onHttp, onServerFrame, onSocket } from "../tamper.ts";
+import { changed, confusingIdentities, type MutantDescription, onClientFrame, onRequest, onServerFrame, onSocket } from "../tamper.ts";
 
 /** Servers that violate the requirements for sessions, logs and tenants. */
 export const SESSION_MUTANTS: readonly Mutant[] = [
@@ -47,19 +47,17 @@ export const SESSION_MUTANTS: readonly Mutant[] = [
   onClientFrame({ name: "live-join-replays", rule: "WS-JOIN-3", about: "Joining without a cursor replays the whole log." }, (frame) =>
     frame["type"] === "join_session" && frame["afterSeq"] === undefined ? changed(frame, { afterSeq: 0 }) : frame,
   ),
-  onSocket({ name: "epoch-ignored", rule: "WS-JOIN-4", about: "Accepts a cursor of another epoch." }, () => ({
-    toServer: (frame) => (frame["type"] === "join_session" ? changed(frame, { epoch: undefined }) : frame),
-  })),
+  onClientFrame({ name: "epoch-ignored", rule: "WS-JOIN-4", about: "Accepts a cursor of another epoch." }, (frame) =>
+    frame["type"] === "join_session" ? changed(frame, { epoch: undefined }) : frame,
+  ),
   onServerFrame({ name: "turn-not-in-snapshot", rule: "WS-JOIN-5", about: "The snapshot lacks the running turn." }, (frame) =>
     frame["type"] === "state_snapshot" ? changed(frame, { activeTurn: null }) : frame,
   ),
-  onSocket({ name: "leave-stays", rule: "WS-JOIN-6", about: "Continues to send events after `leave_session`." }, () => ({
-    toServer(frame, wire) {
-      if (frame["type"] !== "leave_session") return frame;
-      wire.answer(changed({ type: "ack", messageType: "leave_session", sessionId: frame["sessionId"] ?? "" }, { ref: frame["ref"] }));
-      return null;
-    },
-  })),
+  onClientFrame({ name: "leave-stays", rule: "WS-JOIN-6", about: "Continues to send events after `leave_session`." }, (frame, wire) => {
+    if (frame["type"] !== "leave_session") return frame;
+    wire.answer(changed({ type: "ack", messageType: "leave_session", sessionId: frame["sessionId"] ?? "" }, { ref: frame["ref"] }));
+    return null;
+  }),
   onSocket({ name: "seq-gap", rule: "WS-LOG-1", about: "`seq` skips a number." }, () =>
     live((frame, count) => shifted(frame, count > 2 ? 1 : 0)),
   ),
@@ -254,17 +252,15 @@ function shifted(frame: JsonObject, by: number): JsonObject {
 }
 
 function ignoringForkField(field: string, name: string, rule: string): Mutant {
-  return onHttp({ name, rule, about: `Ignores \`${field}\` of a fork.` }, () => ({
-    request(request) {
-      if (!request.path.endsWith("/fork")) return request;
-      const body = changed(JSON.parse(String(request.body) || "{}"), { [field]: undefined });
-      return { ...request, body: Buffer.from(JSON.stringify(body)) };
-    },
-  }));
+  return onRequest({ name, rule, about: `Ignores \`${field}\` of a fork.` }, (request) => {
+    if (!request.path.endsWith("/fork")) return request;
+    const body = changed(JSON.parse(String(request.body) || "{}"), { [field]: undefined });
+    return { ...request, body: Buffer.from(JSON.stringify(body)) };
+  });
 }
 
 /** Returns a server that omits a field of the running turn from its snapshots. */
-function omittingTurnField(field: string, description: Parameters<typeof onServerFrame>[0]): Mutant {
+function omittingTurnField(field: string, description: MutantDescription): Mutant {
   return onServerFrame(description, (frame) =>
     frame["type"] === "state_snapshot" && frame["activeTurn"]
       ? changed(frame, { activeTurn: changed(frame["activeTurn"] as typeof frame, { [field]: undefined }) })

@@ -3,7 +3,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { JsonObject } from "../../trace/format.ts";
 import { isObject } from "../../trace/match.ts";
 import type { Mutant } from "../mutant.ts";
-import { changed, confusingIdentities, onBody, onClientFrame, onHttp, onServerFrame, onSocket, replacedInBody } from "../tamper.ts";
+import { changed, confusingIdentities, onBody, onClientFrame, onRequest, onServerFrame, onSocket, replacedInBody } from "../tamper.ts";
 
 /** Servers that violate the requirements for turns, files and members. */
 export const TURN_MUTANTS: readonly Mutant[] = [
@@ -128,9 +128,10 @@ export const TURN_MUTANTS: readonly Mutant[] = [
   onServerFrame({ name: "crash-completes", rule: "WS-AGENT-1", about: "A turn whose agent crashed ends with the wrong code." }, (frame) =>
     frame["type"] === "turn_error" ? changed(frame, { code: "INTERNAL" }) : frame,
   ),
-  onSocket({ name: "thinking-without-start", rule: "WS-AGENT-2", about: "Reports the end of reasoning without its start." }, () => ({
-    toClient: (frame) => (frame["type"] === "thinking.start" ? changed(frame, { type: "sandbox.init", sandboxId: "none" }) : frame),
-  })),
+  onServerFrame(
+    { name: "thinking-without-start", rule: "WS-AGENT-2", about: "Reports the end of reasoning without its start." },
+    (frame) => (frame["type"] === "thinking.start" ? changed(frame, { type: "sandbox.init", sandboxId: "none" }) : frame),
+  ),
   onServerFrame({ name: "tool-result-of-another", rule: "WS-AGENT-3", about: "A tool result refers to an unknown tool call." }, (frame) =>
     frame["type"] === "tool_result" ? changed(frame, { toolCallId: "none" }) : frame,
   ),
@@ -225,10 +226,11 @@ export const TURN_CALL_MUTANTS: readonly Mutant[] = [
     }),
     202,
   ),
-  onHttp({ name: "misspelt-constraint-ignored", rule: "REST-TURN-CALL-4", about: "Ignores a misspelt constraint of a schema." }, () => ({
-    request: (request) => replacedInBody(request, '"requierd"', '"x-requierd"'),
-  })),
-  onHttp({ name: "empty-schema-ignored", rule: "REST-TURN-CALL-5", about: "Takes the schema `{}` for none." }, () => ({
-    request: (request) => replacedInBody(request, ',"outputSchema":{}', ""),
-  })),
+  onRequest(
+    { name: "misspelt-constraint-ignored", rule: "REST-TURN-CALL-4", about: "Ignores a misspelt constraint of a schema." },
+    (request) => replacedInBody(request, '"requierd"', '"x-requierd"'),
+  ),
+  onRequest({ name: "empty-schema-ignored", rule: "REST-TURN-CALL-5", about: "Takes the schema `{}` for none." }, (request) =>
+    replacedInBody(request, ',"outputSchema":{}', ""),
+  ),
 ];

@@ -1,5 +1,5 @@
 import type { Mutant } from "../mutant.ts";
-import { changed, JSON_TYPE, onHttp, onServerFrame, replacedInBody, withoutField } from "../tamper.ts";
+import { changed, JSON_TYPE, onAnswer, onBody, onHttp, onRequest, onServerFrame, replacedInBody, withoutField } from "../tamper.ts";
 
 /** Servers that violate the requirements for file versions. */
 export const FILE_VERSION_MUTANTS: readonly Mutant[] = [
@@ -19,92 +19,99 @@ export const CHECKPOINT_MUTANTS: readonly Mutant[] = [
 
 /** Servers that violate the requirements for the changes of sessions. */
 export const CHANGE_MUTANTS: readonly Mutant[] = [
-  onHttp({ name: "delivery-of-nothing", rule: "REST-CHANGES-1", about: "Reports a delivery for a session without a repository." }, () => ({
-    answer: ({ method, path }, answer) =>
+  onAnswer(
+    { name: "delivery-of-nothing", rule: "REST-CHANGES-1", about: "Reports a delivery for a session without a repository." },
+    ({ method, path }, answer) =>
       method === "POST" && answer.status === 409 && /\/sessions\/[^/]+\/deliveries$/.test(path)
         ? { status: 200, headers: JSON_TYPE, body: { how: "apply" } }
         : answer,
-  })),
-  onHttp({ name: "branch-of-nothing", rule: "REST-BRANCH-1", about: "Reports a branch for a session without a repository." }, () => ({
-    answer: ({ method, path }, answer) =>
+  ),
+  onAnswer(
+    { name: "branch-of-nothing", rule: "REST-BRANCH-1", about: "Reports a branch for a session without a repository." },
+    ({ method, path }, answer) =>
       method === "GET" && answer.status === 409 && path.endsWith("/branch")
         ? { status: 200, headers: JSON_TYPE, body: { head: null, isPushed: false, method: "merge" } }
         : answer,
-  })),
-  onHttp({ name: "name-of-nothing", rule: "REST-BRANCH-2", about: "Renames the branch of a session without a repository." }, () => ({
-    answer: ({ path }, answer) =>
+  ),
+  onAnswer(
+    { name: "name-of-nothing", rule: "REST-BRANCH-2", about: "Renames the branch of a session without a repository." },
+    ({ path }, answer) =>
       answer.status === 409 && path.endsWith("/branch/name") ? { status: 200, headers: JSON_TYPE, body: { name: "fix" } } : answer,
-  })),
-  onHttp({ name: "unreviewed-commit", rule: "REST-CHANGES-2", about: "Reports a commit of files that were not reviewed." }, () => ({
-    answer: ({ method, path }, answer) =>
+  ),
+  onAnswer(
+    { name: "unreviewed-commit", rule: "REST-CHANGES-2", about: "Reports a commit of files that were not reviewed." },
+    ({ method, path }, answer) =>
       method === "POST" && /\/sessions\/[^/]+\/commits$/.test(path) && JSON.stringify(answer.body).includes('"CONFLICT"')
         ? { status: 200, headers: JSON_TYPE, body: { commit: "0".repeat(40), tree: "0".repeat(40) } }
         : answer,
-  })),
-  onHttp({ name: "draft-without-message", rule: "REST-DRAFT-1", about: "Leaves the commit message of a draft empty." }, () => ({
-    answer: (request, answer) =>
-      request.path.endsWith("/drafts") ? { ...answer, body: { ...(answer.body as object), message: "" } } : answer,
-  })),
-  onHttp({ name: "conversation-keeps-agent", rule: "REST-CONVERSATION-1", about: "Ignores the agent of a new conversation." }, () => ({
-    request: (request) =>
-      request.path.endsWith("/conversations") ? { ...request, body: Buffer.from("{}".padEnd(request.body.length)) } : request,
-  })),
-  onHttp({ name: "progress-without-key", rule: "REST-SLOW-1", about: "Reports progress to a client that cannot ask again." }, () => ({
-    request: (request) =>
+  ),
+  onAnswer(
+    { name: "draft-without-message", rule: "REST-DRAFT-1", about: "Leaves the commit message of a draft empty." },
+    (request, answer) => (request.path.endsWith("/drafts") ? { ...answer, body: { ...(answer.body as object), message: "" } } : answer),
+  ),
+  onRequest(
+    { name: "conversation-keeps-agent", rule: "REST-CONVERSATION-1", about: "Ignores the agent of a new conversation." },
+    (request) => (request.path.endsWith("/conversations") ? { ...request, body: Buffer.from("{}".padEnd(request.body.length)) } : request),
+  ),
+  onRequest(
+    { name: "progress-without-key", rule: "REST-SLOW-1", about: "Reports progress to a client that cannot ask again." },
+    (request) =>
       request.path.endsWith("/drafts") && "prefer" in request.headers
         ? { ...request, headers: { "idempotency-key": "added", ...request.headers } }
         : request,
-  })),
-  onHttp({ name: "feedback-of-nothing", rule: "REST-PULL-2", about: "Returns feedback for a session without a pull request." }, () => ({
-    answer: (request, answer) =>
+  ),
+  onAnswer(
+    { name: "feedback-of-nothing", rule: "REST-PULL-2", about: "Returns feedback for a session without a pull request." },
+    (request, answer) =>
       request.method === "GET" && request.path.endsWith("/pull-request/feedback")
         ? { status: 200, headers: JSON_TYPE, body: { threads: [], checks: [] } }
         : answer,
-  })),
-  onHttp({ name: "rerun-of-nothing", rule: "REST-PULL-3", about: "Reports a missing pull request as a missing session." }, () => ({
-    answer: ({ path }, answer) =>
+  ),
+  onAnswer(
+    { name: "rerun-of-nothing", rule: "REST-PULL-3", about: "Reports a missing pull request as a missing session." },
+    ({ path }, answer) =>
       path.endsWith("/pull-request/reruns") && answer.status === 404
         ? { ...answer, body: { ...Object(answer.body), code: "SESSION_NOT_FOUND" } }
         : answer,
-  })),
-  onHttp({ name: "preparation-unchecked", rule: "REST-PREPARE-1", about: "Prepares a session with an unknown agent." }, () => ({
-    answer: ({ path }, answer) => (path.endsWith("/prepared-session") ? { status: 204, headers: {}, body: null } : answer),
-  })),
-  onHttp({ name: "ways-without-repository", rule: "REST-WAYS-1", about: "Offers a push to every session." }, () => ({
-    answer: ({ path }, answer) => (path.endsWith("/delivery-ways") ? { ...answer, body: { ways: ["push"] } } : answer),
-  })),
-  onHttp({ name: "settings-unmarked", rule: "REST-CHANGES-3", about: "Shows local settings as the work of the session." }, () => ({
-    answer: (_request, answer) => withoutField(answer, "personal"),
-  })),
-  onHttp({ name: "settings-committed", rule: "REST-CHANGES-4", about: "Commits local settings that nobody has named." }, () => ({
-    request: (request) =>
-      request.path.endsWith("/commits") ? replacedInBody(request, "{", '{"paths":["CLAUDE.local.md","notes"],') : request,
-  })),
-  onHttp({ name: "discard-of-another-file", rule: "REST-DISCARD-1", about: "Discards another file than the named one." }, () => ({
-    request: (request) => (request.path.endsWith("/discards") ? replacedInBody(request, '"notes"', '"plans"') : request),
-  })),
+  ),
+  onAnswer(
+    { name: "preparation-unchecked", rule: "REST-PREPARE-1", about: "Prepares a session with an unknown agent." },
+    ({ path }, answer) => (path.endsWith("/prepared-session") ? { status: 204, headers: {}, body: null } : answer),
+  ),
+  onAnswer({ name: "ways-without-repository", rule: "REST-WAYS-1", about: "Offers a push to every session." }, ({ path }, answer) =>
+    path.endsWith("/delivery-ways") ? { ...answer, body: { ways: ["push"] } } : answer,
+  ),
+  onAnswer(
+    { name: "settings-unmarked", rule: "REST-CHANGES-3", about: "Shows local settings as the work of the session." },
+    (_request, answer) => withoutField(answer, "personal"),
+  ),
+  onRequest({ name: "settings-committed", rule: "REST-CHANGES-4", about: "Commits local settings that nobody has named." }, (request) =>
+    request.path.endsWith("/commits") ? replacedInBody(request, "{", '{"paths":["CLAUDE.local.md","notes"],') : request,
+  ),
+  onRequest({ name: "discard-of-another-file", rule: "REST-DISCARD-1", about: "Discards another file than the named one." }, (request) =>
+    request.path.endsWith("/discards") ? replacedInBody(request, '"notes"', '"plans"') : request,
+  ),
 ];
 
 /** Servers that violate the requirements for registering repositories. */
 export const REGISTRATION_MUTANTS: readonly Mutant[] = [
-  onHttp({ name: "repository-with-password", rule: "REST-REPOSITORY-1", about: "Accepts a URL with a password." }, () => ({
-    request: (request) => replacedInBody(request, /(?<=https:\/\/)[^/"@]+@/, ""),
-  })),
-  onHttp({ name: "repository-stays", rule: "REST-REPOSITORY-3", about: "Ignores a new location." }, () => ({
-    request: (request) => (request.method === "PATCH" ? replacedInBody(request, /"location":"[^"]*"/, "") : request),
-  })),
-  onHttp({ name: "worker-labels-dropped", rule: "REST-WORKER-LABELS-1", about: "Ignores worker labels." }, () => ({
-    request: (request) => replacedInBody(request, /(?<="workerLabels":\[)[^\]]+/, ""),
-  })),
-  onHttp({ name: "repository-always-trusted", rule: "REST-TRUST-1", about: "Trusts every repository." }, () => ({
-    request: (request) => replacedInBody(request, /(?<="isTrusted":)false/, "true"),
-  })),
-  onHttp({ name: "setup-without-review", rule: "REST-SETUP-1", about: "Never asks for the review of a set-up." }, () => ({
-    answer: ({ path }, answer) =>
-      /\/repositories\/[^/]+\/setup$/.test(path) && answer.status === 200
-        ? { ...answer, body: { ...(answer.body as object), needsReview: false } }
-        : answer,
-  })),
+  onRequest({ name: "repository-with-password", rule: "REST-REPOSITORY-1", about: "Accepts a URL with a password." }, (request) =>
+    replacedInBody(request, /(?<=https:\/\/)[^/"@]+@/, ""),
+  ),
+  onRequest({ name: "repository-stays", rule: "REST-REPOSITORY-3", about: "Ignores a new location." }, (request) =>
+    request.method === "PATCH" ? replacedInBody(request, /"location":"[^"]*"/, "") : request,
+  ),
+  onRequest({ name: "worker-labels-dropped", rule: "REST-WORKER-LABELS-1", about: "Ignores worker labels." }, (request) =>
+    replacedInBody(request, /(?<="workerLabels":\[)[^\]]+/, ""),
+  ),
+  onRequest({ name: "repository-always-trusted", rule: "REST-TRUST-1", about: "Trusts every repository." }, (request) =>
+    replacedInBody(request, /(?<="isTrusted":)false/, "true"),
+  ),
+  onBody(
+    { name: "setup-without-review", rule: "REST-SETUP-1", about: "Never asks for the review of a set-up." },
+    /\/repositories\/[^/]+\/setup$/,
+    (body) => changed(body, { needsReview: false }),
+  ),
 ];
 
 /** Servers that violate the requirements for terminals and previews. */
@@ -112,29 +119,22 @@ export const PROCESS_MUTANTS: readonly Mutant[] = [
   onServerFrame({ name: "snapshot-empty", rule: "WS-PROCESS-1", about: "Forgets the earlier output of a process." }, (frame) =>
     frame["type"] === "process.screen" && frame["snapshot"] === true ? changed(frame, { data: "" }) : frame,
   ),
-  onHttp({ name: "processes-unlisted", rule: "REST-PROCESS-1", about: "Lists no process." }, () => ({
-    answer: (request, answer) =>
-      request.path.endsWith("/processes") && answer.status === 200 ? { ...answer, body: { items: [] } } : answer,
-  })),
-  onHttp({ name: "ports-unlisted", rule: "WS-PORTS-1", about: "Lists no port." }, () => ({
-    answer: (request, answer) =>
-      request.path.endsWith("/processes") && answer.status === 200
-        ? { ...answer, body: { ...(answer.body as object), ports: [] } }
-        : answer,
-  })),
-  onHttp({ name: "preview-without-target", rule: "REST-PREVIEW-1", about: "Accepts a preview without a port or a path." }, () => ({
-    request: (request) => (request.path.endsWith("/previews") ? replacedInBody(request, "{}", '{"port":5173}') : request),
-  })),
+  onBody({ name: "processes-unlisted", rule: "REST-PROCESS-1", about: "Lists no process." }, /\/processes$/, () => ({ items: [] })),
+  onBody({ name: "ports-unlisted", rule: "WS-PORTS-1", about: "Lists no port." }, /\/processes$/, (body) => changed(body, { ports: [] })),
+  onRequest({ name: "preview-without-target", rule: "REST-PREVIEW-1", about: "Accepts a preview without a port or a path." }, (request) =>
+    request.path.endsWith("/previews") ? replacedInBody(request, "{}", '{"port":5173}') : request,
+  ),
 ];
 
 /** Servers that violate the requirements for disk space. */
 export const STORAGE_MUTANTS: readonly Mutant[] = [
-  onHttp({ name: "sizes-name-private-sessions", rule: "REST-STORAGE-1", about: "Names private sessions beside their sizes." }, () => ({
-    answer: ({ path }, answer) =>
+  onAnswer(
+    { name: "sizes-name-private-sessions", rule: "REST-STORAGE-1", about: "Names private sessions beside their sizes." },
+    ({ path }, answer) =>
       path.endsWith("/storage")
         ? { ...answer, body: JSON.parse(JSON.stringify(answer.body).replace('"name":null', '"name":"Secret"')) }
         : answer,
-  })),
+  ),
   onHttp({ name: "freed-files-are-lost", rule: "REST-STORAGE-2", about: "Does not restore a workspace whose space was freed." }, () => {
     let isFreed = false;
     return {
@@ -144,8 +144,9 @@ export const STORAGE_MUTANTS: readonly Mutant[] = [
       },
     };
   }),
-  onHttp({ name: "frees-during-a-turn", rule: "REST-STORAGE-3", about: "Reports a workspace as reduced while a turn runs in it." }, () => ({
-    answer: ({ path }, answer) =>
+  onAnswer(
+    { name: "frees-during-a-turn", rule: "REST-STORAGE-3", about: "Reports a workspace as reduced while a turn runs in it." },
+    ({ path }, answer) =>
       path.endsWith("/storage/free") ? { ...answer, body: { freedBytes: 1, workspaces: [{ state: "noSetup", count: 1 }] } } : answer,
-  })),
+  ),
 ];
