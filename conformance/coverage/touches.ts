@@ -1,5 +1,6 @@
 import type { ProtocolDocument, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { findOperation } from "../monitors/rest-shape.ts";
+import { socketName } from "../spec/spec.ts";
 import type { Json, JsonObject, OpenStep, RequestStep, ServiceName, Step, Trace } from "../trace/format.ts";
 import { isObject } from "../trace/match.ts";
 import { acpMethodsOf, endpointName, itemKey, type Kind, nameIn } from "./items.ts";
@@ -65,14 +66,14 @@ class TouchCollector {
       this.#answerError(protocol, refused);
       return;
     }
-    const socket = socketAt(protocol, path);
+    const socket = socketName(protocol, path);
     this.#lines.set(name, { protocol, socket });
     if (sse) this.#endpoint(protocol, "GET", path);
   }
 
   #request({ method, path, service = this.#service, body }: RequestStep, answer: Json): void {
     const protocol = this.#protocol(service);
-    const socket = socketAt(protocol, path);
+    const socket = socketName(protocol, path);
     if (socket !== "" && body !== undefined) this.#sent({ protocol, socket }, body);
     const status = isObject(answer) ? answer["status"] : undefined;
     if (typeof status === "number" && status < FIRST_ERROR) this.#endpoint(protocol, method, path);
@@ -126,11 +127,6 @@ class TouchCollector {
     if (found === undefined) throw new Error(`The spec has no protocol "${name}".`);
     return found;
   }
-}
-
-/** Returns the name of the socket at a path; empty if there is none. */
-function socketAt({ sockets }: ProtocolModel, path: string): string {
-  return sockets.find((socket) => socket.path === path.split("?")[0])?.name ?? "";
 }
 
 /** Returns all objects in a value, including itself. Skips patterns that must not match. */

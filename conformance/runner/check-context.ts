@@ -7,7 +7,7 @@ import { findOperation, type RestRules, restViolations } from "../monitors/rest-
 import { RpcShape } from "../monitors/rpc-shape.ts";
 import { StreamShape } from "../monitors/stream-shape.ts";
 import { Schemas } from "../spec/schemas.ts";
-import type { Spec } from "../spec/spec.ts";
+import { type Spec, socketName } from "../spec/spec.ts";
 import type { Outgoing, TargetServers } from "../target/target.ts";
 import type { Caller, OpenStep, RequestStep, ServiceName } from "../trace/format.ts";
 import { call, openEventStream } from "../wire/http.ts";
@@ -25,12 +25,6 @@ const REST_RULES: Readonly<Record<ServiceName, RestRules>> = {
 
 /** Requirement violated by a frame that is not a JSON object, by the name of the socket. */
 const FRAME_RULES: Readonly<Record<string, string>> = { ws: "WS-FRAME-7", acp: "ACP-SCHEMA-1", stream: "CC-SHAPE-1" };
-
-/** Returns the name that the spec gives the socket at a path. */
-function socketName(spec: Spec, service: ServiceName, path: string): string {
-  const pathname = path.split("?")[0];
-  return spec[service].sockets.find((socket) => socket.path === pathname)?.name ?? "";
-}
 
 /** Context of a check: opens connections, sends requests, and provides the spec. */
 export class CheckContext {
@@ -78,7 +72,7 @@ export class CheckContext {
       ? await openEventStream({ url, method: "GET", headers, ...own })
       : await openSocket({ url, headers, offer: step.offer ?? [], ...own });
     if ("status" in opened) return opened;
-    const name = step.sse ? "" : socketName(this.spec, service, path);
+    const name = step.sse ? "" : socketName(this.spec[service], path);
     const { gateway } = this.spec;
     const monitors = step.sse
       ? [new StreamShape(gateway, this.#schemas.gateway, findOperation(gateway, "GET", path))]

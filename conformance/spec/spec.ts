@@ -51,6 +51,11 @@ export class Spec {
   }
 }
 
+/** Returns the name that the spec gives the socket at a path; empty if there is none. */
+export function socketName({ sockets }: ProtocolModel, path: string): string {
+  return sockets.find((socket) => socket.path === path.split("?")[0])?.name ?? "";
+}
+
 /** Reads the generated description of the protocols. */
 export async function readSpec(): Promise<Spec> {
   return new Spec(JSON.parse(await readFile(PROTOCOL, "utf8")) as ProtocolDocument);

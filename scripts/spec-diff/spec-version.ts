@@ -3,6 +3,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import type { ProtocolDocument, ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import { readOrNull } from "../generate/files.ts";
 import type { SpecVersion } from "./classify.ts";
 import type { OpenApi } from "./openapi.ts";
 
@@ -111,7 +112,8 @@ interface LastRelease {
 export async function lastRelease(root: string): Promise<LastRelease> {
   const tag = await git(root, "describe", "--tags", "--abbrev=0", "--match", "v*");
   if (tag !== undefined) return { ref: tag.trim(), note: `The last release is tagged ${tag.trim()}.` };
-  const [heading, version] = RELEASE_HEADING.exec(await changelog(root)) ?? [];
+  const changelog = readOrNull(join(root, "CHANGELOG.md"))?.toString() ?? "";
+  const [heading, version] = RELEASE_HEADING.exec(changelog) ?? [];
   if (heading === undefined) return { ref: undefined, note: "No release yet: there is no tag v*, and CHANGELOG.md lists no release." };
   const without = `There is no tag v*, but CHANGELOG.md lists release ${version}`;
   if ((await git(root, "rev-parse", "--is-shallow-repository"))?.trim() !== "false") {
@@ -121,13 +123,4 @@ export async function lastRelease(root: string): Promise<LastRelease> {
   const first = commits?.trim().split("\n").at(-1);
   if (!first) throw new CannotCompare(`${without}, which is not committed. Commit and tag it: git tag v${version}`);
   return { ref: first, note: `${without}, so the commit that added its heading is used. Run: git fetch --tags` };
-}
-
-async function changelog(root: string): Promise<string> {
-  try {
-    return await readFile(join(root, "CHANGELOG.md"), "utf8");
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === "ENOENT") return "";
-    throw error;
-  }
 }

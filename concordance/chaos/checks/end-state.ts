@@ -1,5 +1,4 @@
 import { writeFile } from "node:fs/promises";
-import { request } from "node:http";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Change, EntryPage } from "../../../generated/concordance/types.ts";
@@ -71,21 +70,10 @@ async function indexes(cluster: ChaosCluster): Promise<Set<number | undefined>> 
 }
 
 /** @throws Error if the status is not 200 */
-export function download(address: string, path: string): Promise<Buffer> {
-  return new Promise((resolve, reject) => {
-    const headers = { authorization: "Bearer dev" };
-    request(`http://${address}${path}`, { agent: false, headers }, (response) => {
-      const chunks: Buffer[] = [];
-      response.on("data", (chunk: Buffer) => chunks.push(chunk));
-      response.on("error", reject);
-      response.on("end", () => {
-        if (response.statusCode === 200) resolve(Buffer.concat(chunks));
-        else reject(new Error(`${address} responds with ${response.statusCode} to ${path}.`));
-      });
-    })
-      .on("error", reject)
-      .end();
-  });
+async function download(address: string, path: string): Promise<Buffer> {
+  const { status, bytes } = await rest(address, "GET", path);
+  if (status !== 200) throw new Error(`${address} responds with ${status} to ${path}.`);
+  return bytes;
 }
 
 /**
