@@ -145,7 +145,6 @@ function RoleField({ roles }: { roles: readonly RoleDefinition[] }): JSX.Element
   const description = roles.find(({ name }) => name === chosen)?.description;
   return (
     <div class="field">
-      {/* biome-ignore lint/a11y/noLabelWithoutControl: Select is the control */}
       <label class="field">
         Role
         <Select name="role" value={chosen} choices={roles.map(({ name }) => [name, roleName(name)])} onChange={setChosen} />

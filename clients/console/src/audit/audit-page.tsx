@@ -132,7 +132,6 @@ function FilterBar({ filters, onChange }: FilterBarProps): JSX.Element {
           onInput={({ currentTarget }) => onChange({ search: currentTarget.value })}
         />
       </label>
-      {/* biome-ignore lint/a11y/noLabelWithoutControl: Select is the control */}
       <label class="field">
         <span>Who</span>
         <Select value={actor} choices={[...people, ["system", "The gateway"]]} onChange={(next) => onChange({ actor: next })}>
@@ -140,7 +139,6 @@ function FilterBar({ filters, onChange }: FilterBarProps): JSX.Element {
           {!isKnown && <option value={actor}>{nameOfActor(actor, keys)}</option>}
         </Select>
       </label>
-      {/* biome-ignore lint/a11y/noLabelWithoutControl: Select is the control */}
       <label class="field">
         <span>What</span>
         <Select value={kind} choices={Object.entries(KIND_NAMES)} onChange={(next) => onChange({ kind: next })}>

@@ -29,7 +29,6 @@ function Skills(): JSX.Element {
   return (
     <>
       {(projects.value ?? []).length > 0 && (
-        // biome-ignore lint/a11y/noLabelWithoutControl: Select is the control
         <label class="skill-scope">
           Switch skills on for
           <Select value={projectId} choices={(projects.value ?? []).map(({ id, name }) => [id, name])} onChange={setProjectId}>

@@ -15,7 +15,6 @@ interface ChoiceProps<Value extends string> {
 export function Choice<Value extends string>({ label, value, choices, required, onChange }: ChoiceProps<Value>): JSX.Element {
   const all = choices.some(([known]) => known === value) ? choices : [[value, value] as const, ...choices];
   return (
-    // biome-ignore lint/a11y/noLabelWithoutControl: Select is the control
     <label class="field">
       {label}
       <Select required={required} value={value} choices={all} onChange={(chosen) => onChange(chosen as Value)} />
