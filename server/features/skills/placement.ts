@@ -1,4 +1,3 @@
-import { dirname } from "node:path";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { sha256 } from "../../core/util/files.ts";
@@ -6,7 +5,7 @@ import { excludeSkills } from "../../files/workspace/git-exclusions.ts";
 import { type PlacedSkill, readPlacedSkills, writePlacedSkills } from "../../files/workspace/placed-skills.ts";
 import { hashContent as hashOfFile, openContent } from "../../files/workspace/versions/version-blobs.ts";
 import { removeFromWorkspace, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
-import { resolveInside, withFolder } from "../../files/workspace/workspace-path.ts";
+import { foldersAbove, resolveInside, withFolder } from "../../files/workspace/workspace-path.ts";
 import { readPacked } from "./archive.ts";
 import { SKILL_FILE } from "./file-rules.ts";
 import type { SkillRecord } from "./skill-store.ts";
@@ -86,16 +85,10 @@ async function removeSkill(workspace: string, { folder, files }: PlacedSkill): P
     const target = `${folder}/${path}`;
     if ((await fileHash(workspace, target)) === hash) await removeFromWorkspace(workspace, target, "file", "folders");
   }
-  const folders = new Set([folder, ...Object.keys(files).map((path) => dirname(`${folder}/${path}`))].flatMap(withParents));
+  const folders = foldersAbove([`${folder}/`, ...Object.keys(files).map((path) => `${folder}/${path}`)]);
   for (const path of [...folders].sort((left, right) => right.length - left.length)) {
     await removeFromWorkspace(workspace, path, "folder", "folders");
   }
-}
-
-/** Returns a folder and all folders above it, up to the workspace. */
-function withParents(folder: string): string[] {
-  const names = folder.split("/");
-  return names.map((_, index) => names.slice(0, index + 1).join("/"));
 }
 
 /** Returns the path of a folder with all symlinks resolved, relative to the workspace. Creates it if necessary. */
