@@ -22,7 +22,7 @@ const FLAWED_WORK = "sed -i 's/item.quantity/Math.min(item.quantity, 2)/' cart.j
 /** The reviewer claims a wrong total for each of these quantities. */
 const CLAIMS = [3, 4, 2, 0].slice(0, size(4, 1));
 
-type Key = "installation" | "session" | "reviewer" | "firstRun" | "run" | "command" | "tests" | "commands";
+type Key = "installation" | "session" | "reviewer" | "testSetup" | "firstRun" | "run" | "command" | "tests" | "commands";
 
 const figures = await inTemporaryFolder(async (folder) => {
   const [project, programs] = [join(folder, "project"), join(folder, "programs")];
@@ -47,7 +47,8 @@ async function measure({ pid, port }: MeasuredGateway, project: string, timesFil
     const sessionId = await work(client, source);
     const { reviewerSessionId, readyAt } = await review(client, port, sessionId);
     const [author, reviewer] = [await timesOf(port, sessionId), await timesOf(port, reviewerSessionId)];
-    const runs = (await testRuns(timesFile)).filter(({ began }) => began > reviewer.answeredAt);
+    const timed = (await timedCommands(timesFile)).filter(({ began }) => began > reviewer.answeredAt);
+    const runs = timed.filter(({ command }) => /\b(test|vitest)\b/.test(command));
     const [first, last] = [runs[0], runs.at(-1)];
     if (first === undefined || last === undefined) throw new Error("The review ran no test command.");
     const commands = runs.reduce((sum, { began, ended }) => sum + ended - began, 0);
@@ -56,6 +57,8 @@ async function measure({ pid, port }: MeasuredGateway, project: string, timesFil
       installation,
       session: author.setup,
       reviewer: reviewer.setup,
+      // The set-up of a test run has no event. It begins with `node --version`.
+      testSetup: first.began - Number(timed.find(({ command }) => command === "--version")?.began),
       firstRun: first.began - reviewer.answeredAt,
       command: commands / runs.length,
       run: commands / runs.length + resets / (runs.length - 1),
@@ -64,7 +67,7 @@ async function measure({ pid, port }: MeasuredGateway, project: string, timesFil
     };
   });
   client.close();
-  const figure = (name: string, key: Key, beside: string, other: Key, maxRatio: number): Figure => ({
+  const figure = (name: string, key: Key, beside: string, other: Key, maxRatio?: number): Figure => ({
     name,
     value: sample?.[key] ?? null,
     unit: "ms",
@@ -73,7 +76,8 @@ async function measure({ pid, port }: MeasuredGateway, project: string, timesFil
   return [
     figure("set-up of a later session, wall time", "session", "`npm ci`", "installation", 0.25),
     figure("of a reviewer", "reviewer", "`npm ci`", "installation", 0.25),
-    figure("of the test runs, with their checkout", "firstRun", "`npm ci`", "installation", 0.25),
+    figure("of the test runs, with their copy for resets", "testSetup", "`npm ci`", "installation", 0.25),
+    figure("from the reviewer's answer to the first test", "firstRun", "`npm ci`", "installation"),
     figure("one test run with its reset", "run", "its command", "command", 1.3),
     figure("all tests of a review", "tests", "their commands", "commands", 2),
   ];
@@ -118,8 +122,8 @@ async function timesOf(port: number, sessionId: string): Promise<{ setup: number
   return { setup: exited.ts - started.ts, answeredAt: answer.ts };
 }
 
-/** Returns the times of all test commands so far, in Unix milliseconds. */
-async function testRuns(timesFile: string): Promise<{ began: number; ended: number }[]> {
-  const lines = (await readFile(timesFile, "utf8")).matchAll(/^(\S+) (\S+) .*\b(?:test|vitest)\b/gm);
-  return Array.from(lines, ([, began, ended]) => ({ began: Number(began) * 1000, ended: Number(ended) * 1000 }));
+/** Returns all commands of Node.js so far, with their times in Unix milliseconds. */
+async function timedCommands(timesFile: string): Promise<{ began: number; ended: number; command: string }[]> {
+  const lines = (await readFile(timesFile, "utf8")).matchAll(/^(\S+) (\S+) (.*)/gm);
+  return Array.from(lines, ([, began, ended, command = ""]) => ({ command, began: Number(began) * 1000, ended: Number(ended) * 1000 }));
 }
