@@ -19,7 +19,7 @@ import { hasMoved } from "./clones/upstream-branch.ts";
 import { nullIfGitFails } from "./failures.ts";
 import { findAgentFiles } from "./folders/agent-files.ts";
 import { folderGit } from "./folders/folder-git.ts";
-import { folderSettings } from "./folders/user-git.ts";
+import { commonGitFolder, folderSettings } from "./folders/user-git.ts";
 import { textOrNull } from "./git-commands.ts";
 import type { GitAccess } from "./remotes/git-access.ts";
 import type { Remote } from "./remotes/remote.ts";
@@ -87,7 +87,7 @@ export class PreparedClones implements PreparedRepositories {
     const signal = AbortSignal.timeout(LIMITS.checkpointTimeout);
     const list = (args: string[]) => git.records(args, { signal });
     const ofGit = async () => {
-      const common = resolve(folder, await git.text(["rev-parse", "--git-common-dir"], { signal }));
+      const common = await commonGitFolder(folder);
       const inside = async (name: string) => (await namesIn(join(common, name))).map((entry) => join(common, name, entry));
       return [...(await inside("hooks")), ...(await inside("info"))];
     };

@@ -4,6 +4,7 @@ import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { SessionSource, SourceReference } from "../../../generated/gateway/types.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { Git } from "../../sessions/git/git.ts";
+import { cachedOutput } from "../../sessions/git/git-cache.ts";
 import { mirroredRef } from "../../sessions/git/session-base.ts";
 import { nullIfGitFails } from "../failures.ts";
 import { folderGit } from "../folders/folder-git.ts";
@@ -78,7 +79,11 @@ export function isGitReference(name: string): boolean {
 
 /** Returns the branch that is checked out in a folder; undefined for a detached HEAD. */
 export async function checkedOutBranch({ location }: Remote): Promise<string | undefined> {
-  return (await textOrNull(folderGit(location), ["symbolic-ref", "--quiet", "HEAD"]))?.replace("refs/heads/", "");
+  const inside = (name: string) => join(location, ".git", name);
+  // A linked worktree and a bare repository have these files elsewhere.
+  const files = existsSync(inside("HEAD")) ? ["HEAD", "refs/heads", "reftable"].map(inside) : null;
+  const output = await cachedOutput(folderGit(location), ["symbolic-ref", "--quiet", "HEAD"], files).catch(nullIfGitFails);
+  return output?.toString().replace(/^refs\/heads\/|\n$/g, "");
 }
 
 /** Returns null if the folder has no such ref. */

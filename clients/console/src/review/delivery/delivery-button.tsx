@@ -168,7 +168,7 @@ function useWork(session: Session, view: SessionView, outcome: object | undefine
   const workspaceEvents = view.workspaceEvents.filter(({ type }) => type !== "pull_request.updated");
   const moment = `${view.turns.length} ${lastChangeOf({ ...view, workspaceEvents })}`;
   const events = [lastChangeOf(view), outcome, reloads, view.files, view.rewoundTo, recoveries.value, branchOf(session.id).moves.value];
-  const cause = useMemo<{ changes?: ChangedFilePage }>(() => ({}), events);
+  const cause = useMemo<{ loaded?: Omit<Work, "isBehind"> }>(() => ({}), events);
   useEffect(() => {
     if (!isCloned || (!isIdle && work !== null)) return;
     const read = work === null && loading.current === null ? recentBranch : readBranch;
@@ -177,14 +177,14 @@ function useWork(session: Session, view: SessionView, outcome: object | undefine
     const finish = (loaded: Omit<Work, "isBehind"> | null) => {
       if (loading.current !== request) return;
       loading.current = null;
-      if (loaded !== null) cause.changes = loaded.changes;
+      if (loaded !== null) cause.loaded = loaded;
       setWork((last) => {
         const current = loaded ?? last;
         return current && { ...current, moment };
       });
     };
-    const reading = cause.changes !== undefined && hasNewestCheckpoint(cause.changes, view) ? cause.changes : read(session.id);
-    Promise.all([reading, readWays(rest, session)]).then(
+    if (cause.loaded !== undefined && hasNewestCheckpoint(cause.loaded.changes, view)) return finish(cause.loaded);
+    Promise.all([read(session.id), readWays(rest, session)]).then(
       ([changes, ways]) => finish({ changes, ways }),
       () => finish(null),
     );

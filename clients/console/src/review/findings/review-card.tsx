@@ -39,7 +39,7 @@ export function ReviewCard({ session, view, isBrief = false }: ReviewCardProps):
     reload,
   } = useListed(
     () => connected().then(() => Array.fromAsync(rest.reviews.list({ sessionId, limit: PAGE }))),
-    `${view.review?.seq} ${view.turns.length} ${view.checkpoint?.checkpoint} ${connection.value === "open"}`,
+    `${view.review?.seq} ${view.review && view.turns.length} ${view.rewoundTo} ${view.checkpoint?.checkpoint} ${connection.value === "open"}`,
   );
   const reviews = value ?? [];
   const running = reviews.find(isReviewRunning);
