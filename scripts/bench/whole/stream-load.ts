@@ -18,6 +18,8 @@ export const MANY_AGENTS = size(100, 3);
 const WATCHERS = 2;
 const WARM_UP_PIECES = size(75, 1);
 const PIECES = size(150, 10);
+/** With many agents, a short turn would mostly measure that all turns start and end at once. */
+const LONG_TURN_PIECES = size(500, 10);
 
 /** CPU time in µs, events and writes for each piece of text; delays in ms. */
 export type StreamSample = Sample<"cpu" | "events" | "writes" | "p50" | "p99">;
@@ -73,7 +75,7 @@ export class StreamLoad {
     this.#toolDelays = [];
     const listener = createServer().listen(0, "127.0.0.1");
     await once(listener, "listening");
-    await this.#stream(PIECES);
+    await this.#stream(LONG_TURN_PIECES);
     const host = (await readTree(this.#pid, Number.POSITIVE_INFINITY)).find(({ pid }) => readProc(`${pid}/cmdline`).includes("host-entry"));
     if (host === undefined) throw new Error("The gateway has no agent host.");
     const [all, ofHost] = [await usageOf(this.#pid), await usageOf(host.pid)];
