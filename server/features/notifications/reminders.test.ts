@@ -54,7 +54,7 @@ test("after 29 s nobody is told that an agent waits, after 31 s whoever runs the
     sessions: { summary: async () => session },
     members: { read: async () => ({ removed: 0, role: "member" }), list: async () => [] },
     delivery: {
-      tell: async (_tenantId: string, { userId, text: question }: NewItem) => {
+      notify: async (_tenantId: string, { userId, text: question }: NewItem) => {
         told.push(`${userId}: ${question}`);
         return [];
       },
@@ -83,11 +83,11 @@ test("the request of a private session is sent only to its readers", async () =>
   const requests = [{ type: "question_requested", turnId: "t", requestId: "q", question: "Which?" }];
   const summary = async () => ({ name: "Attempt", createdBy: "ada", runner: "bob", readers: ["ada"], requests });
   const members = { read: async () => ({ removed: 0, role: "member" }), list: async () => [] };
-  const tell = async (_tenantId: string, { userId }: NewItem) => {
+  const notify = async (_tenantId: string, { userId }: NewItem) => {
     told.push(userId);
     return [];
   };
-  const { job } = new Reminders(stub({ sessions: { summary }, members, delivery: { tell } }));
+  const { job } = new Reminders(stub({ sessions: { summary }, members, delivery: { notify } }));
   await job.run({ sessionId: "s", requestId: "q" }, stub({ tenantId: "acme" }));
   expect(told).toEqual(["ada"]);
 });
