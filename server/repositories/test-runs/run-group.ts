@@ -9,7 +9,7 @@ import { isRecord } from "../../core/util/objects.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { holdScratchFolders, scratchFolders, scratchSessionId } from "../../sessions/agent/scratch-sessions.ts";
 import { copyStore } from "../../sessions/api/forking/forked-repository.ts";
-import { resolveRevisions } from "../../sessions/changes/store-queries.ts";
+import { resolvePaths } from "../../sessions/changes/store-queries.ts";
 import type { Checkpoint } from "../../sessions/git/checkpoint.ts";
 import { CheckpointStore, ONLY_CHECKPOINTS } from "../../sessions/git/checkpoint-store.ts";
 import { GitError } from "../../sessions/git/git.ts";
@@ -144,7 +144,7 @@ export class RunGroup {
 async function commandForAdded({ git }: CheckpointStore, { tree }: Checkpoint, request: TestRunRequest): Promise<string | null> {
   const { command, added, prefersAlone } = request;
   if (added === undefined || !prefersAlone) return null;
-  const [id] = /npm|yarn/.test(command) ? await resolveRevisions(git, [`${tree}:package.json`]) : [];
+  const [id] = /npm|yarn/.test(command) ? await resolvePaths(git, tree, ["package.json"]) : [];
   const manifest = id && parsedJson((await readTexts(git, new Set([id]))).get(id) ?? "");
   return singleFileCommand(command, added, isRecord(manifest) && isRecord(manifest["scripts"]) ? manifest["scripts"] : {});
 }
