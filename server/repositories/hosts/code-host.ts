@@ -103,10 +103,17 @@ export interface CodeHost {
   create(head: string, fields: PullRequestFields): Promise<HostedPullRequest>;
   update(current: HostedPullRequest, fields: PullRequestFields): Promise<HostedPullRequest>;
   checks(pullRequest: Pick<SessionPullRequest, "number" | "commit">): Promise<HostedChecks>;
+  /**
+   * Lists the visible checks that have failed for a commit of a base branch, without cancelled ones. A check is listed under each name that
+   * `checks` can give it in a pull request.
+   */
+  failedOnBranch(branch: string, commit: string): Promise<string[]>;
   /** Runs checks again. @param key their `rerunKey` */
   rerun(key: string): Promise<void>;
   /** Lists the published threads, without the notes that the host writes itself. */
   threads(pullRequest: Pick<SessionPullRequest, "number" | "url">): Promise<HostedThread[]>;
+  /** Whether the author of a comment has write access to the repository. Throws if the token may not find that out. */
+  canWrite(account: string): Promise<boolean>;
   /** Adds a comment to a thread, or to the pull request if the host has no replies to that thread. */
   reply(number: number, thread: HostedThread, body: string): Promise<void>;
   /** Resolves a thread. @param key its `resolveKey` */
@@ -121,6 +128,8 @@ export interface CodeHost {
   /** Whether the automatic merge is on. Takes one request, unlike `mergeStatus`. */
   hasAutoMerge(number: number): Promise<boolean>;
   cancelAutoMerge(number: number): Promise<void>;
+  /** Removes a pull request from the merge queue or merge train, if it is in one. */
+  leaveQueue(number: number): Promise<void>;
   /** Returns the commit of a branch in the repository that has the heads of pull requests; null if it has no such branch. */
   branchCommit(branch: string): Promise<string | null>;
   /** Lists the open pull requests whose base is a branch of that repository. */
@@ -158,6 +167,11 @@ export type CheckResult = PullRequestCheck["state"] | "cancelled";
 export function toCheck(name: string, result: CheckResult, url: string | null | undefined): PullRequestCheck {
   const state = result === "cancelled" ? ({ state: "skipped", cancelled: true } as const) : { state: result };
   return { name, ...state, ...(typeof url === "string" && /^https?:\/\//i.test(url) ? { url } : {}) };
+}
+
+/** Returns the distinct names of the failed checks. */
+export function failedNames({ checks }: HostedChecks): string[] {
+  return [...new Set(checks.filter(({ state }) => state === "failed").map(({ name }) => name))];
 }
 
 /** The way in which a host marks drafts in their titles. */

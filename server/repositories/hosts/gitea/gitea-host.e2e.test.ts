@@ -31,7 +31,7 @@ async function begin() {
   await host.create(BRANCH, FIELDS);
   const current = async () => ({ number: 1, commit: (await host.branchCommit(BRANCH)) ?? "", method: "squash" as const });
   return {
-    ...{ call, token, host, hostWith, add, current },
+    ...{ gitea, call, token, host, hostWith, add, current },
     admin: hostWith(gitea.token),
     status: async (of = host) => of.mergeStatus({ number: 1, ...(await of.checks(await current())) }),
     review: (event: string, more = {}, caller?: string) =>
@@ -145,6 +145,55 @@ testWith("GITEA")(
     ]);
     await upstream?.deleteBranch(BRANCH);
     expect([await upstream?.branchCommit(BRANCH), await host.branchCommit(BRANCH)]).toEqual([null, expect.any(String)]);
+  },
+  TIME_LIMIT_MS,
+);
+
+testWith("GITEA")(
+  "a real Gitea shows who can write, as far as the token may know it",
+  async () => {
+    const { gitea, call, token, host, admin, hostWith } = await begin();
+    const ask = (of: GiteaHost) =>
+      Promise.all(["acme", "writer", "reader", "nobody"].map((name) => of.canWrite(name).catch(({ code }) => code)));
+    const join = async (name: string, level: string) => {
+      const team = { name, includes_all_repositories: true, units_map: { "repo.code": level, "repo.pulls": "write", "repo.wiki": "read" } };
+      const { id } = JSON.parse(await call("POST", "/orgs/company/teams", team));
+      await call("PUT", `/teams/${id}/members/${name}`);
+      return id;
+    };
+    await call("POST", "/user/repos", { name: "personal", private: true });
+    for (const [name, permission] of Object.entries({ agent: "write", writer: "write", reader: "read" })) {
+      if (name !== "agent") await gitea.addUser(name);
+      await call("PUT", `/repos/acme/personal/collaborators/${name}`, { permission });
+    }
+    expect(await ask(hostWith(token, "acme/personal"))).toEqual([true, true, false, false]);
+
+    const writers = await join("writer", "write");
+    await join("reader", "read");
+    const hidden = "INTEGRATION_REFUSED";
+    expect(await ask(admin)).toEqual([true, true, false, false]);
+    expect(await ask(host)).toEqual([hidden, hidden, hidden, false]);
+    await call("PUT", `/teams/${writers}/members/agent`);
+    expect(await ask(host)).toEqual([hidden, true, hidden, false]);
+    await call("PUT", `${REPOSITORY}/collaborators/agent`, { permission: "admin" });
+    expect(await ask(host)).toEqual([true, true, false, false]);
+  },
+  TIME_LIMIT_MS,
+);
+
+testWith("GITEA")(
+  "a real Gitea's failure on the base has the names that the job has in a pull request",
+  async () => {
+    const { call, host, add, current } = await begin();
+    const workflow = "on: [push, pull_request]\njobs: { test: { runs-on: none, steps: [{ run: 'true' }] } }";
+    for (const branch of ["main", BRANCH]) await add(".gitea/workflows/ci.yml", branch, workflow);
+    const names = async (commit: string) => (await host.checks({ commit })).checks.map(({ name }) => name).sort();
+    const [base, { commit }] = [(await host.branchCommit("main")) ?? "", await current()];
+    await expect.poll(() => names(base)).toHaveLength(1);
+    await expect.poll(() => names(commit)).toHaveLength(2);
+    expect(await host.failedOnBranch("main", base)).toEqual([]);
+    await call("POST", `${REPOSITORY}/statuses/${base}`, { context: (await names(base))[0], state: "failure" });
+    expect((await host.failedOnBranch("main", base)).sort()).toEqual(await names(commit));
   },
   TIME_LIMIT_MS,
 );

@@ -4,6 +4,7 @@ import { GatewayError, invalidField } from "../../../core/request/gateway-error.
 import { orElse } from "../../failures.ts";
 import {
   type CodeHost,
+  failedNames,
   GITEA_DRAFT,
   type HostedCheck,
   type HostedChecks,
@@ -18,6 +19,7 @@ import {
 } from "../code-host.ts";
 import type { HostApi } from "../host-api.ts";
 import { type Blocked, blockedBy } from "../merge-blockers.ts";
+import { hasWriteAccess } from "./gitea-access.ts";
 import { HIDDEN_RULES, likelyRule, PROTECTION, revealedRules, unmetRule } from "./gitea-rules.ts";
 
 const BRANCH = z.object({ ref: z.string(), label: z.string(), sha: z.string(), repo_id: z.number() });
@@ -186,6 +188,12 @@ export class GiteaHost implements CodeHost {
     return { checks };
   }
 
+  async failedOnBranch(_branch: string, commit: string): Promise<string[]> {
+    // Actions append the event to a job's name. A pull request has the jobs of both events.
+    const names = failedNames(await this.checks({ commit }));
+    return [...new Set(names.flatMap((name) => [name, name.replace(/ \(push\)$/, " (pull_request)")]))];
+  }
+
   async rerun(key: string): Promise<void> {
     const [commit = "", page = ""] = key.split(" ");
     const run = await this.#runUrl(commit, page);
@@ -210,6 +218,10 @@ export class GiteaHost implements CodeHost {
       ...[...groups.values()].flatMap((group) => toLineThreads(group, canResolve)),
       ...general.map((each) => toThread("comment", each)),
     ];
+  }
+
+  canWrite(account: string): Promise<boolean> {
+    return hasWriteAccess(this.#api, this.#root, this.#url, account);
   }
 
   async reply(number: number, { key, resolveKey, path, lines, url }: HostedThread, body: string): Promise<void> {
@@ -278,6 +290,10 @@ export class GiteaHost implements CodeHost {
 
   cancelAutoMerge(number: number): Promise<void> {
     return this.#api.change("DELETE", `${this.#url}/pulls/${number}/merge`);
+  }
+
+  async leaveQueue(): Promise<void> {
+    // Gitea has no merge queue.
   }
 
   branchCommit(branch: string): Promise<string | null> {

@@ -1,6 +1,6 @@
 import type { PullRequestCheck, SessionPullRequest } from "../../../../generated/gateway/types.ts";
 import { orElse } from "../../failures.ts";
-import { type CheckResult, type HostedCheck, type HostedChecks, MAX_PAGES, toCheck } from "../code-host.ts";
+import { type CheckResult, failedNames, type HostedCheck, type HostedChecks, MAX_PAGES, toCheck } from "../code-host.ts";
 import { downloadEnd } from "../job-log.ts";
 import { isSatisfied } from "../merge-blockers.ts";
 import { type AskGithub, GithubRejection, type RepositoryPath } from "./github-client.ts";
@@ -40,6 +40,7 @@ interface Run {
 interface WorkflowRun extends Run {
   readonly workflow_id: number;
   readonly event: string;
+  readonly head_branch: string | null;
   readonly check_suite_id?: Run["id"];
   /** Start of its latest attempt. */
   readonly run_started_at?: string;
@@ -59,6 +60,17 @@ export class GithubChecks {
   }
 
   async list({ number, commit }: Pick<SessionPullRequest, "number" | "commit">): Promise<HostedChecks> {
+    const { seesAllApps, ...found } = await this.#ofCommit(commit);
+    const mayHideCheck = !seesAllApps && found.problem === undefined && found.checks.every(isSatisfied);
+    return mayHideCheck && (await this.#isUnstable(number, commit)) ? { ...found, problem: OTHER_APPS } : found;
+  }
+
+  async failedOnBranch(branch: string, commit: string): Promise<string[]> {
+    return failedNames(await this.#ofCommit(commit, branch));
+  }
+
+  /** @param branch leaves out the workflow runs of other branches that have the same commit */
+  async #ofCommit(commit: string, branch?: string): Promise<HostedChecks & { seesAllApps: boolean }> {
     // Each list needs its own permission. A fine-grained token cannot have the one for check runs.
     const [suites, runs, statuses] = await Promise.all([
       this.#checkRuns(commit).catch(nullIfNotPermitted),
@@ -66,17 +78,15 @@ export class GithubChecks {
       this.#workflowRuns(commit).catch(orElse([], "NOT_FOUND")).catch(nullIfNotPermitted),
       this.#statuses(commit).catch(nullIfNotPermitted),
     ]);
-    const related = (runs ?? []).filter(({ event }) => !UNRELATED_EVENTS.includes(event));
+    const related = (runs ?? []).filter((run) => !UNRELATED_EVENTS.includes(run.event) && (!branch || run.head_branch === branch));
     const ofWorkflows = newestRuns(related).map(async (run) =>
       checksOfRun(run, suites === null ? await this.#jobs(run) : (suites.get(run.check_suite_id) ?? [])),
     );
     const others = [...(suites ?? [])].flatMap(([id, checks]) => (runs?.some((run) => run.check_suite_id === id) ? [] : checks));
     const checks = [...(await Promise.all(ofWorkflows)).flat(), ...others, ...(statuses ?? [])];
     const missing = [...(suites === null && runs === null ? ["Actions"] : []), ...(statuses === null ? ["Commit statuses"] : [])];
-    if (missing.length > 0)
-      return { checks, problem: `The token cannot read all checks. Give it read access to ${missing.join(" and ")}.` };
-    const hasHiddenCheck = suites === null && checks.every(isSatisfied) && (await this.#isUnstable(number, commit));
-    return { checks, ...(hasHiddenCheck && { problem: OTHER_APPS }) };
+    const problem = `The token cannot read all checks. Give it read access to ${missing.join(" and ")}.`;
+    return { checks, seesAllApps: suites !== null, ...(missing.length > 0 && { problem }) };
   }
 
   async rerun(key: string): Promise<void> {

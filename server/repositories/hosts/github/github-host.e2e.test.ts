@@ -221,3 +221,33 @@ test("a rejection has GitHub's reason and link", async () => {
     expect(safeMessage(await outcomeOf(request))).toMatch(`INTEGRATION_REFUSED: Open ${github.ssoUrl} to authorize`);
   }
 });
+
+test("only writers and administrators can write, and a token that may not ask gets an error", async () => {
+  const { repository, host, hostAt } = await start();
+  repository.permissions = { ada: "admin", visitor: "read", "lint[bot]": "none" };
+  const results = await Promise.all(["grace", "ada", "visitor", "lint[bot]", "nobody"].map((name) => host.canWrite(name)));
+  expect(results).toEqual([true, true, false, false, false]);
+  await expect(hostAt("acme/hidden").canWrite("grace")).rejects.toThrow("no such resource");
+  repository.mayPush = false;
+  await expect(host.canWrite("grace")).rejects.toThrow("push access");
+});
+
+test("leaving the queue can be repeated", async () => {
+  const { repository, host, pull } = await start();
+  repository.rules = { queue: true };
+  pull.enqueue();
+  await host.leaveQueue(1);
+  expect(pull.isQueued).toBe(false);
+  await host.leaveQueue(1);
+});
+
+test.for([true, false])("the failures of a branch are those of its own runs (fine-grained: %s)", async (isFineGrained) => {
+  const { github, repository, host } = await start();
+  github.isFineGrained = isFineGrained;
+  const commit = repository.commit("main");
+  repository.checks.run(commit, [{ name: "test", conclusion: "failure" }], { event: "push", branch: "main" });
+  repository.checks.run(commit, [{ name: "docs", conclusion: "cancelled" }], { event: "push", branch: "main", workflow: "Docs" });
+  repository.checks.run(commit, [{ name: "lint", conclusion: "failure" }], { event: "push", branch: "other" });
+  repository.checks.report(commit, { context: "deploy", state: "error" });
+  expect(await host.failedOnBranch("main", commit)).toEqual(["test", "deploy"]);
+});

@@ -101,6 +101,10 @@ export class GithubHost implements CodeHost {
     return this.#checks.list(pullRequest);
   }
 
+  failedOnBranch(branch: string, commit: string): Promise<string[]> {
+    return this.#checks.failedOnBranch(branch, commit);
+  }
+
   rerun(key: string): Promise<void> {
     return this.#checks.rerun(key);
   }
@@ -122,6 +126,13 @@ export class GithubHost implements CodeHost {
       (paging) => (octokit) => octokit.request("GET /repos/{owner}/{repo}/issues/{issue_number}/comments", { ...issue, ...paging }),
     );
     return toThreads({ reviews, onLines, general, states: onLines.length === 0 ? [] : await this.#threadStates(number) });
+  }
+
+  async canWrite(username: string): Promise<boolean> {
+    // The lookup throws for a hidden repository, so the status 404 below means an unknown account.
+    const path = { ...(await this.#currentPath()), username };
+    const found = this.#askQuietly((octokit) => octokit.request("GET /repos/{owner}/{repo}/collaborators/{username}/permission", path));
+    return found.then(({ permission }) => permission === "write" || permission === "admin", orElse(false, "NOT_FOUND"));
   }
 
   async reply(number: number, thread: HostedThread, body: string): Promise<void> {
@@ -196,6 +207,12 @@ export class GithubHost implements CodeHost {
 
   async cancelAutoMerge(number: number): Promise<void> {
     await mutate(this.#askQuietly, "disablePullRequestAutoMerge", { pullRequestId: (await this.#read(number)).node_id });
+  }
+
+  async leaveQueue(number: number): Promise<void> {
+    const pull = { ...(await this.#currentPath()), number };
+    const { id, isInMergeQueue } = await queryPullRequest<MergeFields & { id: string }>(this.#askQuietly, "id isInMergeQueue", pull);
+    if (isInMergeQueue) await mutate(this.#askQuietly, "dequeuePullRequest", { id });
   }
 
   branchCommit(branch: string): Promise<string | null> {

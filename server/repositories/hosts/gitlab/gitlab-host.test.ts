@@ -178,3 +178,33 @@ test("a project that takes over the path gets the next request", async () => {
   await expect((await hosts.of(remote)).read(1)).rejects.toThrow("no such resource");
   expect(mock.answered.at(-1)).toBe("GET /api/v4/projects/9/merge_requests/1 404");
 });
+
+test("members can write from the role of a developer, and a token that may not ask gets an error", async () => {
+  const { gitlab, host } = await begin();
+  gitlab.members = { grace: 30, ada: 20 };
+  const results = await Promise.all(["grace", "ada", "acme-agents", "nobody"].map((name) => host.canWrite(name)));
+  expect(results).toEqual([true, false, false, false]);
+  gitlab.members = null;
+  await expect(host.canWrite("grace")).rejects.toThrow("does not permit");
+});
+
+test("leaving the merge train changes only a merge request that is on it", async () => {
+  const { gitlab, host, pull } = await begin(true);
+  await host.merge({ ...pull, usesQueue: true });
+  await host.leaveQueue(1);
+  expect(gitlab.isOnTrain).toBe(false);
+  gitlab.hasAutoMerge = true;
+  await host.leaveQueue(1);
+  expect(gitlab.hasAutoMerge).toBe(true);
+});
+
+test("the failures of a branch are those of the newest pipeline for the push of the commit", async () => {
+  const { gitlab, host } = await begin();
+  for (const [id, change] of [{}, {}, { source: "schedule" }, { ref: "other" }, { sha: "newer" }].entries()) {
+    const jobs = ["failed", "canceled", "success"].map((status) => ({ id, name: `${status} ${id}`, status }));
+    gitlab.pipelines[id] = { project: 7, status: "failed", jobs, on: { ref: "main", sha: "tip", ...change } };
+  }
+  expect([await host.failedOnBranch("main", "tip"), await host.failedOnBranch("main", "untested")]).toEqual([["failed 1"], []]);
+  gitlab.canReadPipelines = false;
+  await expect(host.failedOnBranch("main", "tip")).rejects.toThrow("does not permit");
+});

@@ -5,6 +5,7 @@ import { safeMessage } from "../../../core/security/error-message.ts";
 import { orElse } from "../../failures.ts";
 import {
   type CodeHost,
+  failedNames,
   GITLAB_DRAFT,
   type HostedChecks,
   type HostedPullRequest,
@@ -65,6 +66,9 @@ const NOTE = z.object({
 });
 const DISCUSSIONS = z.array(z.object({ id: z.string(), notes: z.array(NOTE) }));
 const USER = z.object({ id: z.int(), username: z.string() });
+const MEMBER = z.object({ access_level: z.int(), state: z.string() });
+/** Lowest access level that can push. */
+const DEVELOPER = 30;
 const REVIEWERS = z.array(z.object({ user: USER, state: z.string() }));
 const BRANCH = z.object({ commit: z.object({ id: z.string() }) });
 /** The REST API has neither of these two operations. */
@@ -208,6 +212,14 @@ export class GitlabHost implements CodeHost {
     return pipelineChecks(this.#api, this.#projects, pipeline);
   }
 
+  async failedOnBranch(branch: string, commit: string): Promise<string[]> {
+    const url = `${this.#url}/pipelines?ref=${encodeURIComponent(branch)}&sha=${commit}&${PAGE}`;
+    const newestFirst = await this.#api.list(z.array(PIPELINE.extend({ source: z.string() })), url);
+    // Scheduled and manual pipelines can have other jobs and variables.
+    const pipeline = newestFirst.find(({ source }) => source === "push" || source === "external");
+    return pipeline === undefined ? [] : failedNames(await pipelineChecks(this.#api, this.#projects, pipeline));
+  }
+
   rerun(key: string): Promise<void> {
     return this.#api.change("POST", `${this.#projects}/${key}/retry`);
   }
@@ -229,6 +241,12 @@ export class GitlabHost implements CodeHost {
         comments: written.map(toComment),
       }));
     });
+  }
+
+  async canWrite(account: string): Promise<boolean> {
+    const [user] = await this.#usersNamed(account);
+    const member = user && (await this.#api.request(MEMBER, "GET", `${this.#url}/members/all/${user.id}`).catch(orElse(null, "NOT_FOUND")));
+    return member?.state === "active" && member.access_level >= DEVELOPER;
   }
 
   reply(number: number, { resolveKey: key }: HostedThread, body: string): Promise<void> {
@@ -289,6 +307,11 @@ export class GitlabHost implements CodeHost {
     return this.#api.change("POST", `${this.#url}/merge_requests/${number}/cancel_merge_when_pipeline_succeeds`);
   }
 
+  async leaveQueue(number: number): Promise<void> {
+    // GitLab treats a merge train as a kind of automatic merge.
+    if (this.#project.merge_trains_enabled && (await this.#isOnTrain(number))) await this.cancelAutoMerge(number);
+  }
+
   branchCommit(branch: string): Promise<string | null> {
     return this.#api.request(BRANCH, "GET", this.#branchUrl(branch)).then(({ commit }) => commit.id, orElse(null, "NOT_FOUND"));
   }
@@ -331,8 +354,12 @@ export class GitlabHost implements CodeHost {
     return data;
   }
 
+  #usersNamed(name: string): Promise<z.infer<typeof USER>[]> {
+    return this.#api.request(z.array(USER), "GET", `${this.#root}/api/v4/users?username=${encodeURIComponent(name)}`);
+  }
+
   async #userId(name: string): Promise<number> {
-    const [user] = await this.#api.request(z.array(USER), "GET", `${this.#root}/api/v4/users?username=${encodeURIComponent(name)}`);
+    const [user] = await this.#usersNamed(name);
     if (user === undefined) throw invalidField("/reviewers", "must be names of users", `GitLab has no user ${name}.`);
     return user.id;
   }

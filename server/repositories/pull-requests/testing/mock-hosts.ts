@@ -29,7 +29,7 @@ interface Stored {
 const TOKEN = "made-up-token-of-the-host";
 /** Maximum lengths of a title and of a description, in characters. */
 const MAX_LENGTHS = [255, 1_048_576] as const;
-const QUERY_FIELDS = ["state", "source_branch", "target_branch", "username"];
+const QUERY_FIELDS = ["state", "source_branch", "target_branch", "username", "ref", "sha"];
 
 /** The merge requests of GitLab, over a repository that git serves. Also rejects fields that GitLab would ignore, and the quick actions that it would run. */
 export class MockHost implements TestHost {

@@ -11,6 +11,8 @@ import type { TestHost } from "../../../pull-requests/testing/mock-hosts.ts";
 export interface RealGitea extends TestHost {
   /** Calls the API, by default as the owner of the repository, and expects a success. */
   call(method: string, path: string, body?: object, token?: string): Promise<string>;
+  /** Creates an account without access to the repository, and returns its token. */
+  addUser(name: string): Promise<string>;
   /** Creates an account that may write to the repository, and returns its token. */
   addCollaborator(name: string): Promise<string>;
 }
@@ -72,6 +74,7 @@ ENABLED = false
     kind: "gitea",
     token,
     call,
+    addUser,
     addCollaborator: async (name) => {
       const created = await addUser(name);
       await call("PUT", `/repos/acme/website/collaborators/${name}`, { permission: "write" });

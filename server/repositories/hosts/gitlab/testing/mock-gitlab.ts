@@ -15,6 +15,8 @@ interface Job {
 interface Pipeline {
   readonly project: number;
   readonly status: string;
+  /** Lists it among the pipelines of a branch. The default source is `push`. */
+  readonly on?: { readonly ref: string; readonly sha: string; readonly source?: string };
   /** Absent if the token may not read them. */
   readonly jobs?: Job[];
 }
@@ -23,6 +25,7 @@ export const CREATED_AT = "2026-03-12T09:20:00Z";
 export const LOG = "2026-03-12T09:20:00.0000000Z \u001b[31m1 test failed\u001b[0m\n";
 export const NOT_FOUND: Answer = [404, { message: "Not Found" }];
 export const QUICK_ACTION = /^\/(approve|close|merge)( |$)/im;
+const FORBIDDEN: Answer = [403, { message: "403 Forbidden" }];
 const INVALID: Answer = [400, { error: "a field is invalid" }];
 /** By ID. */
 const USERS = ["acme-agents", "grace", "ada"];
@@ -34,6 +37,8 @@ export class MockGitlab {
   /** By ID. The first one is that of a commit whose failure was reported. */
   pipelines: Record<number, Pipeline> = { 1: { project: 7, status: "failed", jobs: [{ id: 5, name: "test", status: "failed" }] } };
   canReadPipelines = true;
+  /** Access levels by user name: 20 is a reporter, 30 a developer. Null if the token may not read them. */
+  members: Record<string, number> | null = { "acme-agents": 30, grace: 30, ada: 40 };
   /** Value of `detailed_merge_status`, apart from drafts and open threads. */
   mergeStatus = "mergeable";
   graphqlFailure: Fields | undefined;
@@ -87,7 +92,25 @@ export class MockGitlab {
       return [200, { id: 7, path_with_namespace: PATH, squash_option: "always", merge_trains_enabled: this.hasTrains }];
     if (route.startsWith("GET /api/v4/projects/7/merge_trains/")) return this.isOnTrain ? [200, { status: "fresh" }] : NOT_FOUND;
     const [, verb, number, rest] = /^(\w+) \/api\/v4\/projects\/7\/merge_requests\/(\d+)(.*)/.exec(route) ?? [];
-    return number === undefined ? (this.#jobList(route) ?? this.#job(route)) : this.#review(`${verb} ${rest}`, Number(number), fields);
+    return number === undefined
+      ? (this.#project(route, query) ?? this.#jobList(route) ?? this.#job(route))
+      : this.#review(`${verb} ${rest}`, Number(number), fields);
+  }
+
+  /** Answers about the project's pipelines and members. */
+  #project(route: string, query: URLSearchParams): Answer | null {
+    if (route === "GET /api/v4/projects/7/pipelines") {
+      const all = Object.entries(this.pipelines).flatMap(([id, { on }]) =>
+        on ? [{ ...this.pipeline(Number(id)), source: "push", ...on }] : [],
+      );
+      const listed = all.filter(({ ref, sha }) => ref === (query.get("ref") ?? ref) && sha === (query.get("sha") ?? sha));
+      return this.canReadPipelines ? [200, listed.reverse()] : FORBIDDEN;
+    }
+    const id = /^GET \/api\/v4\/projects\/7\/members\/all\/(\d+)$/.exec(route)?.[1];
+    if (id === undefined) return null;
+    if (this.members === null) return FORBIDDEN;
+    const level = this.members[USERS[Number(id)] ?? ""];
+    return level === undefined ? NOT_FOUND : [200, { ...user(Number(id)), state: "active", access_level: level }];
   }
 
   #review(route: string, number: number, fields: Fields): Answer | null {
@@ -98,7 +121,9 @@ export class MockGitlab {
       return [200, {}];
     }
     if (route === "POST /cancel_merge_when_pipeline_succeeds") {
-      const status = this.hasAutoMerge ? "success" : "error";
+      const status = this.hasAutoMerge || this.isOnTrain ? "success" : "error";
+      if (this.isOnTrain) this.note(number, { system: true, author: user(0), body: "removed this merge request from the merge train" });
+      this.isOnTrain = false;
       this.hasAutoMerge = false;
       return [201, { status }];
     }
@@ -117,7 +142,7 @@ export class MockGitlab {
     }
     if (route !== `PUT /discussions/${id}`) return null;
     if (typeof fields["resolved"] !== "boolean") return INVALID;
-    if (!notes[0]?.["resolvable"]) return [403, { message: "403 Forbidden" }];
+    if (!notes[0]?.["resolvable"]) return FORBIDDEN;
     for (const note of notes) note["resolved"] = fields["resolved"];
     return [200, {}];
   }
