@@ -141,7 +141,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/files/uploads/quota.ts: SELECT id FROM quota_items",
       "server/features/rooms/room-logs.ts: AS isUnpruned",
       "server/features/rooms/room-logs.ts: WHERE total > ?",
-      "server/core/storage/kept-answer.ts: DELETE FROM",
+      "server/core/storage/stored-response.ts: DELETE FROM",
       "server/sessions/session-store.ts: SELECT id, epoch",
       "server/sessions/session-store.ts: SET epoch",
       "server/sessions/session-store.ts: visibility = 'private' AND NOT",

@@ -17,9 +17,9 @@ import { checkPreconditions, created, found, rejectFixedFields, retryOnConflict,
 import { isoTime } from "../core/util/text.ts";
 import { PathSearch } from "../files/workspace/path-search.ts";
 import { reportingGitErrors } from "../sessions/changes/diffs.ts";
-import { MAX_NAMED_PATHS } from "../sessions/changes/store-queries.ts";
 import type { OutdateAgents } from "../sessions/directory/outdate-agents.ts";
 import { GitError } from "../sessions/git/git.ts";
+import { MAX_NAMED_PATHS } from "../sessions/git/store-queries.ts";
 import { fetchUpstream } from "./clones/upstream-branch.ts";
 import type { OwnLogin } from "./folders/consent.ts";
 import { listUncommitted } from "./folders/folder-git.ts";

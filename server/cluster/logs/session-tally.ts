@@ -3,12 +3,12 @@ import { SECTION, type SectionDraft } from "../../../packages/event-log/wal-form
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import { accountingStatements, releaseSession } from "../../core/storage/credit-entries.ts";
 import type { Actor } from "../../core/storage/journal-entry.ts";
-import { type KeptAnswer, storeLoggedAnswer } from "../../core/storage/kept-answer.ts";
 import { eventTypeOf } from "../../core/storage/projections/event-json.ts";
 import { deletionOf, updateTotals } from "../../core/storage/projections/registry-projection.ts";
 import { agentAfter, isRecorded, journalStatements } from "../../core/storage/projections/session-entries.ts";
 import { addEvent, type CountedEvent, isCounted, isUpdate, type SessionTotals } from "../../core/storage/projections/session-totals.ts";
 import type { Statement } from "../../core/storage/requests.ts";
+import { type KeptAnswer, storeLoggedAnswer } from "../../core/storage/stored-response.ts";
 
 /** State of a session when this gateway has become its owner. */
 export interface TallyStart {

@@ -4,8 +4,8 @@ import type { OperationResult } from "../../../generated/runtime/operation-types
 import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import type { Logger } from "../observability/logger.ts";
 import type { Actor } from "../storage/journal-entry.ts";
-import { type KeptAnswer, storeAnswer } from "../storage/kept-answer.ts";
 import type { Statement } from "../storage/requests.ts";
+import { type KeptAnswer, storeAnswer } from "../storage/stored-response.ts";
 import type { Membership } from "./membership.ts";
 
 /** The part of a session that the layers below `sessions/` use. */

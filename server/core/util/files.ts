@@ -1,6 +1,6 @@
 import { hash } from "node:crypto";
 import { closeSync, fsyncSync, openSync } from "node:fs";
-import { open, readdir, readFile } from "node:fs/promises";
+import { type FileHandle, open, readdir, readFile } from "node:fs/promises";
 import { dirname, resolve, sep } from "node:path";
 
 /** Errors for a path that is gone, for a folder that may only be traversed, and of file systems that cannot sync folders. */
@@ -77,4 +77,9 @@ function throwIfSyncFailed(error: unknown): undefined {
 /** Returns the SHA-256 of the content of a file, in hexadecimal. */
 export function sha256(content: Uint8Array): string {
   return hash("sha256", content);
+}
+
+/** Writes all of a piece. One write to an almost full disk may stop early. */
+export async function writeAt(file: FileHandle, piece: Uint8Array, position: number): Promise<void> {
+  for (let at = 0; at < piece.length; ) at += (await file.write(piece, at, piece.length - at, position + at)).bytesWritten;
 }

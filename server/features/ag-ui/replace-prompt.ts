@@ -1,8 +1,8 @@
 import type { RewindPreview, TurnStarted } from "../../../generated/gateway/types.ts";
 import { ATTACHMENTS_FOLDER } from "../../agents/runtime/store-attachment.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { keepNothing } from "../../core/storage/kept-answer.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import { keepNothing } from "../../core/storage/stored-response.ts";
 import { upToDateQuery } from "../../sessions/history/history.ts";
 import { hasForeignPrompts } from "../../sessions/history/prompts.ts";
 import type { RewindService } from "../../sessions/restoring/rewind-service.ts";

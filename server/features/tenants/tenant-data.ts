@@ -9,7 +9,7 @@ import { deleteOperatorInvitations } from "../../core/platform/operator-invitati
 import { isOperator } from "../../core/platform/operator-store.ts";
 import { trashedSession } from "../../core/storage/data-folder/layout.ts";
 import { removeSessionFiles, removeTree } from "../../core/storage/data-folder/remove-tree.ts";
-import { deleteAnswersAbout } from "../../core/storage/kept-answer.ts";
+import { deleteAnswersAbout } from "../../core/storage/stored-response.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";

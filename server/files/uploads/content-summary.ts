@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import type { FileHandle } from "node:fs/promises";
+import { writeAt } from "../../core/util/files.ts";
 import { detectMediaType, HEAD_BYTES } from "./media-type.ts";
 
 /** Properties of a file that follow from its content. */
@@ -40,9 +41,4 @@ export class ContentSummary {
   facts(declared: string | undefined): ContentFacts {
     return { mimeType: detectMediaType(this.#head, declared), size: this.size, hash: this.#hash.copy().digest("hex") };
   }
-}
-
-/** Writes all of a piece. One write to an almost full disk may stop early. */
-export async function writeAt(file: FileHandle, piece: Uint8Array, position: number): Promise<void> {
-  for (let at = 0; at < piece.length; ) at += (await file.write(piece, at, piece.length - at, position + at)).bytesWritten;
 }

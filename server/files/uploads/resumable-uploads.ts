@@ -5,6 +5,7 @@ import type { ResumableUpload } from "../../../generated/gateway/types.ts";
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { PartialFiles } from "../../core/storage/file-store/partial-files.ts";
 import type { UploadBytes, UploadKey } from "../../core/storage/file-store/upload-bytes.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
@@ -15,7 +16,6 @@ import { withIdleTimeout } from "../../core/util/streams.ts";
 import { ContentSummary } from "./content-summary.ts";
 import type { Condition } from "./file-rows.ts";
 import { PAUSE_MS } from "./form-receiver.ts";
-import { PartialFiles } from "./partial-files.ts";
 import type { UploadMetadata, UploadPurpose } from "./tus-protocol.ts";
 import type { LocalFile, Uploads } from "./uploads.ts";
 

@@ -2,11 +2,11 @@ import type { BranchUpdated, BranchUpdateReceipt, NewBranchUpdate, UpdateMethod 
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import type { PersonalFiles } from "../../sessions/changes/personal-files.ts";
-import { BASE_REFS, isAncestor, MAX_NAMED_PATHS, mergeBase } from "../../sessions/changes/store-queries.ts";
 import { changedPaths, SUBMODULE, type TreeChange } from "../../sessions/changes/tree-diff.ts";
 import { tryMerge, withChanges } from "../../sessions/changes/trees.ts";
 import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
 import { pointersAmong } from "../../sessions/git/lfs-content.ts";
+import { BASE_REFS, isAncestor, MAX_NAMED_PATHS, mergeBase } from "../../sessions/git/store-queries.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import type { SessionConventions } from "../deliveries/git-conventions.ts";
 import { type Author, authorVariables } from "../folders/user-git.ts";

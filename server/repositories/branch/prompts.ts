@@ -1,5 +1,5 @@
 import type { UnfinishedOperation } from "../../../generated/gateway/types.ts";
-import { MAX_NAMED_PATHS } from "../../sessions/changes/store-queries.ts";
+import { MAX_NAMED_PATHS } from "../../sessions/git/store-queries.ts";
 
 /* Texts of the turns that hand an update to the agent. They quote names, which other people choose. All functions are pure. */
 

@@ -3,11 +3,11 @@ import type { UnfinishedOperation } from "../../../generated/gateway/types.ts";
 import { replaceFile } from "../../core/util/durable-files.ts";
 import { readIfExists } from "../../core/util/files.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
-import { MAX_NAMED_PATHS } from "../../sessions/changes/store-queries.ts";
 import { changedPaths } from "../../sessions/changes/tree-diff.ts";
 import { type Checkpoint, EMPTY_TREE } from "../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
 import { splitRecords } from "../../sessions/git/git.ts";
+import { MAX_NAMED_PATHS } from "../../sessions/git/store-queries.ts";
 import { OPERATIONS } from "../git-commands.ts";
 import { resolvePrompt } from "./prompts.ts";
 

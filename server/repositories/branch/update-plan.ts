@@ -1,9 +1,9 @@
 import type { UpdateMethod } from "../../../generated/gateway/types.ts";
-import { isAncestor, treeOf } from "../../sessions/changes/store-queries.ts";
 import { type MergedTree, tryMerge } from "../../sessions/changes/trees.ts";
 import { type Checkpoint, EMPTY_TREE, encodeCheckpoint, encodeCommit, type GitObject } from "../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
 import { decodePath } from "../../sessions/git/git.ts";
+import { isAncestor, treeOf } from "../../sessions/git/store-queries.ts";
 import { overlay } from "../git-commands.ts";
 
 /* An update is computed in the session's store, where no program of the repository runs, and reaches the workspace as a checkpoint. */

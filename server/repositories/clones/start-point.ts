@@ -1,8 +1,8 @@
 import type { SessionSource } from "../../../generated/gateway/types.ts";
 import { untilAborted } from "../../../packages/async/timeout.ts";
-import { resolveRevisions } from "../../sessions/changes/store-queries.ts";
 import { Git, GitError } from "../../sessions/git/git.ts";
 import { mirroredRef } from "../../sessions/git/session-base.ts";
+import { resolveRevisions } from "../../sessions/git/store-queries.ts";
 import { gitReason } from "../failures.ts";
 import { type FolderServer, folderServers } from "../folders/folder-servers.ts";
 import { branchesOf, headOf, pullRequestRefs } from "../remotes/mirror-git.ts";

@@ -1,9 +1,9 @@
 import type { UpstreamBranch } from "../../../generated/gateway/types.ts";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
-import { resolveRevisions } from "../../sessions/changes/store-queries.ts";
 import { Git } from "../../sessions/git/git.ts";
 import { mirroredRef } from "../../sessions/git/session-base.ts";
+import { resolveRevisions } from "../../sessions/git/store-queries.ts";
 import { gitReason, nullIfGitFails } from "../failures.ts";
 import { type FolderServer, folderServers, listServer } from "../folders/folder-servers.ts";
 import type { Mirrors } from "../remotes/mirrors.ts";

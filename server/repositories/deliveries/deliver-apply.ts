@@ -1,10 +1,10 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { isAncestor, mergeBase, resolveRevisions } from "../../sessions/changes/store-queries.ts";
 import { changedPaths, SUBMODULE, type TreeChange, type TreeFile } from "../../sessions/changes/tree-diff.ts";
 import { mergeTree, overlayTree, setIndexEntries } from "../../sessions/changes/trees.ts";
 import { EMPTY_TREE } from "../../sessions/git/checkpoint.ts";
 import { configVariables, expectSuccess, type Git, joinRecords } from "../../sessions/git/git.ts";
+import { isAncestor, mergeBase, resolveRevisions } from "../../sessions/git/store-queries.ts";
 import { NO_PROGRAMS } from "../git-commands.ts";
 import { ALL_ENTRIES, isAmong } from "../trust/program-files.ts";
 import { FolderFiles, isRegular } from "./folder-files.ts";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { namesIn } from "../../core/util/files.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
-import { isAncestor, resolveRevisions } from "../../sessions/changes/store-queries.ts";
+import { isAncestor, resolveRevisions } from "../../sessions/git/store-queries.ts";
 import { copyLfsContent } from "./lfs-objects.ts";
 import { addObjects, newObjects, type Staging } from "./staging.ts";
 

@@ -1,11 +1,11 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { mergeBase, resolveRevisions } from "../../sessions/changes/store-queries.ts";
 import { changedPaths, type TreeChange } from "../../sessions/changes/tree-diff.ts";
 import { mergeTree } from "../../sessions/changes/trees.ts";
 import { EMPTY_TREE } from "../../sessions/git/checkpoint.ts";
 import { configVariables, decodePath, splitBytes } from "../../sessions/git/git.ts";
+import { mergeBase, resolveRevisions } from "../../sessions/git/store-queries.ts";
 import { NO_PROGRAMS, OPERATIONS } from "../git-commands.ts";
 import { FolderFiles } from "./folder-files.ts";
 import type { SessionConventions } from "./git-conventions.ts";

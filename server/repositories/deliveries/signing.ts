@@ -2,9 +2,9 @@ import { isAbsolute, resolve } from "node:path";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { reportStep } from "../../core/request/progress.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
-import { SIGNED_REFS } from "../../sessions/changes/store-queries.ts";
 import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
 import { configVariables, Git, OUTSIDE } from "../../sessions/git/git.ts";
+import { SIGNED_REFS } from "../../sessions/git/store-queries.ts";
 import { asUser, type Setting, settingValue, workingPath } from "../folders/user-git.ts";
 
 /** A commit, as far as signing needs it. */

@@ -8,11 +8,11 @@ import type { SessionFiles } from "../../core/storage/file-store/session-files.t
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
 import { type DiffPaths, diffPaths, pathDiff, SNIFFED_BYTES } from "../../sessions/changes/file-diff.ts";
 import { markGenerated } from "../../sessions/changes/generated-files.ts";
-import { resolveRevisions } from "../../sessions/changes/store-queries.ts";
 import { changedFiles, changedPaths, changeTotals, fingerprintedFiles, type TreeChange } from "../../sessions/changes/tree-diff.ts";
 import { ONLY_CHECKPOINTS } from "../../sessions/git/checkpoint-store.ts";
 import { decodeLines, Git } from "../../sessions/git/git.ts";
 import { objectHeaders, readObjects } from "../../sessions/git/read-objects.ts";
+import { resolveRevisions } from "../../sessions/git/store-queries.ts";
 import type { FileChange } from "./verdicts/file-change.ts";
 
 export const MAX_TEXT_BYTES = 2 * 1024 * 1024;

@@ -8,7 +8,7 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { checkSettingFields } from "../../core/request/known-fields.ts";
-import { type KeepAnswer, keepNothing } from "../../core/storage/kept-answer.ts";
+import { type KeepAnswer, keepNothing } from "../../core/storage/stored-response.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { EarlierConversation } from "../history/earlier-conversation.ts";
 import { readConversationStart, upToDateQuery } from "../history/history.ts";

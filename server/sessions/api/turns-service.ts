@@ -8,7 +8,7 @@ import type {
   WithdrawTurnReceived,
 } from "../../../generated/gateway/handlers.ts";
 import type * as rest from "../../../generated/gateway/operations.ts";
-import type { KeepAnswer } from "../../core/storage/kept-answer.ts";
+import type { KeepAnswer } from "../../core/storage/stored-response.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { sessionArchived } from "../errors.ts";
 import type { AcceptedReply, AcceptTerms } from "../runtime/turn-intake.ts";

@@ -11,9 +11,9 @@ import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import type { CheckpointedSession } from "../git/checkpoints.ts";
 import { type Git, GitError } from "../git/git.ts";
 import { mirroredRef, NAMESPACES, sessionBase } from "../git/session-base.ts";
+import { combinedBase, mergeBase, mirrorTips, resolveRevisions } from "../git/store-queries.ts";
 import type { SessionRecord } from "../session-record.ts";
 import type { CheckpointHistory } from "./checkpoint-history.ts";
-import { combinedBase, mergeBase, mirrorTips, resolveRevisions } from "./store-queries.ts";
 
 /** Access to the folders and servers that sessions were cloned from. */
 export interface BaseRemotes {

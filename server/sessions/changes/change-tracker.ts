@@ -3,9 +3,9 @@ import type { ChangeTotals } from "../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Checkpoint } from "../git/checkpoint.ts";
 import type { CheckpointedSession } from "../git/checkpoints.ts";
+import { treeOf } from "../git/store-queries.ts";
 import type { SessionGit } from "../session-git.ts";
 import type { BranchBases } from "./branch-bases.ts";
-import { treeOf } from "./store-queries.ts";
 import { changedFiles, changeTotals } from "./tree-diff.ts";
 
 export interface ChangeTrackerOptions extends Pick<ModuleContext, "logger"> {

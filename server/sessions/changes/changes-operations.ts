@@ -8,6 +8,7 @@ import { omitUndefined } from "../../core/util/objects.ts";
 import { OBJECT_ID } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";
+import { commitsBetween, MAX_NAMED_PATHS, resolveRevisions, treeOf, treesOf } from "../git/store-queries.ts";
 import type { SessionCall } from "../session-call.ts";
 import type { BaseRemotes } from "./branch-bases.ts";
 import type { ChangeTracker } from "./change-tracker.ts";
@@ -16,7 +17,6 @@ import { type Diff, type Diffs, noRepository, reportingGitErrors } from "./diffs
 import { diffPaths, pathDiff } from "./file-diff.ts";
 import { markGenerated } from "./generated-files.ts";
 import { NO_PERSONAL_FILES, type PersonalFiles } from "./personal-files.ts";
-import { commitsBetween, MAX_NAMED_PATHS, resolveRevisions, treeOf, treesOf } from "./store-queries.ts";
 import { changedPaths, changeTotals, fingerprintedFiles, recountWithoutWhitespace, streamPatch, type TreeChange } from "./tree-diff.ts";
 
 /** Folders in which hook managers and conventions keep hooks. */

@@ -5,11 +5,11 @@ import { EMPTY_TREE } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";
 import { GitError, returnGitError } from "../git/git.ts";
+import { commitsBetween, MAX_NAMED_PATHS, mergeBase, treeOf } from "../git/store-queries.ts";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { BaseRemotes, BranchBases } from "./branch-bases.ts";
 import type { CheckpointHistory } from "./checkpoint-history.ts";
 import { findPersonalFiles, type PersonalFiles } from "./personal-files.ts";
-import { commitsBetween, MAX_NAMED_PATHS, mergeBase, treeOf } from "./store-queries.ts";
 import { changedPaths } from "./tree-diff.ts";
 import { withChanges } from "./trees.ts";
 

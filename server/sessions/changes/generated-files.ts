@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { ChangedFile } from "../../../generated/gateway/types.ts";
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
 import { configVariables, type Git, splitRecords } from "../git/git.ts";
-import { resolvePaths } from "./store-queries.ts";
+import { resolvePaths } from "../git/store-queries.ts";
 
 const RULES = ".gitattributes";
 /** Lock files, and files that tools write under a fixed name. */

@@ -3,9 +3,9 @@ import { type Checkpoint, EMPTY_TREE } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import type { Git } from "../git/git.ts";
 import { decodePath, splitBytes } from "../git/git.ts";
+import { BASE_REFS, treeOf } from "../git/store-queries.ts";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { CheckpointHistory } from "./checkpoint-history.ts";
-import { BASE_REFS, treeOf } from "./store-queries.ts";
 import { changedFiles, changedPaths, type TreeChange } from "./tree-diff.ts";
 
 type Kind = NonNullable<ChangedFile["personal"]>;

@@ -5,7 +5,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { EMPTY_TREE } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import { decodePath, expectSuccess, type Git, joinRecords, splitBytes } from "../git/git.ts";
-import { MERGER, mergeBase } from "./store-queries.ts";
+import { MERGER, mergeBase } from "../git/store-queries.ts";
 import type { TreeChange } from "./tree-diff.ts";
 
 export type IndexEntry = Pick<TreeChange, "bytes" | "after">;

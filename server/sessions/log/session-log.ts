@@ -5,7 +5,7 @@ import { SECTION } from "../../../packages/event-log/wal-format.ts";
 import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import type { Actor } from "../../core/storage/journal-entry.ts";
-import { CHANGE_SEQ, type KeptAnswer } from "../../core/storage/kept-answer.ts";
+import { CHANGE_SEQ, type KeptAnswer } from "../../core/storage/stored-response.ts";
 
 /** Sequence number and timestamp assigned to an appended event. */
 export interface Appended {

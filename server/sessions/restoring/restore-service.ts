@@ -2,7 +2,7 @@ import type { RestoreFileReceived, RestoringHandlers, RewindSessionReceived } fr
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { type KeepAnswer, keepNothing } from "../../core/storage/kept-answer.ts";
+import { type KeepAnswer, keepNothing } from "../../core/storage/stored-response.ts";
 import { modeField } from "../../files/workspace/file-mode.ts";
 import { contentMissing, type FilesService } from "../../files/workspace/files-service.ts";
 import { PrivatePaths } from "../../files/workspace/versions/private-paths.ts";

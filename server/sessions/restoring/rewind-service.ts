@@ -3,7 +3,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { RewindPreview, SessionRewound } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { KeepAnswer } from "../../core/storage/kept-answer.ts";
+import type { KeepAnswer } from "../../core/storage/stored-response.ts";
 import { PrivatePaths } from "../../files/workspace/versions/private-paths.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";
 import { GitError } from "../git/git.ts";

@@ -2,7 +2,7 @@ import type { AgentPermission } from "../../agents/runtime/agent-runtime.ts";
 import type { TurnHost } from "../../agents/runtime/turn-host.ts";
 import type { RequestAnswer } from "../../agents/runtime/turn-outcome.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { type KeepAnswer, keepNothing } from "../../core/storage/kept-answer.ts";
+import { type KeepAnswer, keepNothing } from "../../core/storage/stored-response.ts";
 import type { TurnHosts } from "../agent/turn-hosts.ts";
 import type { Approval, Approvers, StandingApprovals } from "../approvers.ts";
 import type { SessionLog } from "../log/session-log.ts";

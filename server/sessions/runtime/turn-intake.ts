@@ -7,7 +7,7 @@ import type { TurnCharges } from "../../billing/turn-charges.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { AcceptedTurn, FrontEndTurn, StoredAttachment } from "../../core/storage/accepted-turn.ts";
-import type { KeepAnswer, KeptAnswer } from "../../core/storage/kept-answer.ts";
+import type { KeepAnswer, KeptAnswer } from "../../core/storage/stored-response.ts";
 import { copyKeptFile, keepFileOfAgent } from "../../files/workspace/kept-files.ts";
 import type { TurnHosts } from "../agent/turn-hosts.ts";
 import { closingError } from "../errors.ts";

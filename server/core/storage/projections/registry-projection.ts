@@ -2,10 +2,10 @@ import type { DurableEvent } from "../../../../generated/gateway/types.ts";
 import { SECTION, type Section } from "../../../../packages/event-log/wal-format.ts";
 import { accountingStatements } from "../credit-entries.ts";
 import { type Actor, journalEntry } from "../journal-entry.ts";
-import { type KeptAnswer, storeLoggedAnswer } from "../kept-answer.ts";
 import type { Statement } from "../requests.ts";
 import { IS_PREPARED } from "../session-visibility.ts";
 import type { DatabasePool, OpenDatabase } from "../sqlite/database-pool.ts";
+import { type KeptAnswer, storeLoggedAnswer } from "../stored-response.ts";
 import { journalStatements, recordedEvents } from "./session-entries.ts";
 import { addSection, failureAfter, isGap, type SessionTotals, type StoredTotals, totalsOf } from "./session-totals.ts";
 

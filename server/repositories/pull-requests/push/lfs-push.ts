@@ -2,10 +2,10 @@ import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { safeMessage } from "../../../core/security/error-message.ts";
-import { resolveRevisions } from "../../../sessions/changes/store-queries.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import { copyVerified, pointersAmong } from "../../../sessions/git/lfs-content.ts";
+import { resolveRevisions } from "../../../sessions/git/store-queries.ts";
 import { withEmptyRepository } from "../../git-commands.ts";
 import type { PushRemote } from "./remote-branches.ts";
 

@@ -1,7 +1,7 @@
-import { isSessionCommit, resolveRevisions, treeOf } from "../../../sessions/changes/store-queries.ts";
 import { tryMerge } from "../../../sessions/changes/trees.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import type { Git } from "../../../sessions/git/git.ts";
+import { isSessionCommit, resolveRevisions, treeOf } from "../../../sessions/git/store-queries.ts";
 
 /** A commit of one side of a comparison. */
 interface SideCommit {

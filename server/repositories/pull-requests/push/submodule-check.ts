@@ -1,6 +1,6 @@
-import { resolveRevisions } from "../../../sessions/changes/store-queries.ts";
 import { SUBMODULE } from "../../../sessions/changes/tree-diff.ts";
 import { GitError } from "../../../sessions/git/git.ts";
+import { resolveRevisions } from "../../../sessions/git/store-queries.ts";
 import { urlAtServer } from "../../git-address.ts";
 import { configEntries, withEmptyRepository } from "../../git-commands.ts";
 import type { LfsPush } from "./lfs-push.ts";

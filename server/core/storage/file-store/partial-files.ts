@@ -1,10 +1,9 @@
 import { constants } from "node:fs";
 import { mkdir, open, rm, stat, truncate } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import type { Layout } from "../../core/storage/data-folder/layout.ts";
-import type { UploadBytes, UploadKey } from "../../core/storage/file-store/upload-bytes.ts";
-import { namesIn, nullIfAbsent, syncPath, syncUpTo } from "../../core/util/files.ts";
-import { writeAt } from "./content-summary.ts";
+import { namesIn, nullIfAbsent, syncPath, syncUpTo, writeAt } from "../../util/files.ts";
+import type { Layout } from "../data-folder/layout.ts";
+import type { UploadBytes, UploadKey } from "./upload-bytes.ts";
 
 /** Unfinished uploads in files. A complete file never changes: it may be an object already, by a second name. */
 export class PartialFiles implements UploadBytes {

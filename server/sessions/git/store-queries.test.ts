@@ -1,9 +1,9 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { commitFiles, createRepository, git } from "../../test/fixtures/git-repository.ts";
-import { Git } from "../git/git.ts";
-import { settleFiles } from "../git/testing/settle-files.ts";
+import { Git } from "./git.ts";
 import { mirrorTips, treeOf } from "./store-queries.ts";
+import { settleFiles } from "./testing/settle-files.ts";
 
 test("the tips of a mirror follow each change of its refs", async () => {
   const folder = await createRepository();

@@ -3,10 +3,10 @@ import type { CommitSummary } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { truncate } from "../../core/security/error-message.ts";
 import { readIfExists } from "../../core/util/files.ts";
-import { EMPTY_TREE, OBJECT_ID } from "../git/checkpoint.ts";
-import type { CheckpointStore } from "../git/checkpoint-store.ts";
-import { expectSuccess, Git } from "../git/git.ts";
-import { cachedOutput, objectOutput } from "../git/git-cache.ts";
+import { EMPTY_TREE, OBJECT_ID } from "./checkpoint.ts";
+import type { CheckpointStore } from "./checkpoint-store.ts";
+import { expectSuccess, Git } from "./git.ts";
+import { cachedOutput, objectOutput } from "./git-cache.ts";
 
 const RESOLVE = ["cat-file", "--batch-check=%(objectname)"];
 const MAX_COMMITS = 100;
