@@ -57,18 +57,16 @@ export class StorageMeter {
     return sizes.report(local, userId, local.length);
   }
 
-  async #inBucket({ tenantId, userId }: ReportRequest): Promise<SizeReport[]> {
+  async #inStore({ tenantId, userId }: ReportRequest): Promise<SizeReport> {
     const { storage } = this.#options;
-    const stored = await storage.files.sessions.sizes(tenantId);
-    if (stored === null) return [];
-    const sessions = createdBy(userId, await countedSessions(storage, tenantId)).map(({ id }) => ({ id, totalBytes: stored.get(id) ?? 0 }));
+    const sessions = await storage.files.sessions.sizes(tenantId, createdBy(userId, await countedSessions(storage, tenantId)));
     const history = sessions.reduce((sum, { totalBytes }) => sum + totalBytes, 0);
-    return [{ measuring: false, bytes: { workspaces: 0, history }, sessions }];
+    return { measuring: false, bytes: { workspaces: 0, history }, sessions };
   }
 
   async #report(request: ReportRequest): Promise<SizeReport> {
     const { tenantId, userId, limit } = request;
-    const report = sumOfReports((await Promise.all([this.#onDisks(request), this.#inBucket(request)])).flat(), limit);
+    const report = sumOfReports((await Promise.all([this.#onDisks(request), this.#inStore(request)])).flat(), limit);
     if (userId === null) this.#totals.set(tenantId, totalOf(report.bytes));
     return report;
   }

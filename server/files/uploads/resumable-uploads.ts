@@ -5,7 +5,6 @@ import type { ResumableUpload } from "../../../generated/gateway/types.ts";
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { PartialFiles } from "../../core/storage/file-store/partial-files.ts";
 import type { UploadBytes, UploadKey } from "../../core/storage/file-store/upload-bytes.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
@@ -65,7 +64,7 @@ export class ResumableUploads {
     this.#uploads = uploads;
     this.#now = now;
     this.#gateways = gateways;
-    this.#partial = storage.files.uploads ?? new PartialFiles(storage.layout);
+    this.#partial = storage.files.uploads;
     this.#changes = gateways.queue("uploads");
     gateways.subscribe(TAKEN_OVER, (key: string) => this.#interrupt(key));
   }

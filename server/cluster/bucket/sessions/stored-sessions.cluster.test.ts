@@ -137,7 +137,9 @@ test("the output of the set-up command is stored only once it is edited, and unu
     sh(workspace(first), command);
     await filesAt(first).store("dev", id);
   }
-  expect((await filesAt(first).sizes("dev"))?.get(id)).toBeLessThan(100_000);
+  const [size] = await filesAt(first).sizes("dev", [{ id }]);
+  expect(size?.totalBytes).toBeGreaterThan(0);
+  expect(size?.totalBytes).toBeLessThan(100_000);
   await client.close();
   await first.close();
 

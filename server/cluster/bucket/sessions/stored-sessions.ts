@@ -200,9 +200,11 @@ export class StoredSessions implements SessionFiles {
     return readLog();
   }
 
-  async sizes(tenantId: string): Promise<Map<string, number>> {
+  async sizes(tenantId: string, sessions: readonly { readonly id: string }[]): Promise<{ id: string; totalBytes: number }[]> {
     const sql = "SELECT session_id AS id, bytes FROM session_files WHERE tenant_id = $1";
-    return new Map((await this.#services.query<{ id: string; bytes: number }>(sql, [tenantId])).map(({ id, bytes }) => [id, bytes]));
+    const rows = await this.#services.query<{ id: string; bytes: number }>(sql, [tenantId]);
+    const stored = new Map(rows.map(({ id, bytes }) => [id, bytes]));
+    return sessions.map(({ id }) => ({ id, totalBytes: stored.get(id) ?? 0 }));
   }
 
   async remove(tenantId: string, sessionId: string): Promise<void> {

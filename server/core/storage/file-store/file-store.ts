@@ -3,6 +3,7 @@ import type { SealedRecords } from "../../util/sealed-record.ts";
 import { ON_DISK, type SmallFiles } from "../../util/small-files.ts";
 import type { Layout } from "../data-folder/layout.ts";
 import type { ObjectStore } from "./object-store.ts";
+import { PartialFiles } from "./partial-files.ts";
 import { type SessionFiles, sessionsInFolder } from "./session-files.ts";
 import type { UploadBytes } from "./upload-bytes.ts";
 
@@ -13,8 +14,7 @@ import type { UploadBytes } from "./upload-bytes.ts";
 export interface FileStore {
   /** Returns the objects below a folder of each tenant, such as `skills`; null in a folder store. */
   objectsIn(folder: string): ObjectStore | null;
-  /** Null in a folder store, in which they are in `Layout.uploads`. */
-  readonly uploads: UploadBytes | null;
+  readonly uploads: UploadBytes;
   /** Removes all that a tenant has outside of the folder. */
   removeTenant(tenantId: string): Promise<void>;
   /** Narrows the cluster to the gateways that work on the same folder as this one, such as for a lock. */
@@ -75,7 +75,7 @@ export const FOLDER_MIRRORS: MirrorFiles = {
 export function folderStore(layout: Layout): FileStore {
   return {
     objectsIn: () => null,
-    uploads: null,
+    uploads: new PartialFiles(layout),
     removeTenant: done,
     onThisDisk: (gateways) => gateways,
     onOtherDisks: () => ALONE,

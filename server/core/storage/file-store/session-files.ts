@@ -76,8 +76,8 @@ export interface SessionFiles {
    * @param only the files and folders that it needs, relative to that folder
    */
   read<T>(tenantId: string, sessionId: string, use: (layout: Layout) => Promise<T>, only?: readonly string[]): Promise<T>;
-  /** Returns the bytes in the bucket, by session; null in a folder store. */
-  sizes(tenantId: string): Promise<Map<string, number> | null>;
+  /** Returns the bytes that some sessions take outside of their folders. A store that has only the folders lists none. */
+  sizes(tenantId: string, sessions: readonly { readonly id: string }[]): Promise<{ id: string; totalBytes: number }[]>;
   /** Removes a session from the bucket, and its copy from this disk. */
   remove(tenantId: string, sessionId: string): Promise<void>;
   removeCopy(sessionId: string): Promise<void>;
@@ -116,6 +116,6 @@ export function sessionsInFolder(layout: Layout): SessionFiles {
     failing: () => [],
     unstored: () => [],
     read: (_tenantId, _sessionId, use) => use(layout),
-    sizes: async () => null,
+    sizes: async () => [],
   };
 }
