@@ -34,8 +34,12 @@ import {
 
 const MAX_CORRECTIONS = 2;
 
+type StepKey = ReviewKey & StepInput;
+type RunTurn = (number: number, text: string, usage?: TurnUsage) => ReturnType<typeof runJobTurn>;
+type StepResult = { readonly usage: TurnUsage | undefined; readonly apply: (review: StoredReview) => void };
+
 /** Creates the reviewer's session, unless it exists, and returns its ID; null if the step has ended. Runs on the author's owner. */
-export async function forkReviewer(parts: ReviewParts, author: SessionRuntime, key: ReviewKey & StepInput): Promise<string | null> {
+export async function forkReviewer(parts: ReviewParts, author: SessionRuntime, key: StepKey): Promise<string | null> {
   const { store, sessions } = parts;
   const review = await store.read(key);
   if (review?.step !== key.step) return null;
@@ -55,17 +59,12 @@ export async function forkReviewer(parts: ReviewParts, author: SessionRuntime, k
   return sessionId;
 }
 
-/** Runs the reviewer's turn and its corrections, or its repair, and stores the findings. A repeated call continues. Runs on its owner. */
-export async function askReviewer(
-  parts: ReviewParts,
-  reviewer: SessionRuntime,
-  key: ReviewKey & StepInput,
-  signal: AbortSignal,
-): Promise<unknown> {
-  const { store, storage, checker } = parts;
+/** Gets findings or repaired tests from the reviewer, and stores them. A repeated call continues. Runs on its owner. */
+export async function askReviewer(parts: ReviewParts, reviewer: SessionRuntime, key: StepKey, signal: AbortSignal): Promise<unknown> {
+  const { store } = parts;
   const review = await store.read(key);
   if (review?.step !== key.step) return;
-  const runTurn = async (number: number, text: string, usage?: TurnUsage) =>
+  const runTurn: RunTurn = async (number, text, usage) =>
     runJobTurn(parts, {
       ...{ usage, signal, permissions: review.permissions, maxCost: review.allowance.cost },
       call: await memberCall(parts, reviewer, review.requester, key.reviewId),
@@ -75,22 +74,28 @@ export async function askReviewer(
       isStopped: async () => !(await store.isAt(key)),
       onWaiting: (isWaiting) => store.change(key, (changed) => Object.assign(changed, { state: isWaiting ? "waiting" : "reviewing" })),
     });
-  const account = (changed: StoredReview, usage: TurnUsage | undefined) => {
+  const { usage, apply } = await (review.repairStep === key.step ? repairTests : askForFindings)(parts, review, reviewer, runTurn);
+  return store.change(key, (changed) => {
     if (usage !== undefined) changed.usage = changed.usage === undefined ? usage : addUsage(changed.usage, usage);
     if (reviewer.record.authorship === "others") changed.isDirectedByOthers = true;
     spend(changed, costOf(usage));
-  };
-  if (review.repairStep === key.step) {
-    const broken = presentReview(review, false).findings.filter(({ number }) => review.due.includes(number));
-    const { state, end, usage } = await runTurn(0, repairPrompt(broken));
-    const findings = broken.map((finding) => ({ ...finding, ...omitUndefined({ testPath: finding.test?.path }) }));
-    const repaired = state === "completed" && end !== null ? await withTests(parts, review, reviewer, end.turnId, { findings }) : [];
-    return store.change(key, (changed) => {
-      account(changed, usage);
-      if (state === "stopped") interrupt(changed);
-      else finishRepair(changed, new Map(broken.map(({ number }, index) => [number, repaired[index]?.test])));
-    });
-  }
+    apply(changed);
+  });
+}
+
+/** Runs the turn in which the reviewer repairs the tests that could not run. */
+async function repairTests(parts: ReviewParts, review: StoredReview, reviewer: SessionRuntime, runTurn: RunTurn): Promise<StepResult> {
+  const broken = presentReview(review, false).findings.filter(({ number }) => review.due.includes(number));
+  const { state, end, usage } = await runTurn(0, repairPrompt(broken));
+  const findings = broken.map((finding) => ({ ...finding, ...omitUndefined({ testPath: finding.test?.path }) }));
+  const repaired = state === "completed" && end !== null ? await withTests(parts, review, reviewer, end.turnId, { findings }) : [];
+  const tests = new Map(broken.map(({ number }, index) => [number, repaired[index]?.test]));
+  return { usage, apply: (changed) => (state === "stopped" ? interrupt(changed) : finishRepair(changed, tests)) };
+}
+
+/** Runs the reviewer's turn and its corrections. */
+async function askForFindings(parts: ReviewParts, review: StoredReview, reviewer: SessionRuntime, runTurn: RunTurn): Promise<StepResult> {
+  const [{ storage, checker }, { tenantId }] = [parts, reviewer.log];
   const schema = await answerSchema();
   let text = promptWithSchema(review.prompt ?? "", schema);
   let usage: TurnUsage | undefined;
@@ -103,8 +108,8 @@ export async function askReviewer(
     if (turn.state === "stopped") findings = undefined;
     if (turn.state !== "completed" || turn.end === null) break;
     const message = await readLastMessage(await upToDateQuery(storage, reviewer.record.id), turn.end);
-    const found = await checker.check(key.tenantId, "{}", message.replace(schema, ""));
-    const checked = await checker.check(key.tenantId, schema, "output" in found ? (JSON.stringify(found.output, tidied) ?? "") : message);
+    const found = await checker.check(tenantId, "{}", message.replace(schema, ""));
+    const checked = await checker.check(tenantId, schema, "output" in found ? (JSON.stringify(found.output, tidied) ?? "") : message);
     const isCorrected = findings !== undefined;
     if ("output" in checked) {
       const answer = withoutRepeats(checked.output as ReviewerAnswer);
@@ -120,12 +125,9 @@ export async function askReviewer(
       text = correctionPrompt(checked.problems, schema);
     }
   }
-  return store.change(key, (changed) => {
-    account(changed, usage);
-    if (findings === undefined) return interrupt(changed, failure);
-    const due = numbersOf(findings.filter(({ test }) => test !== undefined));
-    advance(changed, due.length > 0 ? "testing" : "ready", { findings, due });
-  });
+  if (findings === undefined) return { usage, apply: (changed) => interrupt(changed, failure) };
+  const due = numbersOf(findings.filter(({ test }) => test !== undefined));
+  return { usage, apply: (changed) => advance(changed, due.length > 0 ? "testing" : "ready", { findings, due }) };
 }
 
 /** Replacer for `JSON.stringify` that corrects harmless deviations: a bare list, empty fields, capitals, and the name of a test case. */
