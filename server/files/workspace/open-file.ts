@@ -9,7 +9,7 @@ const BLOCK_BYTES = 512;
 /** Maximum size of the holes of a file that is read to its end. Creating a terabyte of them takes no time and no space. */
 const MAX_HOLE_BYTES = 1024 ** 3;
 
-/** Returns a text that changes when a file is written or replaced. */
+/** Returns a text that changes when a file is written or replaced. Programs can set `mtimeMs`, but not `ctimeMs`. */
 export function stampOf({ ino, size, mtimeMs, ctimeMs }: Stats): string {
   return `${ino} ${size} ${mtimeMs} ${ctimeMs}`;
 }

@@ -1,8 +1,9 @@
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { copyToWorkspace, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { gitFailure } from "../../sessions/git/git.ts";
 import { LARGE_FILES_MARK } from "../../sessions/git/work-tree.ts";
-import { folderGit } from "../folders/folder-git.ts";
+import { nullIfGitFails } from "../failures.ts";
+import { commonGitFolder } from "../folders/user-git.ts";
 import { abbreviatedPaths, textOrNull } from "../git-commands.ts";
 import { type CloneTarget, dissociate, gitIn, isProxied } from "./clone.ts";
 import { addSections } from "./clone-config.ts";
@@ -52,7 +53,8 @@ async function download(place: CloneTarget, url: string, remote: string): Promis
 }
 
 async function copyContent(place: CloneTarget, folder: string): Promise<void> {
-  const objects = resolve(folder, await folderGit(folder).text(["rev-parse", "--git-common-dir"]), "lfs", "objects");
+  // A bare repository has no `.git`.
+  const objects = join((await commonGitFolder(folder).catch(nullIfGitFails)) ?? folder, "lfs", "objects");
   for (const { id } of await pointersOf(place)) {
     place.signal.throwIfAborted();
     const path = join(id.slice(0, 2), id.slice(2, 4), id);

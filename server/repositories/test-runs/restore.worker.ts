@@ -3,15 +3,11 @@ import * as fs from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
 import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import { serveTasks } from "../../core/threads/serve-tasks.ts";
+import { stampOf } from "../../files/workspace/open-file.ts";
 
 export interface RestoreTasks {
   /** Makes `folder` equal to `saved`. With `isFresh`, it has just been copied from there, and its state is only recorded. */
   restore: { request: { readonly folder: string; readonly saved: string; readonly isFresh: boolean }; result: undefined };
-}
-
-/** Programs can set the time of the last write, but not that of the last change. */
-function stampOf({ ino, ctimeMs }: fs.Stats): string {
-  return `${ino} ${ctimeMs}`;
 }
 
 async function restore({ folder, saved, isFresh }: RestoreTasks["restore"]["request"]): Promise<undefined> {

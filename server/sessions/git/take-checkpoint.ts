@@ -5,11 +5,11 @@ import { type Checkpoint, encodeCheckpoint } from "./checkpoint.ts";
 import { ALTERNATES, alternatesLine, type CheckpointStore } from "./checkpoint-store.ts";
 import { copyObjects } from "./copy-objects.ts";
 import { GitError } from "./git.ts";
-import { objectOutput } from "./git-cache.ts";
 import type { GitPlace } from "./git-sandboxes.ts";
 import { currentCopy, type IndexCopy, type IndexRequest } from "./index-copy.ts";
 import { storeLfsContent } from "./lfs-content.ts";
 import { type SnapshotRequest, snapshot } from "./snapshot.ts";
+import { treeOf } from "./store-queries.ts";
 import { openWorkTree } from "./work-tree.ts";
 
 export interface CheckpointRequest extends SnapshotRequest {
@@ -62,7 +62,7 @@ export async function copyFirstIndex(request: IndexRequest): Promise<IndexCopy> 
 
 /** Adds the checkpoint of a clean checkout to the store. Needs no sandbox, and reads no working file. @throws GitError */
 export async function storeCheckout(store: CheckpointStore, { head, branch }: CleanCheckout, signal: AbortSignal): Promise<Checkpoint> {
-  const tree = String(await objectOutput(store.git, ["rev-parse", "--verify", `${head}^{tree}`], [head])).trim();
+  const tree = await treeOf(store.git, head);
   const { checkpoint, objects } = encodeCheckpoint({ tree, index: tree, head, branch, skipped: [], intended: [] });
   for (const { bytes } of objects) {
     await store.git.bytes(["hash-object", "-w", "-t", "commit", "--stdin"], { input: bytes.subarray(bytes.indexOf(0) + 1), signal });
