@@ -14,7 +14,7 @@ import { LedgerReader } from "./ledger-reader.ts";
 
 const REGISTRY = { kind: "registry", tenantId: "acme" } as const;
 const NOW = "2027-02-10T12:00:00.000Z";
-const callOf = (membership = memberWithout()): Call => stub({ membership, actor: byUser("bob"), keepAnswer: () => [] });
+const callOf = (membership = memberWithout()): Call => stub({ membership, actor: byUser("bob"), storeResponse: () => [] });
 const BOB = callOf();
 
 async function start() {

@@ -95,7 +95,7 @@ export class BillingOperations implements rest.BillingOperations<Call> {
     const time = now();
     const answer = { status: 201, body: { amount, note, createdAt: new Date(time).toISOString() } } as const;
     const granted = grantCredits({ amount, note, userId: membership.userId }, actor, time);
-    await storage.transact({ kind: "registry", tenantId: membership.tenantId }, [...granted, ...call.keepAnswer(answer)]);
+    await storage.transact({ kind: "registry", tenantId: membership.tenantId }, [...granted, ...call.storeResponse(answer)]);
     return answer;
   }
 

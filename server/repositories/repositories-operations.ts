@@ -81,7 +81,7 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
       if (others.length >= LIMITS.repositories) {
         throw new GatewayError("CONFLICT", `The tenant has ${LIMITS.repositories} repositories already. Delete one first.`);
       }
-      await store.insert(tenantId, repository, call.actor, call.keepAnswer(answer));
+      await store.insert(tenantId, repository, call.actor, call.storeResponse(answer));
     });
     this.#mirrorInBackground(remotes.of(tenantId, repository));
     return answer;

@@ -18,16 +18,16 @@ test("the model of the simulation answers random statements as PostgreSQL does",
   const random = new Random(1);
   const gateways: string[] = [];
   const logs = [randomUUID(), randomUUID(), randomUUID()];
-  const counts = (beats: readonly Heartbeat[]) => Object.fromEntries(beats.map(({ id, count }) => [id, count]));
+  const counts = (heartbeats: readonly Heartbeat[]) => Object.fromEntries(heartbeats.map(({ id, count }) => [id, count]));
   const outcomes = new Set<unknown>();
   /** Each returns the answers of PostgreSQL and of the model. */
   const statements: Record<string, (id: string, key: string) => Promise<[unknown, unknown]>> = {
-    async beat(id) {
-      const [rows, beats] = [await query<Heartbeat>(HEARTBEAT, [id, 0, null]), model.beat(id)];
-      return [rows.length === 0 ? null : counts(rows.filter((row) => row.id !== id)), beats && counts(beats)];
+    async heartbeat(id) {
+      const [rows, heartbeats] = [await query<Heartbeat>(HEARTBEAT, [id, 0, null]), model.heartbeat(id)];
+      return [rows.length === 0 ? null : counts(rows.filter((row) => row.id !== id)), heartbeats && counts(heartbeats)];
     },
     async declareGone(id) {
-      const count = (model.beats.get(id)?.count ?? 0) - random.below(8);
+      const count = (model.heartbeats.get(id)?.count ?? 0) - random.below(8);
       return [(await query(DECLARE_GONE, [id, count, null])).length > 0, model.declareGone(id, count)];
     },
     async succeed(id, key) {
@@ -40,7 +40,7 @@ test("the model of the simulation answers random statements as PostgreSQL does",
       const claims = await query<{ key: string }>("SELECT key, owner, serial FROM claims");
       const members = await query<{ id: string }>("SELECT id FROM gateways WHERE NOT gone");
       const real = [new Map(claims.map(({ key, ...claim }) => [key, claim])), new Set(members.map((member) => member.id))];
-      return [real, [model.claims, new Set(model.beats.keys())]];
+      return [real, [model.claims, new Set(model.heartbeats.keys())]];
     },
     async claim(id, key) {
       const serial = random.below(3);
@@ -66,14 +66,14 @@ test("the model of the simulation answers random statements as PostgreSQL does",
     },
   };
   for (let step = 0; step < 600; step++) {
-    if (model.beats.size < 3) {
+    if (model.heartbeats.size < 3) {
       const id = randomUUID();
       gateways.push(id);
       model.join(id, 6000);
       await query(JOIN, [id, "http://127.0.0.1:1", "0", 6000]);
     }
     const [name, statement] = random.pick(Object.entries(statements));
-    const [real, modelled] = await statement(random.pick([...model.beats.keys(), random.pick(gateways)]), random.pick(logs));
+    const [real, modelled] = await statement(random.pick([...model.heartbeats.keys(), random.pick(gateways)]), random.pick(logs));
     expect(real, `step ${step}: ${name}`).toEqual(modelled);
     if (typeof real === "string") outcomes.add(`${name} ${real}`);
   }

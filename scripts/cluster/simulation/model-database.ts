@@ -7,7 +7,7 @@ export type ClaimResult = "taken" | "fenced" | "again" | { readonly owner: strin
 /** The statements of the cluster as functions. A test compares them with those of PostgreSQL. */
 export class ModelDatabase {
   /** Of the gateways that are not gone. */
-  readonly beats = new Map<string, Heartbeat>();
+  readonly heartbeats = new Map<string, Heartbeat>();
   readonly claims = new Map<string, { readonly owner: string; readonly serial: number }>();
   /** Sections of each log, by their number. */
   readonly logs = new Map<string, Map<number, string>>();
@@ -18,24 +18,24 @@ export class ModelDatabase {
   }
 
   join(id: string, takeoverMs: number): void {
-    this.beats.set(id, { id, count: 0, takeoverMs });
+    this.heartbeats.set(id, { id, count: 0, takeoverMs });
   }
 
   /** Returns the heartbeats of the others; null if the gateway is gone. */
-  beat(id: string): Heartbeat[] | null {
-    const last = this.beats.get(id);
+  heartbeat(id: string): Heartbeat[] | null {
+    const last = this.heartbeats.get(id);
     if (last === undefined) return null;
-    this.beats.set(id, { ...last, count: last.count + 1 });
-    return [...this.beats.values()].filter((beat) => beat.id !== id);
+    this.heartbeats.set(id, { ...last, count: last.count + 1 });
+    return [...this.heartbeats.values()].filter((heartbeat) => heartbeat.id !== id);
   }
 
   declareGone(id: string, count: number): boolean {
-    return (this.beats.get(id)?.count === count || this.#flaw === "blind accusation") && this.beats.delete(id);
+    return (this.heartbeats.get(id)?.count === count || this.#flaw === "blind accusation") && this.heartbeats.delete(id);
   }
 
   /** Returns the keys that the successor owns with the serial 0. */
   succeed(id: string, formerId: string, keys: readonly string[]): string[] {
-    const isHeir = this.beats.delete(formerId) && this.beats.has(id);
+    const isHeir = this.heartbeats.delete(formerId) && this.heartbeats.has(id);
     for (const key of keys) {
       const isDue = isHeir && this.claims.get(key)?.owner === formerId;
       if (isDue || this.#flaw === "inheritance of any claim") this.claims.set(key, { owner: id, serial: 0 });
@@ -44,9 +44,9 @@ export class ModelDatabase {
   }
 
   claim(id: string, key: string, serial: number): ClaimResult {
-    if (!this.beats.has(id)) return "fenced";
+    if (!this.heartbeats.has(id)) return "fenced";
     const known = this.claims.get(key);
-    if (known !== undefined && known.owner !== id && this.beats.has(known.owner)) return { owner: known.owner };
+    if (known !== undefined && known.owner !== id && this.heartbeats.has(known.owner)) return { owner: known.owner };
     if (known?.owner === id && known.serial > serial) return "again";
     this.claims.set(key, { owner: id, serial });
     return "taken";
@@ -54,18 +54,18 @@ export class ModelDatabase {
 
   release(id: string, key: string, serial: number): void {
     const known = this.claims.get(key);
-    if (this.beats.has(id) && known?.owner === id && (known.serial === serial || this.#flaw === "release without serial"))
+    if (this.heartbeats.has(id) && known?.owner === id && (known.serial === serial || this.#flaw === "release without serial"))
       this.claims.delete(key);
   }
 
   /** Returns the keys of the claims of gateways that are gone. */
   orphans(): string[] {
-    return [...this.claims].flatMap(([key, { owner }]) => (this.beats.has(owner) ? [] : key));
+    return [...this.claims].flatMap(([key, { owner }]) => (this.heartbeats.has(owner) ? [] : key));
   }
 
   /** @param isRepeated whether a number that is taken is accepted */
   append(id: string, logId: string, number: number, text: string, isRepeated: boolean): "stored" | "fenced" | "taken" {
-    if (!this.beats.has(id) && this.#flaw !== "no fence") return "fenced";
+    if (!this.heartbeats.has(id) && this.#flaw !== "no fence") return "fenced";
     const log = this.logs.get(logId) ?? new Map<number, string>();
     this.logs.set(logId, log);
     if (log.has(number)) return isRepeated ? "stored" : "taken";

@@ -98,7 +98,7 @@ class Scale implements World {
   }
 
   send<T>(_from: SimulatedGateway, statement: () => T, answer: (result: T) => void): void {
-    this.#execute("heartbeats", COSTS.heartbeat + COSTS.heartbeatRow * this.database.beats.size, () => answer(statement()));
+    this.#execute("heartbeats", COSTS.heartbeat + COSTS.heartbeatRow * this.database.heartbeats.size, () => answer(statement()));
   }
 
   accusationDelay(): number {

@@ -177,7 +177,7 @@ export class SimulatedGateway {
     const { database, takeoverMs, flaw } = this.#world;
     const sentAt = this.#now;
     const next = () => this.#after(heartbeatInterval(takeoverMs), () => this.#sendHeartbeat());
-    const onAnswer = (heartbeats: ReturnType<ModelDatabase["beat"]>) => {
+    const onAnswer = (heartbeats: ReturnType<ModelDatabase["heartbeat"]>) => {
       if (heartbeats === null) return this.#end();
       const receivedAt = this.#now;
       this.#confirmedAt = flaw === "hold from the answer" ? receivedAt : sentAt;
@@ -192,7 +192,7 @@ export class SimulatedGateway {
         );
       next();
     };
-    this.#once(() => database.beat(this.id), answerTime(takeoverMs), onAnswer, next);
+    this.#once(() => database.heartbeat(this.id), answerTime(takeoverMs), onAnswer, next);
   }
 
   /** One accusation runs at a time. */

@@ -85,7 +85,7 @@ class Simulation implements World {
     return {
       violation: this.#violation,
       events: this.#acknowledged.length,
-      takeovers: this.#started - this.database.beats.size,
+      takeovers: this.#started - this.database.heartbeats.size,
       inherited,
     };
   }

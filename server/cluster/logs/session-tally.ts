@@ -8,7 +8,7 @@ import { deletionOf, updateTotals } from "../../core/storage/projections/registr
 import { agentAfter, isRecorded, journalStatements } from "../../core/storage/projections/session-entries.ts";
 import { addEvent, type CountedEvent, isCounted, isUpdate, type SessionTotals } from "../../core/storage/projections/session-totals.ts";
 import type { Statement } from "../../core/storage/requests.ts";
-import { type KeptAnswer, storeLoggedAnswer } from "../../core/storage/stored-response.ts";
+import { loggedResponseStatement, type StoredResponse } from "../../core/storage/stored-response.ts";
 
 /** State of a session when this gateway has become its owner. */
 export interface TallyStart {
@@ -51,7 +51,7 @@ export class SessionTally {
       }
       isNotable = true;
       if (kind === SECTION.turn) this.#queued.add((JSON.parse(text) as AcceptedTurn).turnId);
-      else if (kind === SECTION.answer) answers.push(storeLoggedAnswer(JSON.parse(text) as KeptAnswer));
+      else if (kind === SECTION.answer) answers.push(loggedResponseStatement(JSON.parse(text) as StoredResponse));
       // Its credits are released in the same transaction, because no gateway looks at a deleted session again.
       else if (kind === SECTION.deleted)
         deletion = [...releaseSession(sessionId, Date.now()), ...deletionOf(sessionId, JSON.parse(text) as Actor)];

@@ -7,9 +7,9 @@ import { ADA, ask, BEHIND_MS, PATIENT, startTwoGateways } from "./testing/two-ga
 test("a request on one gateway is told once by another: in inboxes, by email, by webhook and in the journal, and its link answers", async () => {
   const [mails, endpoint] = await Promise.all([startMailServer(), Endpoint.start()]);
   mails.accept();
-  const mail = { smtpUrl: mails.url, from: "gateway@example.com" };
+  const email = { smtpUrl: mails.url, from: "gateway@example.com" };
   // The reminder is due at once by the clock of the worker, and not by that of the owner.
-  const config = { reminderMs: BEHIND_MS / 2, publicUrl: "https://gateway.example", mail, webhookNetworks: ["127.0.0.1"] };
+  const config = { reminderMs: BEHIND_MS / 2, publicUrl: "https://gateway.example", email, webhookNetworks: ["127.0.0.1"] };
   const { owner, worker } = await startTwoGateways({ config });
   const clients = await Promise.all([owner.connect(ADA), worker.connect(ADA)]);
   const [client] = clients;

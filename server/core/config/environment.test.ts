@@ -80,7 +80,7 @@ test("an empty environment starts dev mode on a loopback address", () => {
     authScope: "openid profile email",
     autoJoinRole: "member",
     builtinIdentity: null,
-    mail: null,
+    email: null,
     allowedOrigins: [],
     trustedProxies: [],
     publicUrl: null,
@@ -170,7 +170,7 @@ test.each<[Env, Partial<Config>]>([
     { PUBLIC_URL: "https://example.com:8443/gateway", SMTP_URL: "smtp://mail.example.com" },
     {
       publicUrl: "https://example.com:8443/gateway",
-      mail: { smtpUrl: "smtp://mail.example.com", from: "Diminuendo <no-reply@example.com>" },
+      email: { smtpUrl: "smtp://mail.example.com", from: "Diminuendo <no-reply@example.com>" },
     },
   ],
   [{ MAIL_FROM: "agents@example.com" }, {}],

@@ -14,18 +14,18 @@ export interface IdentityConfig extends AuthenticationConfig {
   /** The gateway's own identity provider; null if people sign in elsewhere, or not at all. */
   builtinIdentity: BuiltinIdentityConfig | null;
   /** Null if the gateway sends no email. */
-  mail: EmailConfig | null;
+  email: EmailConfig | null;
 }
 
 /** Reads `AUTH_*`, `JWKS_URL`, `AUTO_JOIN_ROLE`, the SMTP server, and the settings of the gateway's own identity provider. */
 export function readIdentity(env: Variables, devMode: boolean, problems: string[]): IdentityConfig {
   const authentication = readAuthentication(env, problems);
-  const mail = readEmailConfig(env, problems);
-  const builtinIdentity = readBuiltinIdentity(env, { devMode, authUrl: authentication.authUrl, mail }, problems);
+  const email = readEmailConfig(env, problems);
+  const builtinIdentity = readBuiltinIdentity(env, { devMode, authUrl: authentication.authUrl, email }, problems);
   if (!devMode && authentication.authUrl === null && builtinIdentity === null) {
     problems.push("AUTH_URL: is missing. Set it to the issuer of your tokens, for instance https://login.example.com.");
   }
-  return { ...authentication, autoJoinRole: autoJoinRole(env, problems), builtinIdentity, mail };
+  return { ...authentication, autoJoinRole: autoJoinRole(env, problems), builtinIdentity, email };
 }
 
 function autoJoinRole(env: Variables, problems: string[]): string | null {
@@ -58,13 +58,13 @@ export interface BuiltinIdentityConfig {
 interface BuiltinIdentityContext {
   readonly devMode: boolean;
   readonly authUrl: string | null;
-  readonly mail: EmailConfig | null;
+  readonly email: EmailConfig | null;
 }
 
 /** Reads `IDENTITY`, `SIGN_UP` and `SIGN_IN_…`. Returns null if the gateway is not an identity provider. */
 function readBuiltinIdentity(
   env: Variables,
-  { devMode, authUrl, mail }: BuiltinIdentityContext,
+  { devMode, authUrl, email }: BuiltinIdentityContext,
   problems: string[],
 ): BuiltinIdentityConfig | null {
   const fallback = env["NODE_ENV"] === "production" && !devMode && authUrl === null ? "builtin" : "off";
@@ -88,7 +88,7 @@ function readBuiltinIdentity(
   const isOpen = oneOf(env, "SIGN_UP", ["invited", "open"], "invited", problems) === "open";
   if (isOpen && !env["SMTP_URL"])
     problems.push("SIGN_UP: must not be open without SMTP_URL, because people join only after they have confirmed their address by email.");
-  return { publicUrl, smtpUrl: mail?.smtpUrl ?? null, mailFrom: mail?.from ?? "", isOpen, providerNetworks, socialClients };
+  return { publicUrl, smtpUrl: email?.smtpUrl ?? null, mailFrom: email?.from ?? "", isOpen, providerNetworks, socialClients };
 }
 
 /** The SMTP server by which the gateway sends email. */

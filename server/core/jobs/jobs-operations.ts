@@ -84,7 +84,7 @@ export class JobsOperations implements rest.JobsOperations<Call> {
       const count = await countDead(storage, registry.tenantId, type, owner);
       const answer = { status: 200, body: { count } } as const;
       const retry = { ...runDead(type, owner, now()), expectChanges: count };
-      await storage.transact(registry, [retry, entry, ...call.keepAnswer(answer)]);
+      await storage.transact(registry, [retry, entry, ...call.storeResponse(answer)]);
       return answer;
     });
   }
@@ -113,7 +113,7 @@ export class JobsOperations implements rest.JobsOperations<Call> {
         before: { state: row.state },
         after: { state: job.state },
       });
-      const all = [change, entry, ...consequences, ...call.keepAnswer(answer)];
+      const all = [change, entry, ...consequences, ...call.storeResponse(answer)];
       await storage.transact({ kind: "registry", tenantId: call.membership.tenantId }, all);
       return answer;
     });

@@ -5,7 +5,7 @@ import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import type { Logger } from "../observability/logger.ts";
 import type { Actor } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
-import { type KeptAnswer, storeAnswer } from "../storage/stored-response.ts";
+import { responseStatement, type StoredResponse } from "../storage/stored-response.ts";
 import type { Membership } from "./membership.ts";
 
 /** The part of a session that the layers below `sessions/` use. */
@@ -44,8 +44,8 @@ export interface HttpContext {
 
 /** A request with an `Idempotency-Key`. */
 export interface IdempotentCall {
-  /** Returns the response as it is stored with the change that the request makes. @param sent see `keepAnswer` */
-  keep: (answer: OperationResult, sent?: OperationResult) => KeptAnswer;
+  /** Returns the response as it is stored with the change that the request makes. @param sent see `storeResponse` */
+  responseFor: (answer: OperationResult, sent?: OperationResult) => StoredResponse;
   /** Returns the ID of the resource that the request creates, which a repeated request gets again. */
   resourceId: () => Promise<string>;
   /** Runs a function unless an earlier request with the key has, and returns the body of its result as JSON. */
@@ -126,14 +126,14 @@ export class Call<Session = SessionRef, Connection = unknown> {
    *
    * @param sent the response that the client gets, if it has secrets that must not be stored
    */
-  keepAnswer(answer: OperationResult, sent?: OperationResult): Statement[] {
-    const kept = this.keptAnswer(answer, sent);
-    return kept === null ? [] : [storeAnswer(kept)];
+  storeResponse(answer: OperationResult, sent?: OperationResult): Statement[] {
+    const stored = this.responseToStore(answer, sent);
+    return stored === null ? [] : [responseStatement(stored)];
   }
 
-  /** Like `keepAnswer`, for a change that is committed to the log of a session. Returns null if the request has no key. */
-  keptAnswer(answer: OperationResult, sent?: OperationResult): KeptAnswer | null {
-    return this.#context.idempotent?.keep(answer, sent) ?? null;
+  /** Like `storeResponse`, for a change that is committed to the log of a session. Returns null if the request has no key. */
+  responseToStore(answer: OperationResult, sent?: OperationResult): StoredResponse | null {
+    return this.#context.idempotent?.responseFor(answer, sent) ?? null;
   }
 
   /**

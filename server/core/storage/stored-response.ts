@@ -1,7 +1,7 @@
 import type { Statement } from "./requests.ts";
 
 /** The response to a request with an `Idempotency-Key`, which is stored with the change that the request makes. */
-export interface KeptAnswer {
+export interface StoredResponse {
   readonly userId: string;
   readonly key: string;
   /** Time at which the request began, in Unix milliseconds. A failed request may be repeated with its key. */
@@ -18,22 +18,22 @@ const STORE = "UPDATE idempotent_requests SET status = ?, headers = ?, body = ? 
 const STORE_FIRST = `${STORE} AND status IS NULL`;
 
 /** Returns the statement that stores a response in the registry of the tenant, in place of an earlier one. */
-export function storeAnswer({ userId, key, begunAt, status, headers, body }: KeptAnswer): Statement {
+export function responseStatement({ userId, key, begunAt, status, headers, body }: StoredResponse): Statement {
   return { sql: STORE, params: [status, JSON.stringify(headers), body, userId, key, begunAt] };
 }
 
-/** Like `storeAnswer`, for a response from the write-ahead log, which the registry may have already. */
-export function storeLoggedAnswer(answer: KeptAnswer): Statement {
-  return { ...storeAnswer(answer), sql: STORE_FIRST };
+/** Like `responseStatement`, for a response from the write-ahead log, which the registry may have already. */
+export function loggedResponseStatement(response: StoredResponse): Statement {
+  return { ...responseStatement(response), sql: STORE_FIRST };
 }
 
 /** Returns the response to store for the result of a request; null if the request has no key. */
-export type KeepAnswer<Result> = (result: Result) => KeptAnswer | null;
+export type ResponseFor<Result> = (result: Result) => StoredResponse | null;
 
 /** For requests without a key. */
-export const keepNothing = (): null => null;
+export const noResponse = (): null => null;
 
 /** Returns the statement that removes the stored responses with a tenant's name and note. That of its purge has neither, and stays. */
-export function deleteAnswersAbout(tenantId: string): Statement {
+export function deleteResponsesAbout(tenantId: string): Statement {
   return { sql: "DELETE FROM idempotent_requests WHERE status IN (200, 201) AND body ->> 'id' = ?", params: [tenantId] };
 }

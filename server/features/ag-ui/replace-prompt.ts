@@ -2,7 +2,7 @@ import type { RewindPreview, TurnStarted } from "../../../generated/gateway/type
 import { ATTACHMENTS_FOLDER } from "../../agents/runtime/store-attachment.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Storage } from "../../core/storage/storage.ts";
-import { keepNothing } from "../../core/storage/stored-response.ts";
+import { noResponse } from "../../core/storage/stored-response.ts";
 import { upToDateQuery } from "../../sessions/history/history.ts";
 import { hasForeignPrompts } from "../../sessions/history/prompts.ts";
 import type { RewindService } from "../../sessions/restoring/rewind-service.ts";
@@ -35,7 +35,7 @@ export async function rewindPrompt(
     const query = await upToDateQuery(storage, sessionId);
     if (await hasForeignPrompts(query, seq, userId)) throw unconfirmed("prompts of other members or clients", sessionId);
   }
-  await rewinds.rewind({ type: "rewind_session", sessionId, turnId, confirm }, call, keepNothing);
+  await rewinds.rewind({ type: "rewind_session", sessionId, turnId, confirm }, call, noResponse);
 }
 
 /** The copies of attachments do not count. */

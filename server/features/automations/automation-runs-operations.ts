@@ -54,7 +54,7 @@ export class AutomationRunsOperations implements rest.AutomationRunsOperations<C
         ...recorded,
         cancelJob({ type: RUN_JOB, dedupeKey: run.id }),
         ...withdrawQuestions(automation, run.id, await steps.list(tenantId, run.id)),
-        ...call.keepAnswer(answer),
+        ...call.storeResponse(answer),
       ]);
     } catch (error) {
       throw isConditionFailure(error) ? hasEnded() : error;
@@ -77,7 +77,7 @@ export class AutomationRunsOperations implements rest.AutomationRunsOperations<C
       const answer = { status: 202, body: toRun(asAdded(automation, repetition)) } as const;
       await transactAsMember(storage, tenantId, call.membership.userId, [
         ...repeatRun(automation, run, repetition, call.actor),
-        ...call.keepAnswer(answer),
+        ...call.storeResponse(answer),
       ]);
       return answer;
     });

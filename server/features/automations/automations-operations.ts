@@ -81,7 +81,7 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
     };
     const answer = this.#created(automation, await this.#webhookUrl(automation, call), time);
     const statements = insertAutomation(automation, LIMITS.automations, call.actor);
-    await this.#transact(call, [...statements, ...call.keepAnswer(this.#created(automation, null, time), answer)]).catch(
+    await this.#transact(call, [...statements, ...call.storeResponse(this.#created(automation, null, time), answer)]).catch(
       (error: unknown) => {
         if (!isConditionFailure(error)) throw error;
         throw new GatewayError("CONFLICT", `The tenant has ${LIMITS.automations} automations already. Delete one first.`);
@@ -158,7 +158,7 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
       const answer = { status: 202, body: toRun(run) } as const;
       // Another run may have begun or ended in the meantime.
       const asExpected = expectRuns(1, id, run.status);
-      await this.#transact(call, [...statements, asExpected, ...call.keepAnswer(answer)]);
+      await this.#transact(call, [...statements, asExpected, ...call.storeResponse(answer)]);
       return answer;
     });
   }

@@ -60,7 +60,7 @@ export type RunEnd = {
 );
 
 /** Length up to which the answer of an agent is kept with the run. Its session has all of it. */
-const KEPT_ANSWER = 500;
+const MAX_ANSWER_LENGTH = 500;
 
 const COLUMNS: Columns<StoredRun> = {
   number: "number",
@@ -244,7 +244,7 @@ export function endRun(
   };
   const subject = `automations/${automationId}`;
   const error = status === "failed" ? end.error : null;
-  const kept = answer === null || answer.trim() === "" ? null : shortened(answer.trim(), KEPT_ANSWER);
+  const kept = answer === null || answer.trim() === "" ? null : shortened(answer.trim(), MAX_ANSWER_LENGTH);
   const isQuiet = answer !== null && hasNothingToReport(answer) ? 1 : 0;
   const entry =
     error === null

@@ -54,7 +54,7 @@ class TransfersOperations<View extends Export | Import> {
       ...{ result: null, message: null, error: null, ended_at: null },
     });
     const answer = created(path, hashVersion(body), body);
-    const statements = [...addTransfer(this.#direction, id, input, entryOf(path)), ...call.keepAnswer(answer)];
+    const statements = [...addTransfer(this.#direction, id, input, entryOf(path)), ...call.storeResponse(answer)];
     await storage.transact({ kind: "registry", tenantId: call.membership.tenantId }, statements).catch((error: unknown) => {
       if (!isConditionFailure(error)) throw error;
       throw new GatewayError("CONFLICT", `You have ${LIMITS.openTransfers} exports and imports that have not ended. Wait, or cancel one.`);

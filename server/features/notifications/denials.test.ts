@@ -9,7 +9,7 @@ test.each([
   [{ userId: "bob", isListed: false }, /^NOT_FOUND/],
 ])("a member reads and archives only the listed items of their own inbox: %j", async (item, outcome) => {
   const inbox = new InboxOperations(stub({ find: async () => ({ ...item, entry: {} }), change: pass }), Date.now);
-  const call = stub({ membership: memberWithout(), keepAnswer: () => [] });
+  const call = stub({ membership: memberWithout(), storeResponse: () => [] });
   for (const name of ["read", "archive"] as const) expect(await outcomeOf(() => inbox[name]({ itemId: "item" }, call))).toMatch(outcome);
 });
 

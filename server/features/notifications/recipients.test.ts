@@ -50,7 +50,7 @@ test("a person has only their own listed items, and none about a session that is
   const unread = () => Promise.all(users.map((user) => inbox.unread("acme", user)));
   expect(await Promise.all(users.map(listed))).toEqual([subjects.slice(0, 3), subjects.slice(0, 2), subjects.slice(0, 3)]);
   expect(await unread()).toEqual([3, 2, 3]);
-  await inbox.readAll("acme", "bob", { actor: BY_GATEWAY, now: 2, keep: [] });
+  await inbox.readAll("acme", "bob", { actor: BY_GATEWAY, now: 2, storeResponse: [] });
   expect(await unread()).toEqual([3, 0, 3]);
   expect(await inbox.about("acme", "jobs/unlisted", "q")).toMatchObject([{ isListed: false, entry: { readAt: null } }]);
   await storage.transact(ACME, [deleteItemsOf("eve")]);

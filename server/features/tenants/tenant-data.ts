@@ -9,7 +9,7 @@ import { deleteOperatorInvitations } from "../../core/platform/operator-invitati
 import { isOperator } from "../../core/platform/operator-store.ts";
 import { trashedSession } from "../../core/storage/data-folder/layout.ts";
 import { removeSessionFiles, removeTree } from "../../core/storage/data-folder/remove-tree.ts";
-import { deleteAnswersAbout } from "../../core/storage/stored-response.ts";
+import { deleteResponsesAbout } from "../../core/storage/stored-response.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";
@@ -93,7 +93,7 @@ export class TenantData {
     const { platform, storage } = this.#options;
     // Its own row and the operators' journal stay.
     await platform.transact(
-      [deleteMemberships, deleteEmailDomains, deleteOperatorInvitations, deleteAnswersAbout].map((of) => of(tenantId)),
+      [deleteMemberships, deleteEmailDomains, deleteOperatorInvitations, deleteResponsesAbout].map((of) => of(tenantId)),
     );
     await storage.vacuum({ kind: "platform" });
   }

@@ -58,7 +58,7 @@ export class TenantsOperations implements rest.TenantsOperations<Call> {
       const tenant = { ...newTenant(id, now()), name, note };
       const answer = created(`tenants/${id}`, tenant.version, await this.#view(tenant));
       const entry = { type: "tenant.created", subject: tenantSubject(id), data: {}, before: null, after: { state: tenant.state } } as const;
-      await platform.transact([writeTenant(tenant), platformEntry(call.actor, entry, tenant.createdAt), ...call.keepAnswer(answer)]);
+      await platform.transact([writeTenant(tenant), platformEntry(call.actor, entry, tenant.createdAt), ...call.storeResponse(answer)]);
       // Its first use creates the registry, too. The directory logs a failure.
       await sessions.openTenant(id).catch(() => undefined);
       return answer;

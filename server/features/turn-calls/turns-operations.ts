@@ -127,7 +127,7 @@ export class TurnsOperations implements rest.TurnsOperations<SessionCall> {
       whenLimited: "fail",
       ...omitUndefined({ attachments }),
     } as const;
-    await this.#options.turns.acceptTurn(message, call, { turnId, keep: () => call.keptAnswer(running(stored)) });
+    await this.#options.turns.acceptTurn(message, call, { turnId, responseFor: () => call.responseToStore(running(stored)) });
     // The turn begins.
     call.replied();
     return running(stored);

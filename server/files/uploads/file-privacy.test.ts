@@ -26,7 +26,7 @@ const [ADA, DAN, EVE] = [
 ];
 
 const callOf = (membership: Membership) =>
-  stub({ membership, actor: BY_GATEWAY, keepAnswer: () => [], http: { gatewayUrl: "https://gateway.example" } });
+  stub({ membership, actor: BY_GATEWAY, storeResponse: () => [], http: { gatewayUrl: "https://gateway.example" } });
 
 /** Stores files of `bob` by their IDs. Of the sessions of `ada`, the tenant sees `open`; `bob` is invited to `secret` and `gone`. */
 async function stored(files: Record<string, Partial<NewFileRow>>) {

@@ -45,7 +45,7 @@ export class FilesOperations implements rest.FilesOperations<Call> {
     const privacy = draft ? "draft" : "none";
     const { tenantId, userId: createdBy } = call.membership;
     const local = body.map((file) => ({ ...file, createdBy, privacy, isKept: keep, quota: "counted" }) as const);
-    return respondCreated(await this.#uploads.add(tenantId, call.actor, local, (items) => call.keepAnswer(respondCreated(items))));
+    return respondCreated(await this.#uploads.add(tenantId, call.actor, local, (items) => call.storeResponse(respondCreated(items))));
   }
 
   async read({ fileId }: rest.FilesReadInput, call: Call) {
@@ -65,7 +65,7 @@ export class FilesOperations implements rest.FilesOperations<Call> {
     const row = await this.#findOwn(fileId, call, true);
     const shown = await this.#withoutPrivateNames(call.membership, [row.id]);
     const respond = (one: FileRow) => respondWith(shown(one));
-    return respond(await this.#uploads.restore(call.membership.tenantId, call.actor, row, (one) => call.keepAnswer(respond(one))));
+    return respond(await this.#uploads.restore(call.membership.tenantId, call.actor, row, (one) => call.storeResponse(respond(one))));
   }
 
   async content({ fileId, ...wanted }: rest.FilesContentInput, call: Call) {

@@ -21,7 +21,7 @@ export class UploadsOperations implements rest.UploadsOperations<Call> {
 
   async create({ tusResumable, uploadLength, uploadMetadata }: rest.UploadsCreateInput, call: Call) {
     checkVersion(tusResumable);
-    return created(await this.#uploads.create(call, uploadLength, readMetadata(uploadMetadata), (one) => call.keepAnswer(created(one))));
+    return created(await this.#uploads.create(call, uploadLength, readMetadata(uploadMetadata), (one) => call.storeResponse(created(one))));
   }
 
   async read({ uploadId, tusResumable }: rest.UploadsReadInput, call: Call) {

@@ -127,7 +127,7 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
     if (event === undefined) return receipt;
     const hasConflicts = receipt.outcome === "conflicts";
     session.append([{ type: "branch.updated", commit: receipt.head, ...event, hasConflicts, userId: membership.userId }]);
-    session.log.keepAnswerToChange(call.keptAnswer({ status: 200, body: receipt }));
+    session.log.storeResponseToChange(call.responseToStore({ status: 200, body: receipt }));
     return receipt;
   }
 

@@ -72,7 +72,7 @@ export class ComparisonsOperations implements rest.ComparisonsOperations<Session
       ...aboutComparison(comparison),
       after: auditedState(comparison),
     });
-    await store.insert(tenantId, comparison, body.attachments ?? [], [entry, ...call.keepAnswer(answer)]);
+    await store.insert(tenantId, comparison, body.attachments ?? [], [entry, ...call.storeResponse(answer)]);
     await sessions.sessions.nameAfter(body.text, call.session, tenantId);
     const forks = body.attempts.map((_, index) => forkAttempt({ tenantId, sessionId, comparisonId: view.id, index, round: 1 }));
     await waitAtMost(Promise.allSettled(forks), EFFECT_MS);
@@ -203,7 +203,7 @@ export class ComparisonsOperations implements rest.ComparisonsOperations<Session
       async (after) => [
         journalEntry(call.actor, { ...entry, before: auditedState(before), after: auditedState(after) }),
         ...jobs,
-        ...call.keepAnswer(await respond(after)),
+        ...call.storeResponse(await respond(after)),
       ],
     );
     return respond(changed);

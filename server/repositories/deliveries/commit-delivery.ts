@@ -76,7 +76,7 @@ export class CommitDelivery {
       session.append([
         { type: "commit.delivered", commit, how, ...(receipt.branch === undefined ? {} : { branch: receipt.branch }), userId },
       ]);
-      session.log.keepAnswer(call.keptAnswer({ status: 200, body: receipt }));
+      session.log.storeResponse(call.responseToStore({ status: 200, body: receipt }));
       return receipt;
     });
   }

@@ -74,7 +74,7 @@ export class Committer {
       ...(omitted.length > 0 && { omitted: omitted.slice(0, MAX_NAMED_PATHS) }),
     };
     session.append([{ type: "commit.created", commit, subject: summary?.subject ?? commitSubject(message), userId }]);
-    session.log.keepAnswerToChange(call.keptAnswer({ status: 200, body: receipt }));
+    session.log.storeResponseToChange(call.responseToStore({ status: 200, body: receipt }));
     return receipt;
   }
 }

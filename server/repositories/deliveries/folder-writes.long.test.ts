@@ -103,19 +103,19 @@ test("apply knows the files of the last ten deliveries, needs the first checkpoi
   const store = { path: options.store, git: Git.outside(options.workspace), read: async () => ({}) };
   const queue = { run: vi.fn((_key: string, deliver: () => Promise<unknown>) => deliver()) };
   const commitDelivery = new CommitDelivery({ layout } as never, { storeOf: async () => store } as never, queue as never, {} as never);
-  const [append, keepAnswer] = [vi.fn(), vi.fn()];
+  const [append, storeResponse] = [vi.fn(), vi.fn()];
   const apply = async (content: string, deletion: object | null = null) => {
     await writeFile(join(folder, "a"), `${content}\n`);
     const call = {
-      session: { record: { id: "a" }, deletion, append, log: { keepAnswer } },
+      session: { record: { id: "a" }, deletion, append, log: { storeResponse } },
       membership: {},
-      keptAnswer: (kept: object) => kept,
+      responseToStore: (response: object) => response,
     };
     return commitDelivery.deliver({ commit, how: "apply" }, { folder, author: options.author, conventions: null }, call as never);
   };
   await expect(apply("1")).rejects.toMatchObject({ code: "CONFLICT" });
   await apply("2");
-  expect([keepAnswer.mock.calls, queue.run.mock.lastCall?.[0]]).toEqual([[[{ status: 200, body: { how: "apply" } }]], folder]);
+  expect([storeResponse.mock.calls, queue.run.mock.lastCall?.[0]]).toEqual([[[{ status: 200, body: { how: "apply" } }]], folder]);
   const missing = "1".repeat(40);
   applied.mockResolvedValue([missing]);
   expect(await apply("0", {})).toEqual({ how: "apply" });

@@ -50,7 +50,7 @@ test("a rejected commit shows the last fifty lines of its hooks without colours,
 
 test("a new HEAD counts as the commit unless another one was checked out, and hooks run for any agent in a sandbox", async () => {
   const { workspace, head, headTree } = await startCommit();
-  const [filesPlaced, keepAnswer] = [vi.fn(), vi.fn()];
+  const [filesPlaced, storeResponse] = [vi.fn(), vi.fn()];
   const commit = (code: "CONFLICT" | "INVALID_STATE", isolation?: object) => {
     const take = vi.fn().mockResolvedValueOnce({ head: null, tree: headTree }).mockResolvedValue({ head });
     const checkpoints = { take, storeOf: async () => ({ git: Git.outside(workspace) }) };
@@ -62,12 +62,16 @@ test("a new HEAD counts as the commit unless another one was checked out, and ho
       } as never,
       { beforeWork: async () => null } as never,
     );
-    const session = { record: {}, workspace: { filesPlaced }, append: vi.fn(), log: { keepAnswerToChange: keepAnswer } };
-    const call = { session, membership: {}, keptAnswer: (kept: object) => kept };
+    const session = { record: {}, workspace: { filesPlaced }, append: vi.fn(), log: { storeResponseToChange: storeResponse } };
+    const call = { session, membership: {}, responseToStore: (response: object) => response };
     return committer.commit({ message: "Work", tree: headTree }, { name: "Ada", email: "ada" }, call as never, null);
   };
   const body = await commit("INVALID_STATE");
-  expect([body, keepAnswer.mock.calls, filesPlaced.mock.calls]).toEqual([{ commit: head, tree: headTree }, [[{ status: 200, body }]], []]);
+  expect([body, storeResponse.mock.calls, filesPlaced.mock.calls]).toEqual([
+    { commit: head, tree: headTree },
+    [[{ status: 200, body }]],
+    [],
+  ]);
   await expect(commit("CONFLICT", {})).rejects.toMatchObject({ code: "CONFLICT" });
   expect(filesPlaced.mock.calls).toEqual([[""]]);
 });

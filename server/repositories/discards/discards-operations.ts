@@ -96,7 +96,7 @@ export class DiscardsOperations implements rest.SessionDiscardsOperations<Sessio
       if (present.conflicts !== undefined) throw new GatewayError("INVALID_STATE", "The repository has conflicts. Resolve them first.");
       const store = await this.#git.checkpoints.storeOf(membership.tenantId, session.record);
       answer.body.discardId = await change({ call, store, present });
-      session.log.keepAnswerToChange(call.keptAnswer(answer));
+      session.log.storeResponseToChange(call.responseToStore(answer));
     };
     await session.scope.admit(call);
     await this.#queue.run(session.record.id, () => session.betweenTurns(false, () => reportingGitErrors(run)));

@@ -25,7 +25,7 @@ const LOG_COMMITS = 15;
 const READ_MESSAGES = 50;
 /** File in the store of a session with the latest answers, newest first. */
 const ANSWERS_FILE = "drafts.json";
-const KEPT_ANSWERS = 5;
+const MAX_ANSWERS = 5;
 const UNUSABLE = { code: "OUTPUT_INVALID", message: "The agent's answer is not a draft." } as const;
 
 /** An answer of the agent, with the hashes of the state that it describes. */
@@ -95,7 +95,7 @@ export class DraftsOperations implements rest.SessionDraftsOperations<SessionCal
     const files = work.files.toSorted((one, other) => Number(pending.has(other.path)) - Number(pending.has(one.path)));
     const answer = await questions.ask(draftPrompt(work, await diffExcerpt(diff, files)), call);
     if (answer === null) return null;
-    await replaceFile(join(diff.store.path, ANSWERS_FILE), JSON.stringify([{ ...state, answer }, ...kept].slice(0, KEPT_ANSWERS))).catch(
+    await replaceFile(join(diff.store.path, ANSWERS_FILE), JSON.stringify([{ ...state, answer }, ...kept].slice(0, MAX_ANSWERS))).catch(
       (error: unknown) => logger.warn({ sessionId: call.session.record.id, error }, "storing a draft failed"),
     );
     return answer;

@@ -41,7 +41,7 @@ export class ReviewsOperations implements rest.ReviewsOperations<SessionCall> {
       return created(`sessions/${sessionId}/reviews/${review.id}`, `${review.version}.${hashVersion(view)}`, view);
     };
     const request = omitUndefined({ agentType, settings, text, permissions, maxCost });
-    const review = await this.#reviews.start(call, request, (started) => call.keepAnswer(answer(started)));
+    const review = await this.#reviews.start(call, request, (started) => call.storeResponse(answer(started)));
     if (review === null) throw new GatewayError("INVALID_STATE", "The session has no changes to review.");
     return answer(review);
   }
@@ -125,7 +125,7 @@ export class ReviewsOperations implements rest.ReviewsOperations<SessionCall> {
     const respond = (review: StoredReview) => ({ status: 200, body: present(review) }) as const;
     const changed = await this.#parts.store.change({ tenantId: call.membership.tenantId, reviewId: before.id }, edit, (after) => [
       journalEntry(call.actor, { type, ...aboutReview(after), before: auditedState(before), after: auditedState(after) }),
-      ...call.keepAnswer(respond(after)),
+      ...call.storeResponse(respond(after)),
     ]);
     return respond(found(changed, "review"));
   }

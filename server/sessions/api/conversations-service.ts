@@ -8,7 +8,7 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { checkSettingFields } from "../../core/request/known-fields.ts";
-import { type KeepAnswer, keepNothing } from "../../core/storage/stored-response.ts";
+import { noResponse, type ResponseFor } from "../../core/storage/stored-response.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { EarlierConversation } from "../history/earlier-conversation.ts";
 import { readConversationStart, upToDateQuery } from "../history/history.ts";
@@ -50,14 +50,13 @@ export class ConversationsService implements ConversationsHandlers<SessionCall> 
   }
 
   /**
-   * @param keep returns the response to store with the change; null if the request has no key
    * @param takesOver the reason of the pause, if the agent takes over a paused session with its queued turns
    * @throws GatewayError SESSION_ARCHIVED, TURN_IN_PROGRESS; as `#admitAgent`
    */
   async start(
     request: NewConversation,
     call: SessionCall,
-    keep: KeepAnswer<ConversationReference> = keepNothing,
+    responseFor: ResponseFor<ConversationReference> = noResponse,
     takesOver?: SessionPause["reason"],
   ): Promise<ConversationReference> {
     const { session, membership } = call;
@@ -72,14 +71,14 @@ export class ConversationsService implements ConversationsHandlers<SessionCall> 
     const settings = isOtherAgent ? await this.#admitAgent(agentType, request.settings, call) : [];
     await session.scope.admit(call);
     // Another request has changed the agent during the checks.
-    if (record.agentType !== former) return this.start(request, call, keep, takesOver);
+    if (record.agentType !== former) return this.start(request, call, responseFor, takesOver);
     const details = omitUndefined({ previousAgentType: isOtherAgent ? former : undefined, takesOver, summary });
     const started = { seq: 0, agentType };
     await persisted(session, (onRecorded) => {
       const commit = async () => {
         started.seq = log.lastSeq + 1;
         session.append([{ type: "conversation.started", agentType, ...details, userId: membership.userId }, ...settings]);
-        log.keepAnswer(keep(started));
+        log.storeResponse(responseFor(started));
         await onRecorded();
         if (isOtherAgent) await this.#replaceAgent(call);
       };
@@ -102,7 +101,7 @@ export class ConversationsService implements ConversationsHandlers<SessionCall> 
     const { reason } = call.session.queue.assertPaused();
     const excerpts = call.session.log.committedSeq === 0 ? undefined : plainSummary(await this.#summarySource(call));
     const summary = excerpts && toSummary(`${TAKE_OVER_NOTE}\n\n${excerpts}`);
-    await this.start({ agentType, ...omitUndefined({ summary }) }, call, keepNothing, reason);
+    await this.start({ agentType, ...omitUndefined({ summary }) }, call, noResponse, reason);
   }
 
   /** @throws GatewayError SESSION_ARCHIVED */
@@ -197,7 +196,7 @@ export class ConversationsOperations implements rest.SessionConversationsOperati
 
   async start({ body }: rest.SessionConversationsStartInput, call: SessionCall) {
     const answer = (started: ConversationReference) => ({ status: 202, body: started }) as const;
-    return answer(await this.#conversations.start(body, call, (started) => call.keptAnswer(answer(started))));
+    return answer(await this.#conversations.start(body, call, (started) => call.responseToStore(answer(started))));
   }
 
   async summarize(_input: rest.SessionConversationsSummarizeInput, call: SessionCall) {

@@ -61,8 +61,8 @@ export class SessionsOperations implements rest.SessionsOperations<SessionCall> 
   }
 
   async create({ body }: rest.SessionsCreateInput, call: SessionCall) {
-    const keep = (record: SessionRecord) => call.keepAnswer(respondCreated(toSession(record)));
-    const { session } = await this.#options.sessions.createSession({ ...body, type: "create_session" }, call, undefined, keep);
+    const store = (record: SessionRecord) => call.storeResponse(respondCreated(toSession(record)));
+    const { session } = await this.#options.sessions.createSession({ ...body, type: "create_session" }, call, undefined, store);
     return respondCreated(session);
   }
 
@@ -103,37 +103,37 @@ export class SessionsOperations implements rest.SessionsOperations<SessionCall> 
   async runTurn({ sessionId, body }: rest.SessionsRunTurnInput, call: SessionCall) {
     const answer = ({ turnId, duplicate, queued, position }: AcceptedReply) =>
       accepted({ turnId, ...omitUndefined({ duplicate, queued, position }) });
-    const keep = (reply: AcceptedReply) => call.keptAnswer(answer(reply));
-    return answer(await this.#options.turns.runTurn({ ...body, type: "run_turn", sessionId }, call, keep));
+    const responseFor = (reply: AcceptedReply) => call.responseToStore(answer(reply));
+    return answer(await this.#options.turns.runTurn({ ...body, type: "run_turn", sessionId }, call, responseFor));
   }
 
   async stop({ sessionId }: rest.SessionsStopInput, call: SessionCall) {
-    const keep = (turnId: string) => call.keptAnswer(accepted({ turnId }));
-    const { turnId } = await this.#options.turns.stopTurn({ type: "stop_turn", sessionId }, call, keep);
+    const responseFor = (turnId: string) => call.responseToStore(accepted({ turnId }));
+    const { turnId } = await this.#options.turns.stopTurn({ type: "stop_turn", sessionId }, call, responseFor);
     return accepted({ turnId });
   }
 
   async steer({ sessionId, body }: rest.SessionsSteerInput, call: SessionCall) {
-    const keep = (turnId: string) => call.keptAnswer(accepted({ turnId }));
-    const { turnId } = await this.#options.turns.steer({ ...body, type: "steer", sessionId }, call, keep);
+    const responseFor = (turnId: string) => call.responseToStore(accepted({ turnId }));
+    const { turnId } = await this.#options.turns.steer({ ...body, type: "steer", sessionId }, call, responseFor);
     return accepted({ turnId });
   }
 
   async answer({ sessionId, body }: rest.SessionsAnswerInput, call: SessionCall) {
     const answer = accepted({ requestId: body.requestId });
-    await this.#options.turns.answerQuestion({ ...body, type: "answer_question", sessionId }, call, () => call.keptAnswer(answer));
+    await this.#options.turns.answerQuestion({ ...body, type: "answer_question", sessionId }, call, () => call.responseToStore(answer));
     return answer;
   }
 
   async rewind({ sessionId, body }: rest.SessionsRewindInput, call: SessionCall) {
-    const keep = (turnId: string) => call.keptAnswer(accepted({ turnId }));
-    const { turnId } = await this.#options.restoring.rewindSession({ ...body, type: "rewind_session", sessionId }, call, keep);
+    const responseFor = (turnId: string) => call.responseToStore(accepted({ turnId }));
+    const { turnId } = await this.#options.restoring.rewindSession({ ...body, type: "rewind_session", sessionId }, call, responseFor);
     return accepted({ turnId });
   }
 
   async restoreFile({ body: { path, iteration } }: rest.SessionsRestoreFileInput, call: SessionCall) {
     const answer = (newest: number) => accepted({ path, iteration: newest });
-    return answer(await this.#options.restoring.restoreVersion(path, iteration, call, (newest) => call.keptAnswer(answer(newest))));
+    return answer(await this.#options.restoring.restoreVersion(path, iteration, call, (newest) => call.responseToStore(answer(newest))));
   }
 
   async events(
@@ -162,8 +162,8 @@ export class SessionsOperations implements rest.SessionsOperations<SessionCall> 
   }
 
   async fork({ body }: rest.SessionsForkInput, call: SessionCall) {
-    const keep = (record: SessionRecord) => call.keepAnswer(respondCreated(toSession(record)));
-    return respondCreated(await this.#options.forker.fork(call, body, keep));
+    const store = (record: SessionRecord) => call.storeResponse(respondCreated(toSession(record)));
+    return respondCreated(await this.#options.forker.fork(call, body, store));
   }
 }
 
@@ -177,7 +177,7 @@ function accepted<Body>(body: Body) {
 
 /** Stores the response of a request that changes a session with the change. */
 function keepVersioned(call: SessionCall) {
-  return (record: SessionRecord) => call.keepAnswer(versioned(record.version, toSession(record)));
+  return (record: SessionRecord) => call.storeResponse(versioned(record.version, toSession(record)));
 }
 
 /** REST operations of `/api/v1/prepared-session`. */

@@ -8,7 +8,7 @@ import type {
   WithdrawTurnReceived,
 } from "../../../generated/gateway/handlers.ts";
 import type * as rest from "../../../generated/gateway/operations.ts";
-import type { KeepAnswer } from "../../core/storage/stored-response.ts";
+import type { ResponseFor } from "../../core/storage/stored-response.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { sessionArchived } from "../errors.ts";
 import type { AcceptedReply, AcceptTerms } from "../runtime/turn-intake.ts";
@@ -23,10 +23,9 @@ export class TurnsService implements TurnsHandlers<SessionCall> {
     this.#sessions = sessions;
   }
 
-  /** @param keep returns the answer to store with the turn; null if the request has no key */
-  runTurn(message: RunTurnReceived, call: SessionCall, keep?: KeepAnswer<AcceptedReply>) {
+  runTurn(message: RunTurnReceived, call: SessionCall, responseFor?: ResponseFor<AcceptedReply>) {
     // The reply to a client that is behind may have to wait, and the events must not overtake it.
-    return this.acceptTurn(message, call, { keep, mayStart: call.connection?.isBehind !== true });
+    return this.acceptTurn(message, call, { responseFor, mayStart: call.connection?.isBehind !== true });
   }
 
   /** Like `runTurn`, but by default the session does not change until the call has replied. */
@@ -59,28 +58,27 @@ export class TurnsService implements TurnsHandlers<SessionCall> {
     return { messageType: type, sessionId, turnId };
   }
 
-  /** @param keep returns the answer to store with the change, by the ID of the turn; null if the request has no key */
-  async stopTurn({ type, sessionId }: StopTurnReceived, call: SessionCall, keep?: KeepAnswer<string>) {
-    const turnId = await call.session.turn.stop(call.membership.userId, keep);
+  /** @param responseFor returns the response to store with the change, by the ID of the turn; null if the request has no key */
+  async stopTurn({ type, sessionId }: StopTurnReceived, call: SessionCall, responseFor?: ResponseFor<string>) {
+    const turnId = await call.session.turn.stop(call.membership.userId, responseFor);
     return { messageType: type, sessionId, turnId };
   }
 
-  /** @param keep see `stopTurn` */
-  async steer({ type, sessionId, content }: SteerReceived, call: SessionCall, keep?: KeepAnswer<string>) {
+  async steer({ type, sessionId, content }: SteerReceived, call: SessionCall, responseFor?: ResponseFor<string>) {
     await call.session.scope.admit(call);
-    const turnId = await call.session.turn.steer(content, call.membership.userId, keep);
+    const turnId = await call.session.turn.steer(content, call.membership.userId, responseFor);
     return { messageType: type, sessionId, turnId };
   }
 
-  /** @param keep returns the answer to store with the change, by the ID of the question; null if the request has no key */
+  /** @param responseFor returns the response to store with the change, by the ID of the question; null if the request has no key */
   async answerQuestion(
     { type, sessionId, requestId, answers, optionId, dismissed }: AnswerQuestionReceived,
     call: SessionCall,
-    keep?: KeepAnswer<string>,
+    responseFor?: ResponseFor<string>,
   ) {
     await call.session.scope.admit(call);
     const answer = { dismissed, ...omitUndefined({ answers, optionId }) };
-    await call.session.turn.answer(requestId, answer, call.membership.userId, keep);
+    await call.session.turn.answer(requestId, answer, call.membership.userId, responseFor);
     return { messageType: type, sessionId };
   }
 }

@@ -50,7 +50,7 @@ test("an event gets the next seq, has no lone surrogate, and adds to the size of
   const { commits, events } = openLogs();
   const log = new SessionLog(events, "acme", "one", 4);
   const appended = [log.append(EVENT), log.append({ type: "text_delta", turnId: "turn", text: "a\ud83d" })];
-  log.keepAnswer(null);
+  log.storeResponse(null);
   await events.flush();
   const texts = commits.flat().flatMap((draft) => draft.texts);
   expect(appended).toMatchObject([5, 6].map((seq) => ({ sessionId: "one", seq })));
@@ -63,7 +63,7 @@ test("an answer is committed with its turn or its events, and a released log tak
   const answer = { userId: "ada", key: "key", begunAt: 0, status: 202, headers: {}, body: "{}" };
   await log.recordTurn(TURN, answer);
   log.append(EVENT);
-  log.keepAnswer(answer);
+  log.storeResponse(answer);
   await log.close();
   await expect(log.recordTurn(TURN)).rejects.toMatchObject({ failure: "failed" });
   const kept = { kind: SECTION.answer, texts: [JSON.stringify(answer)] };

@@ -5,7 +5,7 @@ import { SECTION } from "../../../packages/event-log/wal-format.ts";
 import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import type { Actor } from "../../core/storage/journal-entry.ts";
-import { CHANGE_SEQ, type KeptAnswer } from "../../core/storage/stored-response.ts";
+import { CHANGE_SEQ, type StoredResponse } from "../../core/storage/stored-response.ts";
 
 /** Sequence number and timestamp assigned to an appended event. */
 export interface Appended {
@@ -46,7 +46,7 @@ export class SessionLog extends Log {
    * @param start appends the first events of the turn to the same commit. Call `checkRoom` before, because the turn is then not rejected
    * @throws StorageError if the turn could not be recorded
    */
-  async recordTurn(turn: AcceptedTurn, answer: KeptAnswer | null = null, start?: () => void): Promise<void> {
+  async recordTurn(turn: AcceptedTurn, answer: StoredResponse | null = null, start?: () => void): Promise<void> {
     this.assertNotStalled();
     const hasEvents = start !== undefined;
     const recorded = [this.record(SECTION.turn, JSON.stringify(turn), hasEvents)];
@@ -65,13 +65,13 @@ export class SessionLog extends Log {
    * Stores the response to a request together with the events appended since the last `await`, so that the gateway does not repeat
    * them if it is killed before it responds.
    */
-  keepAnswer(answer: KeptAnswer | null): void {
+  storeResponse(answer: StoredResponse | null): void {
     if (answer !== null) this.attach(SECTION.answer, JSON.stringify(answer));
   }
 
-  /** Like `keepAnswer`, for a change of the session's files. The response holds only while these are not lost. */
-  keepAnswerToChange(answer: KeptAnswer | null): void {
-    this.keepAnswer(answer && { ...answer, headers: { ...answer.headers, [CHANGE_SEQ]: String(this.lastSeq) } });
+  /** Like `storeResponse`, for a change of the session's files. The response holds only while these are not lost. */
+  storeResponseToChange(answer: StoredResponse | null): void {
+    this.storeResponse(answer && { ...answer, headers: { ...answer.headers, [CHANGE_SEQ]: String(this.lastSeq) } });
   }
 
   /**

@@ -43,7 +43,7 @@ export class SessionProcessesOperations implements rest.SessionProcessesOperatio
     await starter.start(
       process,
       { columns, rows },
-      { session, actor, admit: () => session.scope.admit(call), also: () => call.keepAnswer(answer) },
+      { session, actor, admit: () => session.scope.admit(call), also: () => call.storeResponse(answer) },
     );
     return answer;
   }

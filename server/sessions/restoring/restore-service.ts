@@ -2,7 +2,7 @@ import type { RestoreFileReceived, RestoringHandlers, RewindSessionReceived } fr
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { type KeepAnswer, keepNothing } from "../../core/storage/stored-response.ts";
+import { noResponse, type ResponseFor } from "../../core/storage/stored-response.ts";
 import { modeField } from "../../files/workspace/file-mode.ts";
 import { contentMissing, type FilesService } from "../../files/workspace/files-service.ts";
 import { PrivatePaths } from "../../files/workspace/versions/private-paths.ts";
@@ -37,21 +37,26 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
     return { messageType: type, sessionId };
   }
 
-  /** @param keep returns the answer to store with the change, by the ID of the turn; null if the request has no key */
-  async rewindSession(message: RewindSessionReceived, call: SessionCall, keep: KeepAnswer<string> = keepNothing) {
+  /** @param responseFor returns the response to store with the change, by the ID of the turn; null if the request has no key */
+  async rewindSession(message: RewindSessionReceived, call: SessionCall, responseFor: ResponseFor<string> = noResponse) {
     const { type, sessionId, turnId } = message;
-    await this.#options.rewinds.rewind(message, call, keep);
+    await this.#options.rewinds.rewind(message, call, responseFor);
     return { messageType: type, sessionId, turnId };
   }
 
   /**
    * Restores a version of a file, and returns the number of the new version.
    *
-   * @param keep returns the response to store with the change, by this number; null if the request has no key
+   * @param responseFor returns the response to store with the change, by this number; null if the request has no key
    * @throws GatewayError FILE_NOT_FOUND, ITERATION_NOT_FOUND, FILE_TOO_LARGE, PATH_OUTSIDE_WORKSPACE, TURN_IN_PROGRESS,
    * SESSION_ARCHIVED, CONFLICT
    */
-  async restoreVersion(given: string, iteration: number, call: SessionCall, keep: KeepAnswer<number> = keepNothing): Promise<number> {
+  async restoreVersion(
+    given: string,
+    iteration: number,
+    call: SessionCall,
+    responseFor: ResponseFor<number> = noResponse,
+  ): Promise<number> {
     const { session, membership } = call;
     await session.scope.admit(call);
     const path = normalizePath(given);
@@ -78,7 +83,7 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
             }
             session.append(files.map((file) => ({ type: "file_restored" as const, ...file, userId: membership.userId })));
             newest = files[0]?.iteration ?? newest;
-            session.log.keepAnswerToChange(keep(newest));
+            session.log.storeResponseToChange(responseFor(newest));
             await onRecorded();
           },
           this.#loggerOf(call),

@@ -3,7 +3,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { RewindPreview, SessionRewound } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { KeepAnswer } from "../../core/storage/stored-response.ts";
+import type { ResponseFor } from "../../core/storage/stored-response.ts";
 import { PrivatePaths } from "../../files/workspace/versions/private-paths.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";
 import { GitError } from "../git/git.ts";
@@ -65,10 +65,10 @@ export class RewindService {
   }
 
   /**
-   * @param keep returns the answer to store with the change, by the ID of the turn; null if the request has no key
+   * @param responseFor returns the response to store with the change, by the ID of the turn; null if the request has no key
    * @throws GatewayError SESSION_ARCHIVED, TURN_IN_PROGRESS, NOT_FOUND, CONFLICT
    */
-  async rewind({ turnId, confirm }: RewindSessionReceived, call: SessionCall, keep: KeepAnswer<string>): Promise<void> {
+  async rewind({ turnId, confirm }: RewindSessionReceived, call: SessionCall, responseFor: ResponseFor<string>): Promise<void> {
     const { session } = call;
     await session.scope.admit(call);
     // Check it first, so that the agent is not shut down in vain.
@@ -83,7 +83,7 @@ export class RewindService {
         const whole = await this.#plan(call, query, start);
         const plan = isInPlace ? await permittedInPlace(whole, confirm) : whole;
         await this.#apply(call, query, start, plan, () => {
-          session.log.keepAnswerToChange(keep(turnId));
+          session.log.storeResponseToChange(responseFor(turnId));
           return onRecorded();
         });
       }),

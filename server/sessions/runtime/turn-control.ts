@@ -2,7 +2,7 @@ import type { AgentPermission } from "../../agents/runtime/agent-runtime.ts";
 import type { TurnHost } from "../../agents/runtime/turn-host.ts";
 import type { RequestAnswer } from "../../agents/runtime/turn-outcome.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { type KeepAnswer, keepNothing } from "../../core/storage/stored-response.ts";
+import { noResponse, type ResponseFor } from "../../core/storage/stored-response.ts";
 import type { TurnHosts } from "../agent/turn-hosts.ts";
 import type { Approval, Approvers, StandingApprovals } from "../approvers.ts";
 import type { SessionLog } from "../log/session-log.ts";
@@ -36,14 +36,13 @@ export class TurnControl {
   /**
    * Stops the running turn.
    *
-   * @param keep returns the response to store with the change; null if the request has no key
    * @throws GatewayError NO_ACTIVE_TURN
    */
-  async stop(userId: string, keep: KeepAnswer<string> = keepNothing): Promise<string> {
+  async stop(userId: string, responseFor: ResponseFor<string> = noResponse): Promise<string> {
     const { loop, log } = this.#options;
     const turnId = loop.state.awaited ?? this.#controllableTurn();
     loop.dispatch({ kind: "stop", userId });
-    log.keepAnswer(keep(turnId));
+    log.storeResponse(responseFor(turnId));
     await log.whenPersisted();
     return turnId;
   }
@@ -51,16 +50,15 @@ export class TurnControl {
   /**
    * Sends additional instructions to the agent during the running turn.
    *
-   * @param keep see `stop`
    * @throws GatewayError NO_ACTIVE_TURN
    */
-  async steer(content: string, userId: string, keep: KeepAnswer<string> = keepNothing): Promise<string> {
+  async steer(content: string, userId: string, responseFor: ResponseFor<string> = noResponse): Promise<string> {
     const { loop, log } = this.#options;
     const turnId = this.#controllableTurn();
     log.assertNotStalled();
     this.releaseForeignHost(turnId, userId);
     loop.dispatch({ kind: "steer", content, userId });
-    log.keepAnswer(keep(turnId));
+    log.storeResponse(responseFor(turnId));
     await log.whenPersisted();
     return turnId;
   }
@@ -68,10 +66,9 @@ export class TurnControl {
   /**
    * Answers a question or permission request of the agent.
    *
-   * @param keep see `stop`
    * @throws GatewayError QUESTION_NOT_FOUND, INVALID_MESSAGE; otherwise as `admitAnswer`
    */
-  async answer(requestId: string, answer: RequestAnswer, userId: string, keep: KeepAnswer<string> = keepNothing): Promise<void> {
+  async answer(requestId: string, answer: RequestAnswer, userId: string, responseFor: ResponseFor<string> = noResponse): Promise<void> {
     const { record, loop, log, hooks } = this.#options;
     if (isApproval(this.#openRequest(requestId), answer)) {
       await this.admitAnswer(requestId, answer, userId);
@@ -87,7 +84,7 @@ export class TurnControl {
     log.assertNotStalled();
     if (!answer.dismissed) this.releaseForeignHost(request.turnId, userId);
     loop.dispatch({ kind: "answer", requestId, answer, userId });
-    log.keepAnswer(keep(requestId));
+    log.storeResponse(responseFor(requestId));
     await log.whenPersisted();
   }
 

@@ -7,7 +7,7 @@ import type { TurnCharges } from "../../billing/turn-charges.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { AcceptedTurn, FrontEndTurn, StoredAttachment } from "../../core/storage/accepted-turn.ts";
-import type { KeepAnswer, KeptAnswer } from "../../core/storage/stored-response.ts";
+import type { ResponseFor, StoredResponse } from "../../core/storage/stored-response.ts";
 import { copyKeptFile, keepFileOfAgent } from "../../files/workspace/kept-files.ts";
 import type { TurnHosts } from "../agent/turn-hosts.ts";
 import { closingError } from "../errors.ts";
@@ -43,8 +43,8 @@ export interface TurnAcceptance extends AcceptedReply {
 export interface AcceptTerms {
   /** ID of the turn; a new UUID by default. */
   readonly turnId?: string;
-  /** Returns the answer to store with the turn; null if the request has no key. */
-  readonly keep?: KeepAnswer<AcceptedReply> | undefined;
+  /** Returns the response to store with the turn; null if the request has no key. */
+  readonly responseFor?: ResponseFor<AcceptedReply> | undefined;
   /**
    * Whether the turn may start in the commit that records it, which saves a cluster a round trip. Subscribers and the agent then get it one
    * event-loop tick after it was accepted, without waiting for `begin`.
@@ -178,7 +178,7 @@ export class TurnIntake {
       await charges.reserve(turn);
       if (request.attachments !== undefined)
         turn = { ...turn, ...(await recordAttachments(request.attachments, { services, log, logger, userId })) };
-      await this.#record(turn, terms.keep?.(reply) ?? null, terms.mayStart ? begin : null);
+      await this.#record(turn, terms.responseFor?.(reply) ?? null, terms.mayStart ? begin : null);
     } catch (error) {
       this.#recording--;
       charges.release(turn.turnId);
@@ -188,7 +188,7 @@ export class TurnIntake {
   }
 
   /** @param begin starts the turn; null if only the caller of `accept` may */
-  async #record(turn: AcceptedTurn, answer: KeptAnswer | null, begin: (() => void) | null): Promise<void> {
+  async #record(turn: AcceptedTurn, answer: StoredResponse | null, begin: (() => void) | null): Promise<void> {
     const { loop, log, hosts } = this.#options;
     const checking = begin === null ? undefined : log.checkRoom();
     if (checking !== undefined) await checking;

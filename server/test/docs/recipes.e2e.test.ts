@@ -82,7 +82,7 @@ test("the nightly review clones, pulls in the next night, reports, and cannot pu
 test("the summary of the commits arrives by email", async () => {
   const mails = await startMailServer();
   mails.accept();
-  const config = { publicUrl: "https://gateway.example", mail: { smtpUrl: mails.url, from: "gateway@example.com" } };
+  const config = { publicUrl: "https://gateway.example", email: { smtpUrl: mails.url, from: "gateway@example.com" } };
   const { run } = await follow("Get a summary by mail every morning", () => "git clone -q $URL; git -C website log --format=%s", config);
   await run();
   await expect.poll(() => mails.messages).toEqual([expect.stringMatching(/Morning summary.*First commit/s)]);

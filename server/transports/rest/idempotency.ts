@@ -6,7 +6,7 @@ import { GatewayError, type GatewayErrorData } from "../../core/request/gateway-
 import { type Membership, OperatorAccess } from "../../core/request/membership.ts";
 import type { DatabaseName } from "../../core/storage/sqlite/database-pool.ts";
 import type { Storage } from "../../core/storage/storage.ts";
-import { CHANGE_SEQ, type KeptAnswer, storeAnswer } from "../../core/storage/stored-response.ts";
+import { CHANGE_SEQ, responseStatement, type StoredResponse } from "../../core/storage/stored-response.ts";
 import type { Gateways } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import type { Answer } from "./http-reply.ts";
@@ -24,7 +24,7 @@ export interface IdempotentRequest {
   /** Unix milliseconds. */
   begunAt: number;
   /** Response that the handler returns after it has stored it with its change, or what may be stored of it. */
-  kept: Answer | undefined;
+  stored: Answer | undefined;
   /** Whether the session of the request still has a change of its files. See `SessionWorkspace.confirmChange`. */
   readonly confirmChange: ((seq: number) => Promise<boolean>) | undefined;
 }
@@ -59,7 +59,7 @@ export class Idempotency {
 
   /** Returns the request of a user with a key. */
   request(membership: Membership, key: string, confirmChange?: IdempotentRequest["confirmChange"]): IdempotentRequest {
-    return { membership, key, begunAt: this.#now(), kept: undefined, confirmChange };
+    return { membership, key, begunAt: this.#now(), stored: undefined, confirmChange };
   }
 
   /**
@@ -68,8 +68,8 @@ export class Idempotency {
    *
    * @param sent the response that the client gets, if it has secrets that must not be stored
    */
-  keep(request: IdempotentRequest, answer: Answer, sent = answer): KeptAnswer {
-    request.kept = sent;
+  responseFor(request: IdempotentRequest, answer: Answer, sent = answer): StoredResponse {
+    request.stored = sent;
     const { membership, key, begunAt } = request;
     return { ...answer, userId: membership.userId, key, begunAt };
   }
@@ -84,7 +84,7 @@ export class Idempotency {
   }
 
   /**
-   * Runs a request once for each key of a user. Stores its answer, unless `run` has done so with `keep`.
+   * Runs a request once for each key of a user. Stores its answer, unless `run` has done so with `responseFor`.
    *
    * @param content method, path and body, which must be the same for each use of the key
    * @throws GatewayError CONFLICT if the key was used for another request, or while the first request is being handled
@@ -115,10 +115,10 @@ export class Idempotency {
       await this.#release(membership, key).catch((failure: unknown) => this.#failed(membership, failure));
       throw error;
     }
-    if (!isDeepStrictEqual(answer, request.kept)) {
+    if (!isDeepStrictEqual(answer, request.stored)) {
       // The request was carried out, so respond with success even if the response cannot be stored: an error would cause a retry.
       await this.#storage
-        .transact(databaseOf(membership), [storeAnswer(this.keep(request, answer))])
+        .transact(databaseOf(membership), [responseStatement(this.responseFor(request, answer))])
         .catch((failure: unknown) => this.#failed(membership, failure));
     }
     return answer;

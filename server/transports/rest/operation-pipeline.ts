@@ -198,7 +198,8 @@ export class OperationPipeline {
         ? {}
         : {
             idempotent: {
-              keep: (answer, sent = answer) => idempotency.keep(idempotent, completeReply(row, answer), completeReply(row, sent)),
+              responseFor: (answer, sent = answer) =>
+                idempotency.responseFor(idempotent, completeReply(row, answer), completeReply(row, sent)),
               resourceId: () => idempotency.resourceId(idempotent),
               once: async (start) => (await once(idempotent, start)).body,
             },

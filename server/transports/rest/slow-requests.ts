@@ -55,7 +55,7 @@ export class SlowWork {
     try {
       return await currentProgress.run(this.#progress, handler);
     } catch (error) {
-      if (this.#state !== "accepted" || request.kept !== undefined || [error, this.stopped.reason].some(isForNextGateway)) {
+      if (this.#state !== "accepted" || request.stored !== undefined || [error, this.stopped.reason].some(isForNextGateway)) {
         this.#state = "rejected";
         throw error;
       }

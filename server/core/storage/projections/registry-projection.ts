@@ -5,7 +5,7 @@ import { type Actor, journalEntry } from "../journal-entry.ts";
 import type { Statement } from "../requests.ts";
 import { IS_PREPARED } from "../session-visibility.ts";
 import type { DatabasePool, OpenDatabase } from "../sqlite/database-pool.ts";
-import { type KeptAnswer, storeLoggedAnswer } from "../stored-response.ts";
+import { loggedResponseStatement, type StoredResponse } from "../stored-response.ts";
 import { journalStatements, recordedEvents } from "./session-entries.ts";
 import { addSection, failureAfter, isGap, type SessionTotals, type StoredTotals, totalsOf } from "./session-totals.ts";
 
@@ -126,7 +126,7 @@ function isSecondEnd(registry: OpenDatabase, event: DurableEvent): boolean {
 
 /** Returns the statement that stores the response in a section; none for other sections. */
 function answerStatements({ kind, payload }: Section): Statement[] {
-  return kind === SECTION.answer ? [storeLoggedAnswer(JSON.parse(payload.toString("utf8")) as KeptAnswer)] : [];
+  return kind === SECTION.answer ? [loggedResponseStatement(JSON.parse(payload.toString("utf8")) as StoredResponse)] : [];
 }
 
 function insert(registry: OpenDatabase, statements: readonly Statement[]): void {

@@ -55,7 +55,7 @@ export class AutomationRunStepsOperations implements rest.AutomationRunStepsOper
         resumeRun(run.id),
         ...withdrawQuestions(automation, run.id, [decided]),
         runJobNow({ type: RUN_JOB, dedupeKey: run.id }),
-        ...call.keepAnswer(answer),
+        ...call.storeResponse(answer),
       ]);
     } catch (error) {
       throw isConditionFailure(error) ? waitsNot() : error;

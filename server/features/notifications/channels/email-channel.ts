@@ -23,19 +23,19 @@ export class EmailChannel implements Channel {
   async addressOf({ tenantId, userId }: Recipient): Promise<string | null> {
     const { config, members } = this.#options;
     // The links in an email need the address of the gateway.
-    if (config.mail === null || config.publicUrl === null) return null;
+    if (config.email === null || config.publicUrl === null) return null;
     // An email has the contents of a session, and links that answer in the member's name.
     return verifiedEmailOf(await members.read(tenantId, userId)) || null;
   }
 
   async send(to: Recipient, message: Message): Promise<number> {
     const { config, logger } = this.#options;
-    const { mail, publicUrl } = config;
+    const { email: smtp, publicUrl } = config;
     const address = await this.addressOf(to);
-    if (mail === null || publicUrl === null || address === null) return 0;
+    if (smtp === null || publicUrl === null || address === null) return 0;
     if (this.#sendEmail === null) {
       const { emailSender } = await import("../../../identity/provider/email.ts");
-      this.#sendEmail = emailSender(mail.smtpUrl, mail.from);
+      this.#sendEmail = emailSender(smtp.smtpUrl, smtp.from);
     }
     const email = await emailOf(to.tenantId, address, message, publicUrl);
     try {

@@ -36,7 +36,7 @@ export class InboxOperations implements rest.InboxOperations<Call> {
   async readAll(_input: rest.InboxReadAllInput, call: Call) {
     const { tenantId, userId } = call.membership;
     const result = { status: 200, body: { changed: await this.#inbox.unread(tenantId, userId) } } as const;
-    await this.#inbox.readAll(tenantId, userId, { actor: call.actor, now: this.#now(), keep: call.keepAnswer(result) });
+    await this.#inbox.readAll(tenantId, userId, { actor: call.actor, now: this.#now(), storeResponse: call.storeResponse(result) });
     return result;
   }
 
@@ -49,7 +49,7 @@ export class InboxOperations implements rest.InboxOperations<Call> {
     const { readAt, archivedAt } = item.entry;
     const body = { ...item.entry, readAt: readAt ?? at, archivedAt: archivedAt ?? (isArchived ? at : null) };
     const result = { status: 200, body } as const;
-    await this.#inbox.change(tenantId, item, isArchived, { actor: call.actor, now, keep: call.keepAnswer(result) });
+    await this.#inbox.change(tenantId, item, isArchived, { actor: call.actor, now, storeResponse: call.storeResponse(result) });
     return result;
   }
 }

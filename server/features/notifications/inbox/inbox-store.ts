@@ -106,14 +106,14 @@ export class InboxStore {
         }
       : { sql: "UPDATE inbox_items SET read_at = ? WHERE id = ? AND read_at IS NULL", params: [by.now, itemId] };
     const entry = journalEntry(by.actor, { type: "notification.read", subject: `members/${item.userId}`, data: { itemId } });
-    await this.#transact(tenantId, [change, entry, ...by.keep]);
+    await this.#transact(tenantId, [change, entry, ...by.storeResponse]);
   }
 
-  /** Marks all items of a person as read. @param keepAnswer returns the statements that store the answer */
+  /** Marks all items of a person as read. */
   async readAll(tenantId: string, userId: string, by: ChangeOfPerson): Promise<void> {
     const sql = "UPDATE inbox_items SET read_at = ? WHERE user_id = ? AND is_listed = 1 AND read_at IS NULL";
     const entry = journalEntry(by.actor, { type: "notification.all_read", subject: `members/${userId}`, data: {} });
-    await this.#transact(tenantId, [{ sql, params: [by.now, userId] }, entry, ...by.keep]);
+    await this.#transact(tenantId, [{ sql, params: [by.now, userId] }, entry, ...by.storeResponse]);
   }
 
   /** Records that an item is sent to devices now. Returns false if nothing is left to do. */
@@ -142,7 +142,7 @@ export interface ChangeOfPerson {
   /** Unix milliseconds. */
   readonly now: number;
   /** Statements that store the response of the request. */
-  readonly keep: readonly Statement[];
+  readonly storeResponse: readonly Statement[];
 }
 
 /**

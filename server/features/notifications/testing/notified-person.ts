@@ -20,7 +20,7 @@ export async function notifiedPerson(reminderMs = 100) {
     config: {
       reminderMs,
       publicUrl: "https://gateway.example",
-      mail: { smtpUrl: mails.url, from: "gateway@example.com" },
+      email: { smtpUrl: mails.url, from: "gateway@example.com" },
       webhookNetworks: ["127.0.0.1"],
     },
   });
@@ -42,7 +42,7 @@ export async function notifiedPerson(reminderMs = 100) {
 }
 
 /** Returns the links of an email that answer, by their labels. */
-export function linksIn(mail = ""): Map<string, string> {
-  const plain = mail.replace(/=\r?\n/g, "").replaceAll("=3D", "=");
+export function linksIn(email = ""): Map<string, string> {
+  const plain = email.replace(/=\r?\n/g, "").replaceAll("=3D", "=");
   return new Map([...plain.matchAll(/^(.+):\r?\n(https:\S+)/gm)].map(([, label = "", url = ""]) => [label, url]));
 }

@@ -23,8 +23,8 @@ async function invite(gateway: TestGateway, email: string): Promise<[status: num
 test("the invited person gets the link by email, and nobody else does", async () => {
   const server = await startMailServer();
   server.accept();
-  const mail = { smtpUrl: server.url, from: "gateway@example.com" };
-  const gateway = await startTestGateway({ withTokens: true, config: { mail, publicUrl: "https://gateway.example" } });
+  const email = { smtpUrl: server.url, from: "gateway@example.com" };
+  const gateway = await startTestGateway({ withTokens: true, config: { email, publicUrl: "https://gateway.example" } });
   const [status, { link, mailed }] = await invite(gateway, "bob@example.com");
   expect([status, mailed]).toEqual([201, true]);
   // As quoted-printable text.
@@ -47,7 +47,7 @@ test.each([
   const lines: string[] = [];
   const config = {
     publicUrl,
-    mail: { smtpUrl: `smtp://127.0.0.1:${(broken.address() as AddressInfo).port}`, from: "gateway@example.com" },
+    email: { smtpUrl: `smtp://127.0.0.1:${(broken.address() as AddressInfo).port}`, from: "gateway@example.com" },
   };
   const gateway = await startTestGateway({ withTokens: true, config, logLevel: "warn", logTo: (line) => lines.push(line) });
   expect(await invite(gateway, "bob@example.com")).toMatchObject([201, { email: "bob@example.com", mailed: false }]);

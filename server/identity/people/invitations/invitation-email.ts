@@ -23,14 +23,14 @@ const TIMEOUT_MS = 15_000;
 const TIME = { dateStyle: "long", timeStyle: "short", timeZone: "UTC" } as const;
 
 /** Returns the function that emails invitations; null without an SMTP server. */
-export function invitationMailer({ mail, publicUrl }: Pick<Config, "mail" | "publicUrl">): SendInvitation | null {
-  if (mail === null) return null;
+export function invitationMailer({ email, publicUrl }: Pick<Config, "email" | "publicUrl">): SendInvitation | null {
+  if (email === null) return null;
   return async (invitation) => {
     // Otherwise the address in the link comes from the request, and could be that of another site.
     if (publicUrl === null) throw new Error("Emails contain links to the gateway. Set PUBLIC_URL to its address.");
     const { emailSender } = await import("../../provider/email.ts");
     const late = () => new Error(`The mail server did not respond within ${TIMEOUT_MS / 1000} s.`);
-    await withTimeout(emailSender(mail.smtpUrl, mail.from)(invitationEmail(invitation)), TIMEOUT_MS, late);
+    await withTimeout(emailSender(email.smtpUrl, email.from)(invitationEmail(invitation)), TIMEOUT_MS, late);
   };
 }
 
