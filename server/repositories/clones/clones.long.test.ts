@@ -241,6 +241,13 @@ testWith("git-lfs")("files of LFS whose content is missing are named, and only t
   expect(await git(root, "config", "lfs.skipDownloadErrors")).toBe("true");
 });
 
+testWith("git-lfs")("files of LFS get their content from a bare repository", async () => {
+  const [root, folder] = [await createRepository(), join(await createRepository(), "bare")];
+  await sh(root, "echo content | git lfs clean > a.bin; git add a.bin; echo '*.bin filter=lfs' > .gitattributes; git commit -qm Add");
+  await sh(root, `git clone -q --bare . '${folder}'; mv .git/lfs '${folder}'`);
+  expect([await addLargeFiles(placeOf(root, { folder })), await sh(root, "cat a.bin")]).toEqual([[], "content"]);
+});
+
 test.each([true, false])("a clone and a fork get the folder's local settings, but no keys, if development mode is %s", async (devMode) => {
   const folder = await createRepository({ ".gitignore": ".claude\n" });
   await sh(folder, "mkdir .claude .gemini; touch .claude/settings.local.json CLAUDE.local.md .gemini/.env");
