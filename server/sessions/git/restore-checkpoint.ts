@@ -2,6 +2,7 @@ import { rename } from "node:fs/promises";
 import { join } from "node:path";
 import { pathText, toBytePath } from "../../core/util/byte-path.ts";
 import { Spellings } from "../../files/workspace/spellings.ts";
+import { withWritableFolders } from "../../files/workspace/versions/write-version.ts";
 import { listFolder, removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { withFolder } from "../../files/workspace/workspace-path.ts";
 import { absentPaths, type Checkpoint, EMPTY_TREE } from "./checkpoint.ts";
@@ -170,8 +171,9 @@ async function restoreFiles(git: Git, restore: Restore): Promise<void> {
   await git.bytes(["update-index", "-q", "--ignore-submodules", "--ignore-missing", "--refresh"], { signal });
   // The checkpoint lacks the edits of `hiddenFiles`. These are written only if they are missing and marked `assume-unchanged`.
   const tagged = fields(await git.bytes(["ls-files", "-z", "-v", "--cached", "--deleted"], { signal }));
-  const input = joined(tagged.flatMap((entry) => (/^[Hr]/.test(entry) ? [entry.slice(2)] : [])));
-  await git.bytes(["-c", "checkout.workers=2", "checkout-index", "--force", "--index", "-z", "--stdin"], { input, signal });
+  const files = tagged.flatMap((entry) => (/^[Hr]/.test(entry) ? [entry.slice(2)] : []));
+  const checkout = ["-c", "checkout.workers=2", "checkout-index", "--force", "--index", "-z", "--stdin"];
+  await withWritableFolders(workspace, files.map(pathText), () => git.bytes(checkout, { input: joined(files), signal }));
   const removing = git.with({ GIT_INDEX_FILE: join(scratch, OWN_GIT, "removed") });
   for (let round = 1; ; round++) {
     const untracked = await untrackedAfterRenames(git, workspace, signal);
@@ -182,7 +184,7 @@ async function restoreFiles(git: Git, restore: Restore): Promise<void> {
     await removeTreeInside(scratch, `${OWN_GIT}/removed`);
     const entries = (rules.length > 0 ? rules : extra).map((path) => `100644 ${EMPTY_BLOB}\t${path}`);
     await updateIndex(removing, ["--index-info"], entries, signal);
-    await removing.bytes(["read-tree", "--reset", "-u", EMPTY_TREE], { signal });
+    await withWritableFolders(workspace, extra.map(pathText), () => removing.bytes(["read-tree", "--reset", "-u", EMPTY_TREE], { signal }));
     if (rules.length === 0) return;
   }
 }

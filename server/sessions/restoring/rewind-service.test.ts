@@ -18,6 +18,16 @@ test("ignored data stays when a turn has committed or moved it, and a folder tha
   expect(sh(session.workspace, "git status --porcelain; cat moved/results")).toBe("?? moved/\n?? vendor/\nresults\n");
 });
 
+test.each([
+  ["with git", FIRST_COMMIT],
+  ["without git", "true"],
+])("a rewind %s restores and deletes files in read-only folders", async (_, script) => {
+  const session = await GitWork.begin(`${script}; mkdir locked; echo old > locked/file; chmod 555 locked`);
+  await session.rewind(await session.turn("echo new > locked/file; mkdir -p cache/module; echo x > cache/module/x; chmod -R a-w cache"));
+  expect(sh(session.workspace, "cat locked/file; ls -ld locked | cut -c1-10; chmod -R u+w .")).toBe("old\ndr-xr-xr-x\n");
+  expect(existsSync(join(session.workspace, "cache"))).toBe(false);
+});
+
 test("a rewind deletes the repository that a rewound turn has created", async () => {
   const session = await GitWork.begin("echo notes > notes");
   const first = await session.turn("echo more >> notes");

@@ -13,7 +13,7 @@ import { Spellings } from "../spellings.ts";
 import { listFolder, removeFromWorkspace } from "../workspace.ts";
 import { nullIfMissing, nullIfOutside, openInside, resolveInside, withEntry } from "../workspace-path.ts";
 import type { VersionBlobs } from "./version-blobs.ts";
-import { createVersion, moveVersion, type PathPermissions, restorePermissions } from "./write-version.ts";
+import { createVersion, moveVersion, type PathPermissions, restorePermissions, withWritableFolders } from "./write-version.ts";
 
 /** State of a file after a restore. */
 export interface RestoreTarget {
@@ -133,6 +133,14 @@ export class StagedRestore {
     const attempt = (change: Promise<void>) => change.catch((error: unknown) => logger.warn({ error }, "restoring a file failed"));
     await whenNotHeld();
     if (this.#plan.forgetsAgent) await rm(this.#layout.agentMemory(this.#sessionId), { force: true });
+    const paths = this.targets.map(({ path }) => path);
+    await withWritableFolders(workspace, paths, () => this.#placeTargets(attempt));
+    await attempt(restorePermissions(workspace, this.#plan.permissions ?? []));
+    await this.discard();
+  }
+
+  async #placeTargets(attempt: (change: Promise<void>) => Promise<void>): Promise<void> {
+    const workspace = this.#workspace;
     // A deleted file may be in the place of a folder that is needed.
     const before = new Spellings(workspace);
     for (const { path, hash } of this.targets) {
@@ -148,8 +156,6 @@ export class StagedRestore {
     }
     const after = new Spellings(workspace);
     for (const { path, hash } of this.targets) if (hash !== null) await attempt(after.restore(path));
-    await attempt(restorePermissions(workspace, this.#plan.permissions ?? []));
-    await this.discard();
   }
 
   async discard(): Promise<void> {

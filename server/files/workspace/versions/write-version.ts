@@ -9,7 +9,7 @@ import { whenNotHeld } from "../../../core/util/work-guard.ts";
 import { modeOf, ownerMayRead } from "../file-mode.ts";
 import type { WorkspaceEntry } from "../path-walk.ts";
 import { PERMISSIONS } from "../workspace.ts";
-import { normalizePath, nullIfMissing, nullIfOutside, READ_ENTRY, withEntry } from "../workspace-path.ts";
+import { foldersAbove, normalizePath, nullIfMissing, nullIfOutside, READ_ENTRY, withEntry } from "../workspace-path.ts";
 
 /** Path of a stored version outside of every workspace, or its bytes. */
 type VersionContent = string | Buffer;
@@ -83,19 +83,37 @@ export async function restorePermissions(workspace: string, permissions: PathPer
     // With a strict umask all files are private, and few differ. A symlink on the way can only lead to a wrong guess.
     const guess = await lstat(join(workspace, path)).catch(() => null);
     if (guess === null || restoredBits(guess, bits) === (guess.mode & PERMISSIONS)) continue;
-    await whenNotHeld();
-    await withEntry(workspace, path.replace(/\/$/, ""), { follows: "none" }, async ({ folder, location, facts }) => {
-      if (facts === null || !(path.endsWith("/") ? facts.isDirectory() : facts.isFile()) || !ownerMayRead(facts)) return;
-      const file = await open(location, READ_ENTRY).catch(nullIfMissing);
-      if (file === null) return;
-      try {
-        folder.assertInPlace();
-        await file.chmod(restoredBits(facts, bits));
-      } finally {
-        await file.close();
-      }
-    }).catch(nullIfOutside);
+    await changePermissions(workspace, path, (facts) => restoredBits(facts, bits));
   }
+}
+
+/** Makes the read-only folders above some files writable while a function replaces or deletes these files. Follows no symlink. */
+export async function withWritableFolders(workspace: string, files: readonly string[], change: () => Promise<unknown>): Promise<void> {
+  const folders = [...foldersAbove(files)];
+  const guesses = await Promise.all(folders.map((folder) => lstat(join(workspace, folder)).catch(() => null)));
+  const readOnly = folders.filter((_, index) => guesses[index]?.isDirectory() && (guesses[index].mode & constants.S_IWUSR) === 0);
+  const changeAll = async (bitsOf: (facts: Stats) => number): Promise<void> => {
+    // This fails for a folder of another user, which the function may not need to write.
+    for (const folder of readOnly) await changePermissions(workspace, `${folder}/`, bitsOf).catch(() => undefined);
+  };
+  await changeAll(({ mode }) => mode | constants.S_IWUSR);
+  await change().finally(() => changeAll(({ mode }) => mode & ~constants.S_IWUSR));
+}
+
+/** @param path that of a folder ends with a slash */
+async function changePermissions(workspace: string, path: string, bitsOf: (facts: Stats) => number): Promise<void> {
+  await whenNotHeld();
+  await withEntry(workspace, path.replace(/\/$/, ""), { follows: "none" }, async ({ folder, location, facts }) => {
+    if (facts === null || !(path.endsWith("/") ? facts.isDirectory() : facts.isFile()) || !ownerMayRead(facts)) return;
+    const file = await open(location, READ_ENTRY).catch(nullIfMissing);
+    if (file === null) return;
+    try {
+      folder.assertInPlace();
+      await file.chmod(bitsOf(facts));
+    } finally {
+      await file.close();
+    }
+  }).catch(nullIfOutside);
 }
 
 /** Returns the permissions that an entry gets for its earlier ones. A file stays executable or not, and the owner is never locked out. */
