@@ -59,7 +59,7 @@ export class BucketTransfer {
       if (missing > 0) report(`The bucket lacks uploaded files of the tenant ${tenantId} (${missing}). ${COPY_OBJECTS}`);
       await storeMirrors(places, tenantId);
       for (const sessionId of sessionIds) {
-        await storeSessionFolder(places, tenantId, sessionId);
+        await storeSessionFolder(places, tenantId, sessionId, report);
         if (++stored % REPORT_SESSIONS === 0) report(`Stored ${stored} of ${sessions} sessions.`);
       }
     }

@@ -41,6 +41,8 @@ export function stampOf(stats: Stats): string {
 
 /** Reads the folder of a session while its programs may change it. */
 export class FolderScan {
+  /** Paths that were left out because they are unreadable, too long, or gone since they were listed. */
+  readonly unreadable: Set<string> = new Set();
   readonly #root: string;
   /** It may be in `Layout.workspaces`. */
   readonly #workspace: string;
@@ -75,6 +77,8 @@ export class FolderScan {
         if (pause !== undefined) await pause;
         const { path } = entry;
         const stats = path.length > MAX_PATH_BYTES ? null : unlessUnreadable(() => entry.stats);
+        // A session need not have a workspace.
+        if (stats === null && path !== "workspace") this.unreadable.add(path);
         if (stats === null || !(stats.isFile() || stats.isDirectory() || stats.isSymbolicLink()) || omits(path, stats)) continue;
         const stamp = stampOf(stats);
         if (stamp !== known.get(path)) {
@@ -84,7 +88,8 @@ export class FolderScan {
         }
         stamps.set(path, !stats.isDirectory() && isRecent(stats) ? "" : stamp);
         if (!stats.isDirectory()) continue;
-        await walk(entry.children({ onUnreadable() {}, ...(path === "workspace" && !hasWorkingFiles && { only: ".git" }) }));
+        const onUnreadable = () => this.unreadable.add(path);
+        await walk(entry.children({ onUnreadable, ...(path === "workspace" && !hasWorkingFiles && { only: ".git" }) }));
       }
     };
     // The workspace comes first, so that the records of the turn's end are no longer recent.
@@ -100,6 +105,7 @@ export class FolderScan {
     const isInWorkspace = path.startsWith("workspace/");
     const root = TreeEntry.root(isInWorkspace ? this.#workspace : this.#root);
     using file = unlessUnreadable(() => root.open(path.split("/").slice(isInWorkspace ? 1 : 0)));
+    if (file === null) this.unreadable.add(path);
     // It may have grown since it was listed, also by terabytes of holes.
     return file && (await use(piecesOf(file.descriptor, Math.min(file.stats.size, 2 * stats.size + PIECE_BYTES))));
   }

@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { pathText } from "../../../core/util/byte-path.ts";
 import type { TransferPlaces } from "../places.ts";
 import { FolderScan } from "./folder-scan.ts";
 import { Manifest } from "./manifest.ts";
@@ -18,7 +19,12 @@ import { unpackFolder } from "./unpack-folder.ts";
 export const SEGMENTS = "sessions";
 
 /** Replaces the stored state of a session by its folder, which stays unchanged. No gateway may run. */
-export async function storeSessionFolder({ query, bucket, layout }: TransferPlaces, tenantId: string, sessionId: string): Promise<void> {
+export async function storeSessionFolder(
+  { query, bucket, layout }: TransferPlaces,
+  tenantId: string,
+  sessionId: string,
+  report: (line: string) => void,
+): Promise<void> {
   await removeRow(query, tenantId, sessionId);
   const scan = await FolderScan.of(layout, sessionId);
   if (scan === null) return;
@@ -27,6 +33,7 @@ export async function storeSessionFolder({ query, bucket, layout }: TransferPlac
     const [selection, file] = [await selectFiles(layout, sessionId, []), join(scratch, "segment")];
     const [listing, checkpoints] = [await scan.list(new Map(), selection.omits), layout.checkpoints(sessionId)];
     const { segment } = await packFolder({ scan, selection, checkpoints, manifest: new Manifest(), listing, file });
+    for (const path of scan.unreadable) report(`Not stored: ${JSON.stringify(`sessions/${sessionId}/${pathText(path)}`)} cannot be read.`);
     if (segment === null) return;
     await bucket.in(SEGMENTS).put(tenantId, segment.hash, file);
     const mirror = await borrowedMirror(layout, tenantId, sessionId);

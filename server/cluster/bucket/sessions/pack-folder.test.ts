@@ -96,6 +96,19 @@ test("a glance finds changes of the home, and gives up at others", async () => {
   expect(await scan.glance(stamps, () => false)).toBeNull();
 });
 
+test("a scan names the files and folders that it cannot read, but not a missing workspace", async () => {
+  const { root, at, write } = await createFolder();
+  for (const path of ["home/kept", "home/lost-file", "home/lost-folder/file"]) write(path, "text");
+  const scan = (await FolderScan.of(new Layout(root), "s")) as FolderScan;
+  // Permissions do not stop root, so the entries are removed once they are listed.
+  const { changed } = await scan.list(new Map(), (path) => {
+    if (path.includes("lost")) fs.rmSync(at(path), { recursive: true });
+    return false;
+  });
+  for (const found of changed) if (found.stats.isFile()) await scan.read(found, async () => true);
+  expect([...scan.unreadable].sort()).toEqual(["home/lost-file", "home/lost-folder"]);
+});
+
 test("sign-ins, caches, locks and scratch files stay out", async () => {
   const { write, pack, unpack } = await createFolder();
   const omitted = ["home/.codex/auth.json", "home/.npm/_cacache/a", "home/copied", "workspace/.git/index.lock", "git-1/index"];
