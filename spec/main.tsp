@@ -76,6 +76,8 @@ import "./rest/session-pull-requests.tsp";
 import "./rest/session-branch-names.tsp";
 import "./rest/comparisons.tsp";
 import "./rest/reviews.tsp";
+import "./rest/session-tests.tsp";
+import "./rest/landings.tsp";
 import "./rest/files.tsp";
 import "./rest/uploads.tsp";
 import "./rest/agents.tsp";

@@ -41,6 +41,7 @@ type Services struct {
 	Invitations            *InvitationsService
 	Jobs                   *JobsService
 	Journal                *JournalService
+	Landings               *LandingsService
 	LimitChoices           *LimitChoicesService
 	MCP                    *MCPService
 	MCPConnections         *MCPConnectionsService
@@ -85,6 +86,7 @@ type Services struct {
 	SessionQueue           *SessionQueueService
 	SessionRewinds         *SessionRewindsService
 	SessionSettings        *SessionSettingsService
+	SessionTests           *SessionTestsService
 	Sessions               *SessionsService
 	SignInProviders        *SignInProvidersService
 	SignedInAgents         *SignedInAgentsService
@@ -130,6 +132,7 @@ func (c *Client) addServices() {
 	c.Invitations = &InvitationsService{c}
 	c.Jobs = &JobsService{c}
 	c.Journal = &JournalService{c}
+	c.Landings = &LandingsService{c}
 	c.LimitChoices = &LimitChoicesService{c}
 	c.MCP = &MCPService{c}
 	c.MCPConnections = &MCPConnectionsService{c}
@@ -174,6 +177,7 @@ func (c *Client) addServices() {
 	c.SessionQueue = &SessionQueueService{c}
 	c.SessionRewinds = &SessionRewindsService{c}
 	c.SessionSettings = &SessionSettingsService{c}
+	c.SessionTests = &SessionTestsService{c}
 	c.Sessions = &SessionsService{c}
 	c.SignInProviders = &SignInProvidersService{c}
 	c.SignedInAgents = &SignedInAgentsService{c}
@@ -1365,6 +1369,74 @@ func (s *ReviewsService) Retest(ctx context.Context, sessionID string, reviewID 
 // `POST /api/v1/sessions/{sessionId}/reviews/{reviewId}/stop`. Requires `session:write` and `session:read`.
 func (s *ReviewsService) Stop(ctx context.Context, sessionID string, reviewID string, options ...CallOption) (*Review, error) {
 	return fetch[*Review](ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/reviews/{reviewId}/stop", path: []any{sessionID, reviewID}, statuses: []int{200}, mode: modeKeyed, options: options})
+}
+
+// SessionTestsService has the endpoints of Client.SessionTests.
+type SessionTestsService struct{ client *Client }
+
+// Run runs the tests of a session. Responds when the run is accepted. It replaces the previous run, unless that is still testing the same files.
+// Fails with `INVALID_STATE` if the session has no repository with a test command.
+//
+// `POST /api/v1/sessions/{sessionId}/tests`. Requires `session:write` and `session:read`.
+func (s *SessionTestsService) Run(ctx context.Context, sessionID string, options ...CallOption) (*SessionTestRun, error) {
+	return fetch[*SessionTestRun](ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/tests", path: []any{sessionID}, statuses: []int{200}, mode: modeKeyed, options: options})
+}
+
+// Read returns the latest test run. Fails with `NOT_FOUND` if the session has none.
+//
+// `GET /api/v1/sessions/{sessionId}/tests`. Requires `session:read`.
+func (s *SessionTestsService) Read(ctx context.Context, sessionID string, options ...CallOption) (*SessionTestRun, error) {
+	return fetch[*SessionTestRun](ctx, s.client, &call{route: "GET /api/v1/sessions/{sessionId}/tests", path: []any{sessionID}, statuses: []int{200}, options: options})
+}
+
+// LandingsService has the endpoints of Client.Landings.
+type LandingsService struct{ client *Client }
+
+// Create lands the work of a session. Commits its files, except personal ones, and records them as approved. The gateway then merges them with
+// the base, tests the result, lets the agent repair it, writes the base, and archives the session. Another prompt or a rewind stops it.
+//
+// Writing the base at a server also requires `credential:manage`, which is checked again at the merge. Fails with `CONFLICT` if the files
+// differ from `tree`. Fails with `INVALID_STATE` if the session has an open landing, no changes or no way to land, or if the way needs
+// a test command that the repository lacks.
+//
+// `POST /api/v1/sessions/{sessionId}/landings`. Requires `session:write` and `session:read`.
+func (s *LandingsService) Create(ctx context.Context, sessionID string, body NewLanding, options ...CallOption) (*Landing, error) {
+	return fetch[*Landing](ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/landings", path: []any{sessionID}, body: body, statuses: []int{201}, mode: modeSlow, options: options})
+}
+
+// List lists landings, newest first.
+//
+// `GET /api/v1/landings`. Requires `session:read`.
+func (s *LandingsService) List(ctx context.Context, params LandingsListParams, options ...CallOption) (*LandingPage, error) {
+	return fetch[*LandingPage](ctx, s.client, &call{route: "GET /api/v1/landings", params: params, statuses: []int{200}, options: options})
+}
+
+// ListAll iterates over the items of all pages of `GET /api/v1/landings`, and loads the pages on demand.
+func (s *LandingsService) ListAll(ctx context.Context, params LandingsListParams, options ...CallOption) iter.Seq2[*Landing, error] {
+	return items[*Landing](ctx, s.client, &call{route: "GET /api/v1/landings", params: params, statuses: []int{200}, options: options})
+}
+
+// Read returns a landing.
+//
+// `GET /api/v1/sessions/{sessionId}/landings/{landingId}`. Requires `session:read`.
+func (s *LandingsService) Read(ctx context.Context, sessionID string, landingID string, options ...CallOption) (*Landing, error) {
+	return fetch[*Landing](ctx, s.client, &call{route: "GET /api/v1/sessions/{sessionId}/landings/{landingId}", path: []any{sessionID, landingID}, statuses: []int{200}, options: options})
+}
+
+// Approve continues a held landing. The present files and their tests become the approved ones, and the limits of rounds and cost begin again.
+// It requires the same permissions as a new landing. Fails with `INVALID_STATE` unless the landing is held.
+//
+// `POST /api/v1/sessions/{sessionId}/landings/{landingId}/approve`. Requires `session:write` and `session:read`.
+func (s *LandingsService) Approve(ctx context.Context, sessionID string, landingID string, body LandingApproval, options ...CallOption) (*Landing, error) {
+	return fetch[*Landing](ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/landings/{landingId}/approve", path: []any{sessionID, landingID}, body: body, statuses: []int{200}, mode: modeSlow, options: options})
+}
+
+// Stop stops a landing. Ends its tests and its repair. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`
+// until the gateway knows the result, and then becomes `landed` or `stopped`.
+//
+// `POST /api/v1/sessions/{sessionId}/landings/{landingId}/stop`. Requires `session:write` and `session:read`.
+func (s *LandingsService) Stop(ctx context.Context, sessionID string, landingID string, options ...CallOption) (*Landing, error) {
+	return fetch[*Landing](ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/landings/{landingId}/stop", path: []any{sessionID, landingID}, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // FilesService has the endpoints of Client.Files.

@@ -87,6 +87,8 @@ var unions = map[reflect.Type][]variant{
 		{"type", "pull_request.updated", (*PullRequestUpdated)(nil)},
 		{"type", "comparison.updated", (*ComparisonUpdated)(nil)},
 		{"type", "review.updated", (*ReviewUpdated)(nil)},
+		{"type", "tests.updated", (*TestsUpdated)(nil)},
+		{"type", "landing.updated", (*LandingUpdated)(nil)},
 		{"type", "process.started", (*ProcessStarted)(nil)},
 		{"type", "process.output", (*ProcessOutput)(nil)},
 		{"type", "process.exited", (*ProcessExited)(nil)},
@@ -153,6 +155,8 @@ var unions = map[reflect.Type][]variant{
 		{"type", "pull_request.updated", (*PullRequestUpdated)(nil)},
 		{"type", "comparison.updated", (*ComparisonUpdated)(nil)},
 		{"type", "review.updated", (*ReviewUpdated)(nil)},
+		{"type", "tests.updated", (*TestsUpdated)(nil)},
+		{"type", "landing.updated", (*LandingUpdated)(nil)},
 		{"type", "process.started", (*ProcessStarted)(nil)},
 		{"type", "process.output", (*ProcessOutput)(nil)},
 		{"type", "process.exited", (*ProcessExited)(nil)},
@@ -401,6 +405,56 @@ const (
 	ReviewStateFailed     = "failed"
 )
 
+// LandingState: State of a landing. The last three are final.
+//
+//   - `queued`: it waits for older landings of the same repository and base.
+//   - `testing`: the gateway merges the work with the base, and tests the result.
+//   - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
+//   - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
+//   - `merging`: the gateway writes the base, or the server's merge queue has the pull request.
+//   - `held`: a person has to approve or stop it.
+//   - `landed`: the base has the work.
+//   - `ready`: the checks of the pull request have passed, and `stopBeforeMerge` leaves it open.
+//   - `stopped`: it has ended without a merge.
+type LandingState = string
+
+// Known values of [LandingState].
+const (
+	LandingStateQueued    = "queued"
+	LandingStateTesting   = "testing"
+	LandingStateRepairing = "repairing"
+	LandingStateChecking  = "checking"
+	LandingStateMerging   = "merging"
+	LandingStateHeld      = "held"
+	LandingStateLanded    = "landed"
+	LandingStateReady     = "ready"
+	LandingStateStopped   = "stopped"
+)
+
+// HoldReason: Reason why a landing is held.
+//
+//   - `tests_changed`: a repair has removed or skipped tests, passes only without the approved tests, or has changed tests that cannot be run.
+//   - `protected_files`: a repair has changed hooks, CI files, or files that select the tests.
+//   - `repair_failed`: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
+//   - `changed`: code has changed for a comment, or somebody else has pushed or edited files.
+//   - `base_fails`: the base fails without the work.
+//   - `limit`: the rounds or credits are used up.
+//   - `checks`: checks are missing, cancelled, or do not end.
+//   - `blocked`: something else prevents the next step, such as a permission or a rule of the server.
+type HoldReason = string
+
+// Known values of [HoldReason].
+const (
+	HoldReasonTestsChanged   = "tests_changed"
+	HoldReasonProtectedFiles = "protected_files"
+	HoldReasonRepairFailed   = "repair_failed"
+	HoldReasonChanged        = "changed"
+	HoldReasonBaseFails      = "base_fails"
+	HoldReasonLimit          = "limit"
+	HoldReasonChecks         = "checks"
+	HoldReasonBlocked        = "blocked"
+)
+
 // MCPTransport: Transport of an MCP server: `stdio` for a program, `http` for streamable HTTP, `sse` for HTTP with server-sent events.
 type MCPTransport = string
 
@@ -478,6 +532,28 @@ const (
 	ComparisonStateKept    = "kept"
 )
 
+// TestRunStatus: Status of a test run.
+//
+//   - `pending`, `running`: it has not ended.
+//   - `passed`, `failed`: the result of the test command.
+//   - `incompatible`: the tests fail only because they use names that this code does not have. This is not a verdict on the code.
+//   - `timed_out`: the command exceeded the repository's `testTimeLimitMs`.
+//   - `error`: the command could not run, for example because the set-up failed, or its failure did not repeat.
+//   - `cancelled`: it was stopped, or one of its attempts did not complete.
+type TestRunStatus = string
+
+// Known values of [TestRunStatus].
+const (
+	TestRunStatusPending      = "pending"
+	TestRunStatusRunning      = "running"
+	TestRunStatusPassed       = "passed"
+	TestRunStatusFailed       = "failed"
+	TestRunStatusIncompatible = "incompatible"
+	TestRunStatusTimedOut     = "timed_out"
+	TestRunStatusError        = "error"
+	TestRunStatusCancelled    = "cancelled"
+)
+
 // Role: Role of a member in a tenant.
 type Role = string
 
@@ -534,26 +610,18 @@ const (
 	UpdateMethodRebase = "rebase"
 )
 
-// TestRunStatus: Status of a test run.
+// LandingWay: Way in which a landing reaches its base.
 //
-//   - `pending`, `running`: it has not ended.
-//   - `passed`, `failed`: the result of the test command.
-//   - `incompatible`: the tests fail only because they use names that this code does not have. This is not a verdict on the code.
-//   - `timed_out`: the command exceeded the repository's `testTimeLimitMs`.
-//   - `error`: the command could not run, for example because the set-up failed, or its failure did not repeat.
-//   - `cancelled`: it was stopped, or one of its attempts did not complete.
-type TestRunStatus = string
+//   - `folder`: the gateway merges into the branch of the repository's folder.
+//   - `remote`: it pushes the merge to the branch at the git server.
+//   - `pull_request`: it opens or updates a pull request, and merges that.
+type LandingWay = string
 
-// Known values of [TestRunStatus].
+// Known values of [LandingWay].
 const (
-	TestRunStatusPending      = "pending"
-	TestRunStatusRunning      = "running"
-	TestRunStatusPassed       = "passed"
-	TestRunStatusFailed       = "failed"
-	TestRunStatusIncompatible = "incompatible"
-	TestRunStatusTimedOut     = "timed_out"
-	TestRunStatusError        = "error"
-	TestRunStatusCancelled    = "cancelled"
+	LandingWayFolder      = "folder"
+	LandingWayRemote      = "remote"
+	LandingWayPullRequest = "pull_request"
 )
 
 // AgentKind: Runtime of an agent: `demo` for demonstrations, `acp` for programs that speak the Agent Client Protocol, `ensemble` for
@@ -1133,7 +1201,7 @@ func (*Unknown) isToolContent()       {}
 
 // DurableEvent: Any event of a session's log.
 //
-// It is one of [*SessionState], [*TurnStarted], [*TextDelta], [*TurnComplete], [*TurnStopped], [*TurnError], [*Steered], [*ThinkingStart], [*ThinkingProgress], [*ThinkingComplete], [*ToolCallStart], [*ToolCallDelta], [*ToolCall], [*ToolCallUpdate], [*ToolResult], [*ToolError], [*QuestionRequested], [*PermissionRequested], [*QuestionAnswered], [*ApprovalResolved], [*TerminalStream], [*TerminalComplete], [*SandboxProvisioning], [*SandboxInit], [*SandboxRemoved], [*SandboxLimitExceeded], [*PlanUpdated], [*CommandsUpdated], [*SettingsUpdated], [*UsageUpdated], [*FileChanged], [*AgentStarting], [*AgentRetrying], [*QueueUpdated], [*FilesSkipped], [*SubagentText], [*AgentNotice], [*ContextRestored], [*MCPServerFailed], [*FileRestored], [*FileSaved], [*SessionRewound], [*ConversationStarted], [*CheckpointCreated], [*CheckpointFailed], [*FilesLost], [*FilesUnstored], [*FilesStored], [*ChangesDiscarded], [*ChangesRestored], [*CommitCreated], [*CommitDelivered], [*BranchUpdated], [*PullRequestUpdated], [*ComparisonUpdated], [*ReviewUpdated], [*ProcessStarted], [*ProcessOutput], [*ProcessExited], [*Unknown].
+// It is one of [*SessionState], [*TurnStarted], [*TextDelta], [*TurnComplete], [*TurnStopped], [*TurnError], [*Steered], [*ThinkingStart], [*ThinkingProgress], [*ThinkingComplete], [*ToolCallStart], [*ToolCallDelta], [*ToolCall], [*ToolCallUpdate], [*ToolResult], [*ToolError], [*QuestionRequested], [*PermissionRequested], [*QuestionAnswered], [*ApprovalResolved], [*TerminalStream], [*TerminalComplete], [*SandboxProvisioning], [*SandboxInit], [*SandboxRemoved], [*SandboxLimitExceeded], [*PlanUpdated], [*CommandsUpdated], [*SettingsUpdated], [*UsageUpdated], [*FileChanged], [*AgentStarting], [*AgentRetrying], [*QueueUpdated], [*FilesSkipped], [*SubagentText], [*AgentNotice], [*ContextRestored], [*MCPServerFailed], [*FileRestored], [*FileSaved], [*SessionRewound], [*ConversationStarted], [*CheckpointCreated], [*CheckpointFailed], [*FilesLost], [*FilesUnstored], [*FilesStored], [*ChangesDiscarded], [*ChangesRestored], [*CommitCreated], [*CommitDelivered], [*BranchUpdated], [*PullRequestUpdated], [*ComparisonUpdated], [*ReviewUpdated], [*TestsUpdated], [*LandingUpdated], [*ProcessStarted], [*ProcessOutput], [*ProcessExited], [*Unknown].
 type DurableEvent interface {
 	GetType() string
 	GetSeq() int64
@@ -1196,6 +1264,8 @@ func (*BranchUpdated) isDurableEvent()        {}
 func (*PullRequestUpdated) isDurableEvent()   {}
 func (*ComparisonUpdated) isDurableEvent()    {}
 func (*ReviewUpdated) isDurableEvent()        {}
+func (*TestsUpdated) isDurableEvent()         {}
+func (*LandingUpdated) isDurableEvent()       {}
 func (*ProcessStarted) isDurableEvent()       {}
 func (*ProcessOutput) isDurableEvent()        {}
 func (*ProcessExited) isDurableEvent()        {}
@@ -1216,7 +1286,7 @@ func (*Unknown) isPendingRequest()             {}
 
 // SessionStreamEvent: An event of a session's stream.
 //
-// It is one of [*StateSnapshot], [*SessionState], [*TurnStarted], [*TextDelta], [*TurnComplete], [*TurnStopped], [*TurnError], [*Steered], [*ThinkingStart], [*ThinkingProgress], [*ThinkingComplete], [*ToolCallStart], [*ToolCallDelta], [*ToolCall], [*ToolCallUpdate], [*ToolResult], [*ToolError], [*QuestionRequested], [*PermissionRequested], [*QuestionAnswered], [*ApprovalResolved], [*TerminalStream], [*TerminalComplete], [*SandboxProvisioning], [*SandboxInit], [*SandboxRemoved], [*SandboxLimitExceeded], [*PlanUpdated], [*CommandsUpdated], [*SettingsUpdated], [*UsageUpdated], [*FileChanged], [*AgentStarting], [*AgentRetrying], [*QueueUpdated], [*FilesSkipped], [*SubagentText], [*AgentNotice], [*ContextRestored], [*MCPServerFailed], [*FileRestored], [*FileSaved], [*SessionRewound], [*ConversationStarted], [*CheckpointCreated], [*CheckpointFailed], [*FilesLost], [*FilesUnstored], [*FilesStored], [*ChangesDiscarded], [*ChangesRestored], [*CommitCreated], [*CommitDelivered], [*BranchUpdated], [*PullRequestUpdated], [*ComparisonUpdated], [*ReviewUpdated], [*ProcessStarted], [*ProcessOutput], [*ProcessExited], [*SessionSynced], [*TurnQueued], [*SessionDeleted], [*ServerShutdown], [*ErrorEvent], [*Unknown].
+// It is one of [*StateSnapshot], [*SessionState], [*TurnStarted], [*TextDelta], [*TurnComplete], [*TurnStopped], [*TurnError], [*Steered], [*ThinkingStart], [*ThinkingProgress], [*ThinkingComplete], [*ToolCallStart], [*ToolCallDelta], [*ToolCall], [*ToolCallUpdate], [*ToolResult], [*ToolError], [*QuestionRequested], [*PermissionRequested], [*QuestionAnswered], [*ApprovalResolved], [*TerminalStream], [*TerminalComplete], [*SandboxProvisioning], [*SandboxInit], [*SandboxRemoved], [*SandboxLimitExceeded], [*PlanUpdated], [*CommandsUpdated], [*SettingsUpdated], [*UsageUpdated], [*FileChanged], [*AgentStarting], [*AgentRetrying], [*QueueUpdated], [*FilesSkipped], [*SubagentText], [*AgentNotice], [*ContextRestored], [*MCPServerFailed], [*FileRestored], [*FileSaved], [*SessionRewound], [*ConversationStarted], [*CheckpointCreated], [*CheckpointFailed], [*FilesLost], [*FilesUnstored], [*FilesStored], [*ChangesDiscarded], [*ChangesRestored], [*CommitCreated], [*CommitDelivered], [*BranchUpdated], [*PullRequestUpdated], [*ComparisonUpdated], [*ReviewUpdated], [*TestsUpdated], [*LandingUpdated], [*ProcessStarted], [*ProcessOutput], [*ProcessExited], [*SessionSynced], [*TurnQueued], [*SessionDeleted], [*ServerShutdown], [*ErrorEvent], [*Unknown].
 type SessionStreamEvent interface {
 	GetType() string
 	isSessionStreamEvent()
@@ -1279,6 +1349,8 @@ func (*BranchUpdated) isSessionStreamEvent()        {}
 func (*PullRequestUpdated) isSessionStreamEvent()   {}
 func (*ComparisonUpdated) isSessionStreamEvent()    {}
 func (*ReviewUpdated) isSessionStreamEvent()        {}
+func (*TestsUpdated) isSessionStreamEvent()         {}
+func (*LandingUpdated) isSessionStreamEvent()       {}
 func (*ProcessStarted) isSessionStreamEvent()       {}
 func (*ProcessOutput) isSessionStreamEvent()        {}
 func (*ProcessExited) isSessionStreamEvent()        {}
@@ -1807,6 +1879,8 @@ type Session struct {
 	Failure *FailedTurn `json:"failure,omitzero"`
 	// State of the review that is running for the session. Absent if none is running.
 	ReviewState *ReviewState `json:"reviewState,omitzero"`
+	// The latest landing of the session. Absent if it has none.
+	Landing *LandingStatus `json:"landing,omitzero"`
 }
 
 // SessionRestrictions: Limits that an automation or a review has set for a session. They cannot be changed, and forks inherit them.
@@ -2015,6 +2089,32 @@ type FailedTurn struct {
 	Code ErrorCode `json:"code"`
 	// Human-readable error message. Never contains a stack trace, a server path or a secret.
 	Message string `json:"message"`
+}
+
+// LandingStatus: The progress of a landing.
+type LandingStatus struct {
+	// ID of a landing, assigned by the gateway.
+	ID string `json:"id"`
+	// State of a landing. The last three are final.
+	//
+	//   - `queued`: it waits for older landings of the same repository and base.
+	//   - `testing`: the gateway merges the work with the base, and tests the result.
+	//   - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
+	//   - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
+	//   - `merging`: the gateway writes the base, or the server's merge queue has the pull request.
+	//   - `held`: a person has to approve or stop it.
+	//   - `landed`: the base has the work.
+	//   - `ready`: the checks of the pull request have passed, and `stopBeforeMerge` leaves it open.
+	//   - `stopped`: it has ended without a merge.
+	State LandingState `json:"state"`
+	// Present while it is held.
+	Reason *HoldReason `json:"reason,omitzero"`
+	// Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning.
+	Message *string `json:"message,omitzero"`
+	// Number of the repairs that have begun since the last approval.
+	Round int64 `json:"round"`
+	// Maximum of `round`.
+	MaxRounds int64 `json:"maxRounds"`
 }
 
 // NewSession: Request body for creating a session.
@@ -4147,6 +4247,49 @@ func (v *ReviewUpdated) GetType() string { return v.Type }
 
 func (v *ReviewUpdated) GetSeq() int64 { return v.Seq }
 
+// TestsUpdated: The test run of this session was started or has ended. Read it for its output.
+type TestsUpdated struct {
+	// Always `tests.updated`.
+	Type string `json:"type" zero:"tests.updated"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+	// Status of a test run.
+	//
+	//   - `pending`, `running`: it has not ended.
+	//   - `passed`, `failed`: the result of the test command.
+	//   - `incompatible`: the tests fail only because they use names that this code does not have. This is not a verdict on the code.
+	//   - `timed_out`: the command exceeded the repository's `testTimeLimitMs`.
+	//   - `error`: the command could not run, for example because the set-up failed, or its failure did not repeat.
+	//   - `cancelled`: it was stopped, or one of its attempts did not complete.
+	Status TestRunStatus `json:"status"`
+}
+
+func (v *TestsUpdated) GetType() string { return v.Type }
+
+func (v *TestsUpdated) GetSeq() int64 { return v.Seq }
+
+// LandingUpdated: A landing of this session was started or has changed.
+type LandingUpdated struct {
+	// Always `landing.updated`.
+	Type string `json:"type" zero:"landing.updated"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+	// The progress of a landing.
+	Landing LandingStatus `json:"landing"`
+}
+
+func (v *LandingUpdated) GetType() string { return v.Type }
+
+func (v *LandingUpdated) GetSeq() int64 { return v.Seq }
+
 // ProcessStarted: The gateway has started a command in the workspace.
 type ProcessStarted struct {
 	// Always `process.started`.
@@ -5928,6 +6071,8 @@ type NewDelivery struct {
 	How *DeliveryKind `json:"how,omitzero"`
 	// For `branch`: the commit of the folder's branch that may be replaced although `commit` does not contain it.
 	Replaces *string `json:"replaces,omitzero"`
+	// For `merge`: the commit at which the folder's branch must be, for example the tested one. Otherwise the delivery fails with `CONFLICT`.
+	ExpectedBase *string `json:"expectedBase,omitzero"`
 	// If true, no hook runs.
 	SkipHooks *bool `json:"skipHooks,omitzero"`
 	// If true, the gateway creates no signature and accepts unsigned commits, although the user's git has `commit.gpgSign`.
@@ -6111,6 +6256,10 @@ type DeliveryWays struct {
 	Ways []string `json:"ways" zero:"[]"`
 	// Present if a pull request needs the user's own login: the URL to set as `ownLogin` of the repository once they have agreed.
 	OwnLogin *string `json:"ownLogin,omitzero"`
+	// The ways in which the work can land, with the default first. Absent if there is none. All but `pull_request` need `testCommand`.
+	LandingWays []LandingWay `json:"landingWays,omitzero"`
+	// The test command of the repository. Absent if it has none.
+	TestCommand *string `json:"testCommand,omitzero"`
 }
 
 // NewPush: Request body for pushing a commit.
@@ -6711,6 +6860,165 @@ type FindingsToDismiss struct {
 	Numbers []int64 `json:"numbers" zero:"[]"`
 	// False undoes a dismissal. Default: `true`.
 	Dismissed *bool `json:"dismissed,omitzero"`
+}
+
+// SessionTestRun: A run of the repository's test command on a fresh copy of a session's files.
+type SessionTestRun struct {
+	// ID of a test run, unique within its comparison.
+	ID string `json:"id"`
+	// Status of a test run.
+	//
+	//   - `pending`, `running`: it has not ended.
+	//   - `passed`, `failed`: the result of the test command.
+	//   - `incompatible`: the tests fail only because they use names that this code does not have. This is not a verdict on the code.
+	//   - `timed_out`: the command exceeded the repository's `testTimeLimitMs`.
+	//   - `error`: the command could not run, for example because the set-up failed, or its failure did not repeat.
+	//   - `cancelled`: it was stopped, or one of its attempts did not complete.
+	Status TestRunStatus `json:"status"`
+	// Exit code of the command. Absent if it did not exit by itself.
+	ExitCode *int64 `json:"exitCode,omitzero"`
+	// Duration of the command in milliseconds.
+	DurationMs *int64 `json:"durationMs,omitzero"`
+	// Reason why the run has no result.
+	Message *string `json:"message,omitzero"`
+	// True if the command wrote more than `output` contains. Absent otherwise.
+	OutputTruncated *bool `json:"outputTruncated,omitzero"`
+	// The test command.
+	Command string `json:"command"`
+	// Output of the command. Empty until it has ended.
+	Output string `json:"output"`
+	// Tree of the tested files, like `to` of the changes.
+	Tree string `json:"tree"`
+	// Whether the session's files have changed since.
+	IsOutdated bool `json:"isOutdated"`
+	// ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`.
+	CreatedAt time.Time `json:"createdAt"`
+}
+
+// NewLanding: Request body for starting a landing.
+type NewLanding struct {
+	// Tree of the working files that was reviewed: `to` of the changes. By default the present files are approved.
+	Tree *string `json:"tree,omitzero"`
+	// One of `landingWays` of the session's ways to deliver; by default the first.
+	Way *LandingWay `json:"way,omitzero"`
+	// Maximum number of the agent's turns, for conflicts, failures and comments together. Default: `3`.
+	MaxRounds *int64 `json:"maxRounds,omitzero"`
+	// Credits that these turns may cost together. Fails with `INVALID_MESSAGE` if the agent has no price.
+	MaxCost *string `json:"maxCost,omitzero"`
+	// Answer to those requests for permission that the session's mode and rules leave open during a repair. `ask` waits for a person. Values: `ask`, `allow`. Default: `"ask"`.
+	Permissions *string `json:"permissions,omitzero"`
+	// Only for a pull request: if true, it stays open once its checks have passed. Default: `false`.
+	StopBeforeMerge *bool `json:"stopBeforeMerge,omitzero"`
+	// Only for a pull request: if true, it is merged even if no check appears. That requires a test command. Default: `false`.
+	AllowNoChecks *bool `json:"allowNoChecks,omitzero"`
+	// Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access.
+	Bots []string `json:"bots,omitzero"`
+	// Message of the commits. By default that of the session's last commit if all files are committed, else the name of the session.
+	CommitMessage *string `json:"commitMessage,omitzero"`
+	// Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit.
+	Title *string `json:"title,omitzero"`
+	// Only for a pull request: its description in Markdown.
+	Body *string `json:"body,omitzero"`
+	// If true, no hook runs.
+	SkipHooks *bool `json:"skipHooks,omitzero"`
+	// If true, the gateway creates no signature and accepts unsigned commits, although the user's git has `commit.gpgSign`.
+	SkipSigning *bool `json:"skipSigning,omitzero"`
+}
+
+// Landing: Approved work on its way into the base.
+type Landing struct {
+	// ID of a landing, assigned by the gateway.
+	ID string `json:"id"`
+	// State of a landing. The last three are final.
+	//
+	//   - `queued`: it waits for older landings of the same repository and base.
+	//   - `testing`: the gateway merges the work with the base, and tests the result.
+	//   - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
+	//   - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
+	//   - `merging`: the gateway writes the base, or the server's merge queue has the pull request.
+	//   - `held`: a person has to approve or stop it.
+	//   - `landed`: the base has the work.
+	//   - `ready`: the checks of the pull request have passed, and `stopBeforeMerge` leaves it open.
+	//   - `stopped`: it has ended without a merge.
+	State LandingState `json:"state"`
+	// Present while it is held.
+	Reason *HoldReason `json:"reason,omitzero"`
+	// Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning.
+	Message *string `json:"message,omitzero"`
+	// Number of the repairs that have begun since the last approval.
+	Round int64 `json:"round"`
+	// Maximum of `round`.
+	MaxRounds int64 `json:"maxRounds"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// ID of a registered repository, assigned by the gateway.
+	RepositoryID string `json:"repositoryId"`
+	// First line of the message of its commits.
+	Subject string `json:"subject"`
+	// Way in which a landing reaches its base.
+	//
+	//   - `folder`: the gateway merges into the branch of the repository's folder.
+	//   - `remote`: it pushes the merge to the branch at the git server.
+	//   - `pull_request`: it opens or updates a pull request, and merges that.
+	Way LandingWay `json:"way"`
+	// Branch that gets the work.
+	Base string `json:"base"`
+	// Checkpoint of the last approval. The scope `since` of the session's changes shows what has changed since then.
+	ApprovedCheckpoint string `json:"approvedCheckpoint"`
+	// Commit of the base that has the tested files. Present once it has landed, unless others have merged the work.
+	Commit *string `json:"commit,omitzero"`
+	// Page of its pull request.
+	PullRequestURL *string `json:"pullRequestUrl,omitzero"`
+	// Number of all its repairs.
+	Repairs int64 `json:"repairs"`
+	// Tokens and cost of all its repairs. Absent if the agent has reported none.
+	Usage *TurnUsage `json:"usage,omitzero"`
+	// Its last 100 steps, oldest first.
+	Steps []LandingStep `json:"steps" zero:"[]"`
+	// User who has approved it last, and for whom the gateway merges.
+	ApprovedBy string `json:"approvedBy"`
+	// ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`.
+	CreatedAt time.Time `json:"createdAt"`
+	// ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`.
+	UpdatedAt time.Time `json:"updatedAt"`
+}
+
+// LandingStep: An entry in the history of a landing.
+type LandingStep struct {
+	// ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`.
+	At time.Time `json:"at"`
+	// Kind of the step. `flaky` is a failure that did not repeat. Values: `approved`, `passed`, `failed`, `flaky`, `repair`, `pushed`, `rerun`, `held`, `ended`.
+	Kind string `json:"kind"`
+	// Description for people.
+	Text string `json:"text"`
+	// Excerpt of the output of a failed test run. Lists of landings omit it.
+	Output *string `json:"output,omitzero"`
+}
+
+// LandingsListParams: Parameters of `GET /api/v1/landings`.
+type LandingsListParams struct {
+	// Maximum number of items to return. A page can contain fewer, even if more pages follow. Default: `50`.
+	Limit *int64 `query:"limit"`
+	// The `nextCursor` of the previous page. Omit it to get the first page.
+	Cursor *string `query:"cursor"`
+	// Lists only the landings of this session.
+	SessionID *string `query:"sessionId"`
+	// If true, lists only landings that have not ended, including held ones. Default: `false`.
+	Open *bool `query:"open"`
+}
+
+// LandingPage: A page of landings.
+type LandingPage struct {
+	// Items of this page.
+	Items []Landing `json:"items" zero:"[]"`
+	// Pass it as `cursor` to get the next page. Null on the last page.
+	NextCursor *string `json:"nextCursor"`
+}
+
+// LandingApproval: Request body for approving the files of a session.
+type LandingApproval struct {
+	// Tree of the working files that was reviewed: `to` of the changes. By default the present files are approved.
+	Tree *string `json:"tree,omitzero"`
 }
 
 // FilesListParams: Parameters of `GET /api/v1/files`.

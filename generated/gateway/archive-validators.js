@@ -89,6 +89,8 @@ const schema_01f72e10fb4c = {"type":"object","properties":{"type":{"type":"strin
 
 const schema_0345012993e9 = {"type":"string","enum":["own","new"]};
 
+const schema_079ef74bc67a = {"type":"string","enum":["tests_changed","protected_files","repair_failed","changed","base_fails","limit","checks","blocked"]};
+
 const schema_07c92cbaafdd = {"type":"string","enum":["session:create","session:read","session:write","session:delete","session:delete_own","session:archive","session:steer","session:manage","host:grant","member:read","member:write","member:delete","billing:read","billing:read_own","billing:write","tenant:admin","project:read","project:write","project:manage","automation:read","automation:write","automation:manage","skill:read","skill:write","skill:manage","file:read","file:write","file:manage","room:read","room:write","room:create","room:manage","credential:read","credential:manage","integration:manage","config:read","config:write","config:manage","audit:read"]};
 
 const schema_08f6aa4f1d9d = {"type":"string","enum":["active","paused"]};
@@ -115,6 +117,8 @@ const schema_3354b6ace124 = {"type":"object","properties":{"id":{"$ref":"spec://
 
 const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
 
+const schema_365afc4972e0 = {"type":"string","enum":["pending","running","passed","failed","incompatible","timed_out","error","cancelled"]};
+
 const schema_374a78063643 = {"type":"object","required":["type"],"properties":{"type":{"enum":["schedule","interval","event","webhook"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/ScheduleTrigger"},{"$ref":"spec://protocol/#/$defs/IntervalTrigger"},{"$ref":"spec://protocol/#/$defs/EventTrigger"},{"$ref":"spec://protocol/#/$defs/WebhookTrigger"}]};
 
 const schema_3b104feb6af1 = {"type":"object","required":["type"],"properties":{"type":{"enum":["agent","approval"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/AgentStep"},{"$ref":"spec://protocol/#/$defs/ApprovalStep"}]};
@@ -135,7 +139,9 @@ const schema_63245454dd17 = {"type":"object","properties":{"type":{"type":"strin
 
 const schema_678cb4c3dae1 = {"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"name":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"ref":{"$ref":"spec://protocol/#/$defs/GitReference"},"state":{"type":"string","enum":["cloning","ready","failed"]},"progress":{"type":"integer","minimum":0,"maximum":100},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["owner","name","ref","state"]};
 
-const schema_6ee8495ef5d4 = {"type":"object","required":["type"],"properties":{"type":{"enum":["session_state","turn_started","text_delta","turn_complete","turn_stopped","turn_error","steered","thinking.start","thinking.progress","thinking.complete","tool_call_start","tool_call_delta","tool_call","tool_call_update","tool_result","tool_error","question_requested","permission_requested","question_answered","approval_resolved","terminal.stream","terminal.complete","sandbox.provisioning","sandbox.init","sandbox.removed","sandbox.limit_exceeded","plan.updated","commands.updated","settings.updated","usage.updated","file_changed","agent.starting","agent.retrying","queue.updated","files_skipped","subagent.text","agent.notice","context.restored","mcp_server.failed","file_restored","file_saved","session_rewound","conversation.started","checkpoint.created","checkpoint.failed","files_lost","files_unstored","files_stored","changes.discarded","changes.restored","commit.created","commit.delivered","branch.updated","pull_request.updated","comparison.updated","review.updated","process.started","process.output","process.exited"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/SessionState"},{"$ref":"spec://protocol/#/$defs/TurnStarted"},{"$ref":"spec://protocol/#/$defs/TextDelta"},{"$ref":"spec://protocol/#/$defs/TurnComplete"},{"$ref":"spec://protocol/#/$defs/TurnStopped"},{"$ref":"spec://protocol/#/$defs/TurnError"},{"$ref":"spec://protocol/#/$defs/Steered"},{"$ref":"spec://protocol/#/$defs/ThinkingStart"},{"$ref":"spec://protocol/#/$defs/ThinkingProgress"},{"$ref":"spec://protocol/#/$defs/ThinkingComplete"},{"$ref":"spec://protocol/#/$defs/ToolCallStart"},{"$ref":"spec://protocol/#/$defs/ToolCallDelta"},{"$ref":"spec://protocol/#/$defs/ToolCall"},{"$ref":"spec://protocol/#/$defs/ToolCallUpdate"},{"$ref":"spec://protocol/#/$defs/ToolResult"},{"$ref":"spec://protocol/#/$defs/ToolError"},{"$ref":"spec://protocol/#/$defs/QuestionRequested"},{"$ref":"spec://protocol/#/$defs/PermissionRequested"},{"$ref":"spec://protocol/#/$defs/QuestionAnswered"},{"$ref":"spec://protocol/#/$defs/ApprovalResolved"},{"$ref":"spec://protocol/#/$defs/TerminalStream"},{"$ref":"spec://protocol/#/$defs/TerminalComplete"},{"$ref":"spec://protocol/#/$defs/SandboxProvisioning"},{"$ref":"spec://protocol/#/$defs/SandboxInit"},{"$ref":"spec://protocol/#/$defs/SandboxRemoved"},{"$ref":"spec://protocol/#/$defs/SandboxLimitExceeded"},{"$ref":"spec://protocol/#/$defs/PlanUpdated"},{"$ref":"spec://protocol/#/$defs/CommandsUpdated"},{"$ref":"spec://protocol/#/$defs/SettingsUpdated"},{"$ref":"spec://protocol/#/$defs/UsageUpdated"},{"$ref":"spec://protocol/#/$defs/FileChanged"},{"$ref":"spec://protocol/#/$defs/AgentStarting"},{"$ref":"spec://protocol/#/$defs/AgentRetrying"},{"$ref":"spec://protocol/#/$defs/QueueUpdated"},{"$ref":"spec://protocol/#/$defs/FilesSkipped"},{"$ref":"spec://protocol/#/$defs/SubagentText"},{"$ref":"spec://protocol/#/$defs/AgentNotice"},{"$ref":"spec://protocol/#/$defs/ContextRestored"},{"$ref":"spec://protocol/#/$defs/McpServerFailed"},{"$ref":"spec://protocol/#/$defs/FileRestored"},{"$ref":"spec://protocol/#/$defs/FileSaved"},{"$ref":"spec://protocol/#/$defs/SessionRewound"},{"$ref":"spec://protocol/#/$defs/ConversationStarted"},{"$ref":"spec://protocol/#/$defs/CheckpointCreated"},{"$ref":"spec://protocol/#/$defs/CheckpointFailed"},{"$ref":"spec://protocol/#/$defs/FilesLost"},{"$ref":"spec://protocol/#/$defs/FilesUnstored"},{"$ref":"spec://protocol/#/$defs/FilesStored"},{"$ref":"spec://protocol/#/$defs/ChangesDiscarded"},{"$ref":"spec://protocol/#/$defs/ChangesRestored"},{"$ref":"spec://protocol/#/$defs/CommitCreated"},{"$ref":"spec://protocol/#/$defs/CommitDelivered"},{"$ref":"spec://protocol/#/$defs/BranchUpdated"},{"$ref":"spec://protocol/#/$defs/PullRequestUpdated"},{"$ref":"spec://protocol/#/$defs/ComparisonUpdated"},{"$ref":"spec://protocol/#/$defs/ReviewUpdated"},{"$ref":"spec://protocol/#/$defs/ProcessStarted"},{"$ref":"spec://protocol/#/$defs/ProcessOutput"},{"$ref":"spec://protocol/#/$defs/ProcessExited"}]};
+const schema_6979379cf77c = {"type":"object","required":["type"],"properties":{"type":{"enum":["session_state","turn_started","text_delta","turn_complete","turn_stopped","turn_error","steered","thinking.start","thinking.progress","thinking.complete","tool_call_start","tool_call_delta","tool_call","tool_call_update","tool_result","tool_error","question_requested","permission_requested","question_answered","approval_resolved","terminal.stream","terminal.complete","sandbox.provisioning","sandbox.init","sandbox.removed","sandbox.limit_exceeded","plan.updated","commands.updated","settings.updated","usage.updated","file_changed","agent.starting","agent.retrying","queue.updated","files_skipped","subagent.text","agent.notice","context.restored","mcp_server.failed","file_restored","file_saved","session_rewound","conversation.started","checkpoint.created","checkpoint.failed","files_lost","files_unstored","files_stored","changes.discarded","changes.restored","commit.created","commit.delivered","branch.updated","pull_request.updated","comparison.updated","review.updated","tests.updated","landing.updated","process.started","process.output","process.exited"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/SessionState"},{"$ref":"spec://protocol/#/$defs/TurnStarted"},{"$ref":"spec://protocol/#/$defs/TextDelta"},{"$ref":"spec://protocol/#/$defs/TurnComplete"},{"$ref":"spec://protocol/#/$defs/TurnStopped"},{"$ref":"spec://protocol/#/$defs/TurnError"},{"$ref":"spec://protocol/#/$defs/Steered"},{"$ref":"spec://protocol/#/$defs/ThinkingStart"},{"$ref":"spec://protocol/#/$defs/ThinkingProgress"},{"$ref":"spec://protocol/#/$defs/ThinkingComplete"},{"$ref":"spec://protocol/#/$defs/ToolCallStart"},{"$ref":"spec://protocol/#/$defs/ToolCallDelta"},{"$ref":"spec://protocol/#/$defs/ToolCall"},{"$ref":"spec://protocol/#/$defs/ToolCallUpdate"},{"$ref":"spec://protocol/#/$defs/ToolResult"},{"$ref":"spec://protocol/#/$defs/ToolError"},{"$ref":"spec://protocol/#/$defs/QuestionRequested"},{"$ref":"spec://protocol/#/$defs/PermissionRequested"},{"$ref":"spec://protocol/#/$defs/QuestionAnswered"},{"$ref":"spec://protocol/#/$defs/ApprovalResolved"},{"$ref":"spec://protocol/#/$defs/TerminalStream"},{"$ref":"spec://protocol/#/$defs/TerminalComplete"},{"$ref":"spec://protocol/#/$defs/SandboxProvisioning"},{"$ref":"spec://protocol/#/$defs/SandboxInit"},{"$ref":"spec://protocol/#/$defs/SandboxRemoved"},{"$ref":"spec://protocol/#/$defs/SandboxLimitExceeded"},{"$ref":"spec://protocol/#/$defs/PlanUpdated"},{"$ref":"spec://protocol/#/$defs/CommandsUpdated"},{"$ref":"spec://protocol/#/$defs/SettingsUpdated"},{"$ref":"spec://protocol/#/$defs/UsageUpdated"},{"$ref":"spec://protocol/#/$defs/FileChanged"},{"$ref":"spec://protocol/#/$defs/AgentStarting"},{"$ref":"spec://protocol/#/$defs/AgentRetrying"},{"$ref":"spec://protocol/#/$defs/QueueUpdated"},{"$ref":"spec://protocol/#/$defs/FilesSkipped"},{"$ref":"spec://protocol/#/$defs/SubagentText"},{"$ref":"spec://protocol/#/$defs/AgentNotice"},{"$ref":"spec://protocol/#/$defs/ContextRestored"},{"$ref":"spec://protocol/#/$defs/McpServerFailed"},{"$ref":"spec://protocol/#/$defs/FileRestored"},{"$ref":"spec://protocol/#/$defs/FileSaved"},{"$ref":"spec://protocol/#/$defs/SessionRewound"},{"$ref":"spec://protocol/#/$defs/ConversationStarted"},{"$ref":"spec://protocol/#/$defs/CheckpointCreated"},{"$ref":"spec://protocol/#/$defs/CheckpointFailed"},{"$ref":"spec://protocol/#/$defs/FilesLost"},{"$ref":"spec://protocol/#/$defs/FilesUnstored"},{"$ref":"spec://protocol/#/$defs/FilesStored"},{"$ref":"spec://protocol/#/$defs/ChangesDiscarded"},{"$ref":"spec://protocol/#/$defs/ChangesRestored"},{"$ref":"spec://protocol/#/$defs/CommitCreated"},{"$ref":"spec://protocol/#/$defs/CommitDelivered"},{"$ref":"spec://protocol/#/$defs/BranchUpdated"},{"$ref":"spec://protocol/#/$defs/PullRequestUpdated"},{"$ref":"spec://protocol/#/$defs/ComparisonUpdated"},{"$ref":"spec://protocol/#/$defs/ReviewUpdated"},{"$ref":"spec://protocol/#/$defs/TestsUpdated"},{"$ref":"spec://protocol/#/$defs/LandingUpdated"},{"$ref":"spec://protocol/#/$defs/ProcessStarted"},{"$ref":"spec://protocol/#/$defs/ProcessOutput"},{"$ref":"spec://protocol/#/$defs/ProcessExited"}]};
+
+const schema_6a7ac81f056c = {"type":"string","enum":["queued","testing","repairing","checking","merging","held","landed","ready","stopped"]};
 
 const schema_7435901a9386 = {"type":"string","enum":["skip","queue","allow"]};
 
@@ -7464,8 +7470,8 @@ else {
 if(data.type !== undefined){
 let data0 = data.type;
 const _errs2 = errors;
-if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data0 === "session_state") || (data0 === "turn_started")) || (data0 === "text_delta")) || (data0 === "turn_complete")) || (data0 === "turn_stopped")) || (data0 === "turn_error")) || (data0 === "steered")) || (data0 === "thinking.start")) || (data0 === "thinking.progress")) || (data0 === "thinking.complete")) || (data0 === "tool_call_start")) || (data0 === "tool_call_delta")) || (data0 === "tool_call")) || (data0 === "tool_call_update")) || (data0 === "tool_result")) || (data0 === "tool_error")) || (data0 === "question_requested")) || (data0 === "permission_requested")) || (data0 === "question_answered")) || (data0 === "approval_resolved")) || (data0 === "terminal.stream")) || (data0 === "terminal.complete")) || (data0 === "sandbox.provisioning")) || (data0 === "sandbox.init")) || (data0 === "sandbox.removed")) || (data0 === "sandbox.limit_exceeded")) || (data0 === "plan.updated")) || (data0 === "commands.updated")) || (data0 === "settings.updated")) || (data0 === "usage.updated")) || (data0 === "file_changed")) || (data0 === "agent.starting")) || (data0 === "agent.retrying")) || (data0 === "queue.updated")) || (data0 === "files_skipped")) || (data0 === "subagent.text")) || (data0 === "agent.notice")) || (data0 === "context.restored")) || (data0 === "mcp_server.failed")) || (data0 === "file_restored")) || (data0 === "file_saved")) || (data0 === "session_rewound")) || (data0 === "conversation.started")) || (data0 === "checkpoint.created")) || (data0 === "checkpoint.failed")) || (data0 === "files_lost")) || (data0 === "files_unstored")) || (data0 === "files_stored")) || (data0 === "changes.discarded")) || (data0 === "changes.restored")) || (data0 === "commit.created")) || (data0 === "commit.delivered")) || (data0 === "branch.updated")) || (data0 === "pull_request.updated")) || (data0 === "comparison.updated")) || (data0 === "review.updated")) || (data0 === "process.started")) || (data0 === "process.output")) || (data0 === "process.exited"))){
-validate_type_DurableEvent.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema_6ee8495ef5d4.properties.type.enum},message:"must be equal to one of the allowed values"}];
+if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data0 === "session_state") || (data0 === "turn_started")) || (data0 === "text_delta")) || (data0 === "turn_complete")) || (data0 === "turn_stopped")) || (data0 === "turn_error")) || (data0 === "steered")) || (data0 === "thinking.start")) || (data0 === "thinking.progress")) || (data0 === "thinking.complete")) || (data0 === "tool_call_start")) || (data0 === "tool_call_delta")) || (data0 === "tool_call")) || (data0 === "tool_call_update")) || (data0 === "tool_result")) || (data0 === "tool_error")) || (data0 === "question_requested")) || (data0 === "permission_requested")) || (data0 === "question_answered")) || (data0 === "approval_resolved")) || (data0 === "terminal.stream")) || (data0 === "terminal.complete")) || (data0 === "sandbox.provisioning")) || (data0 === "sandbox.init")) || (data0 === "sandbox.removed")) || (data0 === "sandbox.limit_exceeded")) || (data0 === "plan.updated")) || (data0 === "commands.updated")) || (data0 === "settings.updated")) || (data0 === "usage.updated")) || (data0 === "file_changed")) || (data0 === "agent.starting")) || (data0 === "agent.retrying")) || (data0 === "queue.updated")) || (data0 === "files_skipped")) || (data0 === "subagent.text")) || (data0 === "agent.notice")) || (data0 === "context.restored")) || (data0 === "mcp_server.failed")) || (data0 === "file_restored")) || (data0 === "file_saved")) || (data0 === "session_rewound")) || (data0 === "conversation.started")) || (data0 === "checkpoint.created")) || (data0 === "checkpoint.failed")) || (data0 === "files_lost")) || (data0 === "files_unstored")) || (data0 === "files_stored")) || (data0 === "changes.discarded")) || (data0 === "changes.restored")) || (data0 === "commit.created")) || (data0 === "commit.delivered")) || (data0 === "branch.updated")) || (data0 === "pull_request.updated")) || (data0 === "comparison.updated")) || (data0 === "review.updated")) || (data0 === "tests.updated")) || (data0 === "landing.updated")) || (data0 === "process.started")) || (data0 === "process.output")) || (data0 === "process.exited"))){
+validate_type_DurableEvent.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema_6979379cf77c.properties.type.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs2 === errors;
@@ -7809,6 +7815,18 @@ errors = vErrors.length;
 else if(tag0 === "review.updated"){
 if(!(validate_type_ReviewUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewUpdated.errors : vErrors.concat(validate_type_ReviewUpdated.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "tests.updated"){
+if(!(validate_type_TestsUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_TestsUpdated.errors : vErrors.concat(validate_type_TestsUpdated.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "landing.updated"){
+if(!(validate_type_LandingUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_LandingUpdated.errors : vErrors.concat(validate_type_LandingUpdated.errors);
 errors = vErrors.length;
 }
 }
@@ -10138,6 +10156,280 @@ return false;
 }
 }
 validate_type_IntervalTrigger.errors = vErrors;
+return errors === 0;
+}
+
+function validate_type_LandingStatus(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((((data.id === undefined) && (missing0 = "id")) || ((data.state === undefined) && (missing0 = "state"))) || ((data.round === undefined) && (missing0 = "round"))) || ((data.maxRounds === undefined) && (missing0 = "maxRounds"))){
+validate_type_LandingStatus.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.id !== undefined){
+let data0 = data.id;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 === "string"){
+func_223810ecdb56(data0, data, "id");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_7048d6116204.test(data0)){
+validate_type_LandingStatus.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/LandingId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate_type_LandingStatus.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/LandingId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.state !== undefined){
+let data1 = data.state;
+const _errs4 = errors;
+if(typeof data1 !== "string"){
+validate_type_LandingStatus.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/LandingState/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((((((((data1 === "queued") || (data1 === "testing")) || (data1 === "repairing")) || (data1 === "checking")) || (data1 === "merging")) || (data1 === "held")) || (data1 === "landed")) || (data1 === "ready")) || (data1 === "stopped"))){
+validate_type_LandingStatus.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/LandingState/enum",keyword:"enum",params:{allowedValues: schema_6a7ac81f056c.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.reason !== undefined){
+let data2 = data.reason;
+const _errs7 = errors;
+if(typeof data2 !== "string"){
+validate_type_LandingStatus.errors = [{instancePath:instancePath+"/reason",schemaPath:"spec://protocol/#/$defs/HoldReason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((((((((data2 === "tests_changed") || (data2 === "protected_files")) || (data2 === "repair_failed")) || (data2 === "changed")) || (data2 === "base_fails")) || (data2 === "limit")) || (data2 === "checks")) || (data2 === "blocked"))){
+validate_type_LandingStatus.errors = [{instancePath:instancePath+"/reason",schemaPath:"spec://protocol/#/$defs/HoldReason/enum",keyword:"enum",params:{allowedValues: schema_079ef74bc67a.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs7 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.message !== undefined){
+let data3 = data.message;
+const _errs10 = errors;
+const _errs11 = errors;
+if(errors === _errs11){
+if(typeof data3 === "string"){
+if(data3.length > 500 && func_0044e423799d(data3) > 500){
+validate_type_LandingStatus.errors = [{instancePath:instancePath+"/message",schemaPath:"spec://protocol/#/$defs/ErrorMessage/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
+return false;
+}
+}
+else {
+validate_type_LandingStatus.errors = [{instancePath:instancePath+"/message",schemaPath:"spec://protocol/#/$defs/ErrorMessage/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.round !== undefined){
+let data4 = data.round;
+const _errs13 = errors;
+const _errs14 = errors;
+if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
+validate_type_LandingStatus.errors = [{instancePath:instancePath+"/round",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs14){
+if((typeof data4 == "number") && (isFinite(data4))){
+if(data4 < 0 || isNaN(data4)){
+validate_type_LandingStatus.errors = [{instancePath:instancePath+"/round",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid0 = _errs13 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.maxRounds !== undefined){
+let data5 = data.maxRounds;
+const _errs16 = errors;
+const _errs17 = errors;
+if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+validate_type_LandingStatus.errors = [{instancePath:instancePath+"/maxRounds",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs17){
+if((typeof data5 == "number") && (isFinite(data5))){
+if(data5 < 0 || isNaN(data5)){
+validate_type_LandingStatus.errors = [{instancePath:instancePath+"/maxRounds",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid0 = _errs16 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+validate_type_LandingStatus.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_type_LandingStatus.errors = vErrors;
+return errors === 0;
+}
+
+function validate_type_LandingUpdated(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.seq === undefined) && (missing0 = "seq"))) || ((data.ts === undefined) && (missing0 = "ts"))) || ((data.landing === undefined) && (missing0 = "landing"))){
+validate_type_LandingUpdated.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.type !== undefined){
+let data0 = data.type;
+const _errs1 = errors;
+if(typeof data0 !== "string"){
+validate_type_LandingUpdated.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if("landing.updated" !== data0){
+validate_type_LandingUpdated.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "landing.updated"},message:"must be equal to constant"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.sessionId !== undefined){
+let data1 = data.sessionId;
+const _errs3 = errors;
+const _errs4 = errors;
+if(typeof data1 === "string"){
+func_223810ecdb56(data1, data, "sessionId");
+}
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern_7048d6116204.test(data1)){
+validate_type_LandingUpdated.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate_type_LandingUpdated.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.seq !== undefined){
+let data2 = data.seq;
+const _errs6 = errors;
+const _errs7 = errors;
+if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
+validate_type_LandingUpdated.errors = [{instancePath:instancePath+"/seq",schemaPath:"spec://protocol/#/$defs/Seq/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs7){
+if((typeof data2 == "number") && (isFinite(data2))){
+if(data2 < 1 || isNaN(data2)){
+validate_type_LandingUpdated.errors = [{instancePath:instancePath+"/seq",schemaPath:"spec://protocol/#/$defs/Seq/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.ts !== undefined){
+let data3 = data.ts;
+const _errs9 = errors;
+const _errs10 = errors;
+if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
+validate_type_LandingUpdated.errors = [{instancePath:instancePath+"/ts",schemaPath:"spec://protocol/#/$defs/UnixMillis/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs10){
+if((typeof data3 == "number") && (isFinite(data3))){
+if(data3 < 0 || isNaN(data3)){
+validate_type_LandingUpdated.errors = [{instancePath:instancePath+"/ts",schemaPath:"spec://protocol/#/$defs/UnixMillis/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.landing !== undefined){
+const _errs12 = errors;
+if(!(validate_type_LandingStatus(data.landing, {instancePath:instancePath+"/landing",parentData:data,parentDataProperty:"landing",rootData}))){
+vErrors = vErrors === null ? validate_type_LandingStatus.errors : vErrors.concat(validate_type_LandingStatus.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs12 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+validate_type_LandingUpdated.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_type_LandingUpdated.errors = vErrors;
 return errors === 0;
 }
 
@@ -19560,6 +19852,134 @@ validate_type_TestPaths.errors = vErrors;
 return errors === 0;
 }
 
+function validate_type_TestsUpdated(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.seq === undefined) && (missing0 = "seq"))) || ((data.ts === undefined) && (missing0 = "ts"))) || ((data.status === undefined) && (missing0 = "status"))){
+validate_type_TestsUpdated.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.type !== undefined){
+let data0 = data.type;
+const _errs1 = errors;
+if(typeof data0 !== "string"){
+validate_type_TestsUpdated.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if("tests.updated" !== data0){
+validate_type_TestsUpdated.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "tests.updated"},message:"must be equal to constant"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.sessionId !== undefined){
+let data1 = data.sessionId;
+const _errs3 = errors;
+const _errs4 = errors;
+if(typeof data1 === "string"){
+func_223810ecdb56(data1, data, "sessionId");
+}
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern_7048d6116204.test(data1)){
+validate_type_TestsUpdated.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate_type_TestsUpdated.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.seq !== undefined){
+let data2 = data.seq;
+const _errs6 = errors;
+const _errs7 = errors;
+if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
+validate_type_TestsUpdated.errors = [{instancePath:instancePath+"/seq",schemaPath:"spec://protocol/#/$defs/Seq/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs7){
+if((typeof data2 == "number") && (isFinite(data2))){
+if(data2 < 1 || isNaN(data2)){
+validate_type_TestsUpdated.errors = [{instancePath:instancePath+"/seq",schemaPath:"spec://protocol/#/$defs/Seq/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.ts !== undefined){
+let data3 = data.ts;
+const _errs9 = errors;
+const _errs10 = errors;
+if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
+validate_type_TestsUpdated.errors = [{instancePath:instancePath+"/ts",schemaPath:"spec://protocol/#/$defs/UnixMillis/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs10){
+if((typeof data3 == "number") && (isFinite(data3))){
+if(data3 < 0 || isNaN(data3)){
+validate_type_TestsUpdated.errors = [{instancePath:instancePath+"/ts",schemaPath:"spec://protocol/#/$defs/UnixMillis/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.status !== undefined){
+let data4 = data.status;
+const _errs12 = errors;
+if(typeof data4 !== "string"){
+validate_type_TestsUpdated.errors = [{instancePath:instancePath+"/status",schemaPath:"spec://protocol/#/$defs/TestRunStatus/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((((((((data4 === "pending") || (data4 === "running")) || (data4 === "passed")) || (data4 === "failed")) || (data4 === "incompatible")) || (data4 === "timed_out")) || (data4 === "error")) || (data4 === "cancelled"))){
+validate_type_TestsUpdated.errors = [{instancePath:instancePath+"/status",schemaPath:"spec://protocol/#/$defs/TestRunStatus/enum",keyword:"enum",params:{allowedValues: schema_365afc4972e0.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs12 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+validate_type_TestsUpdated.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_type_TestsUpdated.errors = vErrors;
+return errors === 0;
+}
+
 function validate_type_TextBlock(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -26994,8 +27414,8 @@ else {
 if(data.type !== undefined){
 let data0 = data.type;
 const _errs2 = errors;
-if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data0 === "session_state") || (data0 === "turn_started")) || (data0 === "text_delta")) || (data0 === "turn_complete")) || (data0 === "turn_stopped")) || (data0 === "turn_error")) || (data0 === "steered")) || (data0 === "thinking.start")) || (data0 === "thinking.progress")) || (data0 === "thinking.complete")) || (data0 === "tool_call_start")) || (data0 === "tool_call_delta")) || (data0 === "tool_call")) || (data0 === "tool_call_update")) || (data0 === "tool_result")) || (data0 === "tool_error")) || (data0 === "question_requested")) || (data0 === "permission_requested")) || (data0 === "question_answered")) || (data0 === "approval_resolved")) || (data0 === "terminal.stream")) || (data0 === "terminal.complete")) || (data0 === "sandbox.provisioning")) || (data0 === "sandbox.init")) || (data0 === "sandbox.removed")) || (data0 === "sandbox.limit_exceeded")) || (data0 === "plan.updated")) || (data0 === "commands.updated")) || (data0 === "settings.updated")) || (data0 === "usage.updated")) || (data0 === "file_changed")) || (data0 === "agent.starting")) || (data0 === "agent.retrying")) || (data0 === "queue.updated")) || (data0 === "files_skipped")) || (data0 === "subagent.text")) || (data0 === "agent.notice")) || (data0 === "context.restored")) || (data0 === "mcp_server.failed")) || (data0 === "file_restored")) || (data0 === "file_saved")) || (data0 === "session_rewound")) || (data0 === "conversation.started")) || (data0 === "checkpoint.created")) || (data0 === "checkpoint.failed")) || (data0 === "files_lost")) || (data0 === "files_unstored")) || (data0 === "files_stored")) || (data0 === "changes.discarded")) || (data0 === "changes.restored")) || (data0 === "commit.created")) || (data0 === "commit.delivered")) || (data0 === "branch.updated")) || (data0 === "pull_request.updated")) || (data0 === "comparison.updated")) || (data0 === "review.updated")) || (data0 === "process.started")) || (data0 === "process.output")) || (data0 === "process.exited"))){
-validate_whole_DurableEvent.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema_6ee8495ef5d4.properties.type.enum},message:"must be equal to one of the allowed values"}];
+if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data0 === "session_state") || (data0 === "turn_started")) || (data0 === "text_delta")) || (data0 === "turn_complete")) || (data0 === "turn_stopped")) || (data0 === "turn_error")) || (data0 === "steered")) || (data0 === "thinking.start")) || (data0 === "thinking.progress")) || (data0 === "thinking.complete")) || (data0 === "tool_call_start")) || (data0 === "tool_call_delta")) || (data0 === "tool_call")) || (data0 === "tool_call_update")) || (data0 === "tool_result")) || (data0 === "tool_error")) || (data0 === "question_requested")) || (data0 === "permission_requested")) || (data0 === "question_answered")) || (data0 === "approval_resolved")) || (data0 === "terminal.stream")) || (data0 === "terminal.complete")) || (data0 === "sandbox.provisioning")) || (data0 === "sandbox.init")) || (data0 === "sandbox.removed")) || (data0 === "sandbox.limit_exceeded")) || (data0 === "plan.updated")) || (data0 === "commands.updated")) || (data0 === "settings.updated")) || (data0 === "usage.updated")) || (data0 === "file_changed")) || (data0 === "agent.starting")) || (data0 === "agent.retrying")) || (data0 === "queue.updated")) || (data0 === "files_skipped")) || (data0 === "subagent.text")) || (data0 === "agent.notice")) || (data0 === "context.restored")) || (data0 === "mcp_server.failed")) || (data0 === "file_restored")) || (data0 === "file_saved")) || (data0 === "session_rewound")) || (data0 === "conversation.started")) || (data0 === "checkpoint.created")) || (data0 === "checkpoint.failed")) || (data0 === "files_lost")) || (data0 === "files_unstored")) || (data0 === "files_stored")) || (data0 === "changes.discarded")) || (data0 === "changes.restored")) || (data0 === "commit.created")) || (data0 === "commit.delivered")) || (data0 === "branch.updated")) || (data0 === "pull_request.updated")) || (data0 === "comparison.updated")) || (data0 === "review.updated")) || (data0 === "tests.updated")) || (data0 === "landing.updated")) || (data0 === "process.started")) || (data0 === "process.output")) || (data0 === "process.exited"))){
+validate_whole_DurableEvent.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema_6979379cf77c.properties.type.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs2 === errors;
@@ -27339,6 +27759,18 @@ errors = vErrors.length;
 else if(tag0 === "review.updated"){
 if(!(validate_type_ReviewUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_ReviewUpdated.errors : vErrors.concat(validate_type_ReviewUpdated.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "tests.updated"){
+if(!(validate_type_TestsUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_TestsUpdated.errors : vErrors.concat(validate_type_TestsUpdated.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "landing.updated"){
+if(!(validate_type_LandingUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_LandingUpdated.errors : vErrors.concat(validate_type_LandingUpdated.errors);
 errors = vErrors.length;
 }
 }

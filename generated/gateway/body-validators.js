@@ -46,6 +46,8 @@ export const ComparisonsKeep_body = validate_whole_AttemptReference;
 export const ReviewsCreate_body = validate_whole_NewReview;
 export const ReviewsSend_body = validate_whole_FindingsToSend;
 export const ReviewsDismiss_body = validate_whole_FindingsToDismiss;
+export const LandingsCreate_body = validate_whole_NewLanding;
+export const LandingsApprove_body = validate_whole_LandingApproval;
 export const FilesSign_body = validate_whole_NewFileLink;
 export const AgentsWrite_body = validate_whole_NewAgent;
 export const AgentSignInsStart_body = validate_whole_AgentSignInRequest;
@@ -228,6 +230,8 @@ const schema_3ee2a09774ee = {"type":"string","enum":["stdio","http","sse"]};
 
 const schema_5156802085c9 = {"type":"string","enum":["never","always","findings"]};
 
+const schema_64166388ae46 = {"type":"string","enum":["folder","remote","pull_request"]};
+
 const schema_6b9b20562979 = {"type":"object","properties":{"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"credential":{"$ref":"spec://protocol/#/$defs/CredentialName"},"isTrusted":{"type":"boolean"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"runCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"branchPattern":{"$ref":"spec://protocol/#/$defs/BranchPattern"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"}},"required":["kind","location"]};
 
 const schema_7435901a9386 = {"type":"string","enum":["skip","queue","allow"]};
@@ -239,6 +243,8 @@ const schema_872e042f7e6b = {"type":"object","properties":{"text":{"$ref":"spec:
 const schema_8a67a9fc4e37 = {"type":"string","enum":["tenant","sessions","session"]};
 
 const schema_8aa546904c18 = {"type":"string","enum":["none","github","slack","stripe","standard"]};
+
+const schema_9515275d77c9 = {"type":"object","properties":{"tree":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"way":{"$ref":"spec://protocol/#/$defs/LandingWay"},"maxRounds":{"type":"integer","minimum":0,"maximum":20,"default":3},"maxCost":{"$ref":"spec://protocol/#/$defs/CreditAmount"},"permissions":{"type":"string","enum":["ask","allow"],"default":"ask"},"stopBeforeMerge":{"type":"boolean","default":false},"allowNoChecks":{"type":"boolean","default":false},"bots":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ReviewerName"},"maxItems":20},"commitMessage":{"type":"string","minLength":1,"maxLength":65536},"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"$ref":"spec://protocol/#/$defs/GithubText"},"skipHooks":{"type":"boolean"},"skipSigning":{"type":"boolean"}},"required":[]};
 
 const schema_99f7d392414a = {"type":"object","properties":{"action":{"type":"string","enum":["wait","ask","switch"]},"to":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["action"]};
 
@@ -9763,6 +9769,37 @@ validate_whole_JobRetry.errors = vErrors;
 return errors === 0;
 }
 
+function validate_whole_LandingApproval(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.tree !== undefined){
+let data0 = data.tree;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_b58c01431745.test(data0)){
+validate_whole_LandingApproval.errors = [{instancePath:instancePath+"/tree",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
+return false;
+}
+}
+else {
+validate_whole_LandingApproval.errors = [{instancePath:instancePath+"/tree",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+else {
+validate_whole_LandingApproval.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_LandingApproval.errors = vErrors;
+return errors === 0;
+}
+
 function validate_whole_LimitChoice(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -12610,11 +12647,21 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.skipHooks !== undefined){
+if(data.expectedBase !== undefined){
+let data3 = data.expectedBase;
 const _errs10 = errors;
-if(typeof data.skipHooks !== "boolean"){
-validate_whole_NewDelivery.errors = [{instancePath:instancePath+"/skipHooks",schemaPath:"#/properties/skipHooks/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+const _errs11 = errors;
+if(errors === _errs11){
+if(typeof data3 === "string"){
+if(!pattern_b58c01431745.test(data3)){
+validate_whole_NewDelivery.errors = [{instancePath:instancePath+"/expectedBase",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
 return false;
+}
+}
+else {
+validate_whole_NewDelivery.errors = [{instancePath:instancePath+"/expectedBase",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
 }
 var valid0 = _errs10 === errors;
 }
@@ -12622,16 +12669,29 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.skipHooks !== undefined){
+const _errs13 = errors;
+if(typeof data.skipHooks !== "boolean"){
+validate_whole_NewDelivery.errors = [{instancePath:instancePath+"/skipHooks",schemaPath:"#/properties/skipHooks/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs13 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.skipSigning !== undefined){
-const _errs12 = errors;
+const _errs15 = errors;
 if(typeof data.skipSigning !== "boolean"){
 validate_whole_NewDelivery.errors = [{instancePath:instancePath+"/skipSigning",schemaPath:"#/properties/skipSigning/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs12 === errors;
+var valid0 = _errs15 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -14112,6 +14172,306 @@ return false;
 }
 }
 validate_whole_NewKeyRotation.errors = vErrors;
+return errors === 0;
+}
+
+function validate_whole_NewLanding(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.maxRounds === undefined){
+data.maxRounds = 3;
+}
+if(data.permissions === undefined){
+data.permissions = "ask";
+}
+if(data.stopBeforeMerge === undefined){
+data.stopBeforeMerge = false;
+}
+if(data.allowNoChecks === undefined){
+data.allowNoChecks = false;
+}
+if(data.tree !== undefined){
+let data0 = data.tree;
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_b58c01431745.test(data0)){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/tree",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
+return false;
+}
+}
+else {
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/tree",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.way !== undefined){
+let data1 = data.way;
+const _errs4 = errors;
+if(typeof data1 !== "string"){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/way",schemaPath:"spec://protocol/#/$defs/LandingWay/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((data1 === "folder") || (data1 === "remote")) || (data1 === "pull_request"))){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/way",schemaPath:"spec://protocol/#/$defs/LandingWay/enum",keyword:"enum",params:{allowedValues: schema_64166388ae46.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data2 = data.maxRounds;
+const _errs7 = errors;
+if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/maxRounds",schemaPath:"#/properties/maxRounds/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs7){
+if((typeof data2 == "number") && (isFinite(data2))){
+if(data2 > 20 || isNaN(data2)){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/maxRounds",schemaPath:"#/properties/maxRounds/maximum",keyword:"maximum",params:{comparison: "<=", limit: 20},message:"must be <= 20"}];
+return false;
+}
+else {
+if(data2 < 0 || isNaN(data2)){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/maxRounds",schemaPath:"#/properties/maxRounds/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs7 === errors;
+if(valid0){
+if(data.maxCost !== undefined){
+let data3 = data.maxCost;
+const _errs9 = errors;
+const _errs10 = errors;
+if(errors === _errs10){
+if(typeof data3 === "string"){
+if(!pattern_104c4714be7b.test(data3)){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
+return false;
+}
+}
+else {
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data4 = data.permissions;
+const _errs12 = errors;
+if(typeof data4 !== "string"){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((data4 === "ask") || (data4 === "allow"))){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/enum",keyword:"enum",params:{allowedValues: schema_9515275d77c9.properties.permissions.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs12 === errors;
+if(valid0){
+const _errs14 = errors;
+if(typeof data.stopBeforeMerge !== "boolean"){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/stopBeforeMerge",schemaPath:"#/properties/stopBeforeMerge/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs14 === errors;
+if(valid0){
+const _errs16 = errors;
+if(typeof data.allowNoChecks !== "boolean"){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/allowNoChecks",schemaPath:"#/properties/allowNoChecks/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs16 === errors;
+if(valid0){
+if(data.bots !== undefined){
+let data7 = data.bots;
+const _errs18 = errors;
+if(errors === _errs18){
+if(Array.isArray(data7)){
+if(data7.length > 20){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/bots",schemaPath:"#/properties/bots/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+return false;
+}
+else {
+var valid4 = true;
+const len0 = data7.length;
+for(let i0=0; i0<len0; i0++){
+let data8 = data7[i0];
+const _errs20 = errors;
+const _errs21 = errors;
+if(errors === _errs21){
+if(typeof data8 === "string"){
+if(!pattern_72b34283049e.test(data8)){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/bots/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/pattern",keyword:"pattern",params:{pattern: "^[^\\s/]+(/[^\\s/]+)?$"},message:"must match pattern \""+"^[^\\s/]+(/[^\\s/]+)?$"+"\""}];
+return false;
+}
+else {
+if(data8.length > 255 && func_0044e423799d(data8) > 255){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/bots/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/bots/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid4 = _errs20 === errors;
+if(!valid4){
+break;
+}
+}
+}
+}
+else {
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/bots",schemaPath:"#/properties/bots/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs18 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.commitMessage !== undefined){
+let data9 = data.commitMessage;
+const _errs23 = errors;
+if(errors === _errs23){
+if(typeof data9 === "string"){
+if(data9.length > 65536 && func_0044e423799d(data9) > 65536){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/commitMessage",schemaPath:"#/properties/commitMessage/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
+return false;
+}
+else {
+if(data9.length < 1){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/commitMessage",schemaPath:"#/properties/commitMessage/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/commitMessage",schemaPath:"#/properties/commitMessage/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs23 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.title !== undefined){
+let data10 = data.title;
+const _errs25 = errors;
+const _errs26 = errors;
+if(errors === _errs26){
+if(typeof data10 === "string"){
+if(data10.length > 256 && func_0044e423799d(data10) > 256){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
+return false;
+}
+else {
+if(data10.length < 1){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs25 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.body !== undefined){
+let data11 = data.body;
+const _errs28 = errors;
+const _errs29 = errors;
+if(errors === _errs29){
+if(typeof data11 === "string"){
+if(data11.length > 65536 && func_0044e423799d(data11) > 65536){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
+return false;
+}
+}
+else {
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs28 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.skipHooks !== undefined){
+const _errs31 = errors;
+if(typeof data.skipHooks !== "boolean"){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/skipHooks",schemaPath:"#/properties/skipHooks/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs31 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.skipSigning !== undefined){
+const _errs33 = errors;
+if(typeof data.skipSigning !== "boolean"){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/skipSigning",schemaPath:"#/properties/skipSigning/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs33 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+validate_whole_NewLanding.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_NewLanding.errors = vErrors;
 return errors === 0;
 }
 

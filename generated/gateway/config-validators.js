@@ -75,13 +75,13 @@ const pattern_ff2eb8677a2e = new RegExp("^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.
 
 const schema_03ec75acade2 = {"type":"string","enum":["none","minimal","low","medium","high","xhigh","max"]};
 
+const schema_079ef74bc67a = {"type":"string","enum":["tests_changed","protected_files","repair_failed","changed","base_fails","limit","checks","blocked"]};
+
 const schema_1cc7928049bb = {"type":"string","enum":["schedule","interval","event","webhook","user"]};
 
 const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
 
 const schema_3ee2a09774ee = {"type":"string","enum":["stdio","http","sse"]};
-
-const schema_4229a5347a73 = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.conversation_started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.changes_discarded":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.changes_restored":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.files_lost":{"type":"object","properties":{"afterSeq":{"$ref":"spec://protocol/#/$defs/Count"},"lostEvents":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterSeq"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"isEmpty":{"type":"boolean"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"},"continues":{"type":"boolean"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"},"pause":{"type":"string","enum":["timed","held"]}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"host_grant.created":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"host_grant.deleted":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"pull_request.merged":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"},"isQueued":{"type":"boolean"}},"required":["number","commit","base","method","isQueued"]},"pull_request.auto_merge_enabled":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"}},"required":["number","commit","base","method"]},"pull_request.auto_merge_cancelled":{"type":"object","properties":{"number":{"type":"integer","minimum":1}},"required":["number"]},"pull_request.found":{"type":"object","properties":{"number":{"type":"integer","minimum":1}},"required":["number"]},"pull_request.replied":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"threadId":{"$ref":"spec://protocol/#/$defs/FeedbackId"}},"required":["number","threadId"]},"pull_request.thread_resolved":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"threadId":{"$ref":"spec://protocol/#/$defs/FeedbackId"}},"required":["number","threadId"]},"pull_request.review_requested":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"reviewers":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ReviewerName"},"maxItems":15}},"required":["number","reviewers"]},"pull_request.checks_restarted":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"checks":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["number","commit","checks"]},"pull_request.branch_deleted":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["number","commit","head"]},"branch.renamed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["name"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"review.created":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.ready":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.failed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.changed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.sent":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.retested":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.stopped":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.started":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.created":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"visitor.revoked":{"$ref":"spec://protocol/#/$defs/RoomTokenRevocation"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"storage.freed":{"type":"object","properties":{"freedBytes":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["freedBytes"]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.conversation_started","session.file_restored","session.file_saved","session.changes_discarded","session.changes_restored","session.files_lost","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","host_grant.created","host_grant.deleted","pull_request.proposed","pull_request.merged","pull_request.auto_merge_enabled","pull_request.auto_merge_cancelled","pull_request.found","pull_request.replied","pull_request.thread_resolved","pull_request.review_requested","pull_request.checks_restarted","pull_request.branch_deleted","branch.renamed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","review.created","review.ready","review.failed","review.changed","review.sent","review.retested","review.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","mcp_connection.started","mcp_connection.created","mcp_connection.deleted","member.erased","room.changed","room.deleted","visitor.revoked","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","storage.freed","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
 
 const schema_5696378187a1 = {"type":"string","enum":["INVALID_JSON","INVALID_MESSAGE","INVALID_REQUEST","METHOD_NOT_FOUND","REQUEST_CANCELLED","MESSAGE_TOO_LARGE","UNAUTHENTICATED","AUTH_FAILED","AUTH_TIMEOUT","AUTH_RATE_LIMITED","FORBIDDEN","STEP_UP_REQUIRED","RATE_LIMITED","PROTOCOL_VERSION_MISMATCH","SESSION_NOT_FOUND","SESSION_ARCHIVED","INVALID_STATE","TURN_IN_PROGRESS","NO_ACTIVE_TURN","QUESTION_NOT_FOUND","FILE_NOT_FOUND","ITERATION_NOT_FOUND","PATH_OUTSIDE_WORKSPACE","FILE_TOO_LARGE","RANGE_NOT_SATISFIABLE","QUOTA_EXCEEDED","UNSUPPORTED_MEDIA_TYPE","OBJECTS_UNAVAILABLE","QUEUE_FULL","TURN_NOT_QUEUED","TURN_STOPPED","TURN_TIMED_OUT","OUTPUT_INVALID","AGENT_NOT_FOUND","AGENT_UNAVAILABLE","AGENT_FAILED","UPSTREAM_TIMEOUT","GATEWAY_RESTARTED","INSUFFICIENT_CREDITS","BUDGET_EXCEEDED","ROOM_NOT_FOUND","ROOM_EXISTS","ROOM_FULL","JOIN_DENIED","EVENT_NOT_ALLOWED","VALIDATION_FAILED","MEMBER_NOT_FOUND","LAST_OWNER","TENANT_SUSPENDED","TENANT_ARCHIVED","NOT_FOUND","CONFLICT","VERSION_CONFLICT","PRECONDITION_FAILED","INTEGRATION_NOT_CONNECTED","INTEGRATION_REFUSED","INTEGRATION_UNAVAILABLE","CONFIG_UNAVAILABLE","COMPACTED","SLOW_CONSUMER","SHUTTING_DOWN","OWNER_UNAVAILABLE","OUTCOME_UNKNOWN","INTERNAL"]};
 
@@ -94,6 +94,8 @@ const schema_848efbd271b9 = {"type":"object","properties":{"runtime":{"type":"st
 const schema_8a67a9fc4e37 = {"type":"string","enum":["tenant","sessions","session"]};
 
 const schema_8fa8a6399e2a = {"type":"object","required":["type"],"properties":{"type":{"enum":["hello","input","call","abort","result","warn","health","processes","screen","process_result"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/HostHello"},{"$ref":"spec://protocol/#/$defs/HostInput"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostAbort"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostWarning"},{"$ref":"spec://protocol/#/$defs/HostHealth"},{"$ref":"spec://protocol/#/$defs/HostedProcesses"},{"$ref":"spec://protocol/#/$defs/HostedScreen"},{"$ref":"spec://protocol/#/$defs/HostProcessResult"}]};
+
+const schema_9594380821d3 = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.conversation_started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.changes_discarded":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.changes_restored":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.files_lost":{"type":"object","properties":{"afterSeq":{"$ref":"spec://protocol/#/$defs/Count"},"lostEvents":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterSeq"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"isEmpty":{"type":"boolean"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"},"continues":{"type":"boolean"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"},"pause":{"type":"string","enum":["timed","held"]}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"host_grant.created":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"host_grant.deleted":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"pull_request.merged":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"},"isQueued":{"type":"boolean"}},"required":["number","commit","base","method","isQueued"]},"pull_request.auto_merge_enabled":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"}},"required":["number","commit","base","method"]},"pull_request.auto_merge_cancelled":{"type":"object","properties":{"number":{"type":"integer","minimum":1}},"required":["number"]},"pull_request.found":{"type":"object","properties":{"number":{"type":"integer","minimum":1}},"required":["number"]},"pull_request.replied":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"threadId":{"$ref":"spec://protocol/#/$defs/FeedbackId"}},"required":["number","threadId"]},"pull_request.thread_resolved":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"threadId":{"$ref":"spec://protocol/#/$defs/FeedbackId"}},"required":["number","threadId"]},"pull_request.review_requested":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"reviewers":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ReviewerName"},"maxItems":15}},"required":["number","reviewers"]},"pull_request.checks_restarted":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"checks":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["number","commit","checks"]},"pull_request.branch_deleted":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["number","commit","head"]},"branch.renamed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["name"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"review.created":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.ready":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.failed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.changed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.sent":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.retested":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.stopped":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"session.tests_started":{"type":"object","properties":{"tree":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["tree"]},"landing.created":{"$ref":"spec://protocol/#/$defs/LandingEntry"},"landing.held":{"$ref":"spec://protocol/#/$defs/LandingEntry"},"landing.approved":{"$ref":"spec://protocol/#/$defs/LandingEntry"},"landing.landed":{"$ref":"spec://protocol/#/$defs/LandingEntry"},"landing.ready":{"$ref":"spec://protocol/#/$defs/LandingEntry"},"landing.stopped":{"$ref":"spec://protocol/#/$defs/LandingEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.started":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.created":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"visitor.revoked":{"$ref":"spec://protocol/#/$defs/RoomTokenRevocation"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"storage.freed":{"type":"object","properties":{"freedBytes":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["freedBytes"]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.conversation_started","session.file_restored","session.file_saved","session.changes_discarded","session.changes_restored","session.files_lost","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","host_grant.created","host_grant.deleted","pull_request.proposed","pull_request.merged","pull_request.auto_merge_enabled","pull_request.auto_merge_cancelled","pull_request.found","pull_request.replied","pull_request.thread_resolved","pull_request.review_requested","pull_request.checks_restarted","pull_request.branch_deleted","branch.renamed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","review.created","review.ready","review.failed","review.changed","review.sent","review.retested","review.stopped","session.tests_started","landing.created","landing.held","landing.approved","landing.landed","landing.ready","landing.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","mcp_connection.started","mcp_connection.created","mcp_connection.deleted","member.erased","room.changed","room.deleted","visitor.revoked","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","storage.freed","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
 
 const schema_a1c15f938a10 = {"type":"string","enum":["merge","squash","rebase","fastForward"]};
 
@@ -5273,6 +5275,99 @@ validate_type_JobEntryData.errors = vErrors;
 return errors === 0;
 }
 
+function validate_type_LandingEntry(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((data.landingId === undefined) && (missing0 = "landingId")) || ((data.approvedBy === undefined) && (missing0 = "approvedBy"))){
+validate_type_LandingEntry.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.landingId !== undefined){
+let data0 = data.landingId;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 === "string"){
+func_223810ecdb56(data0, data, "landingId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_7048d6116204.test(data0)){
+validate_type_LandingEntry.errors = [{instancePath:instancePath+"/landingId",schemaPath:"spec://protocol/#/$defs/LandingId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate_type_LandingEntry.errors = [{instancePath:instancePath+"/landingId",schemaPath:"spec://protocol/#/$defs/LandingId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.approvedBy !== undefined){
+let data1 = data.approvedBy;
+const _errs4 = errors;
+const _errs5 = errors;
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(data1.length > 255 && func_0044e423799d(data1) > 255){
+validate_type_LandingEntry.errors = [{instancePath:instancePath+"/approvedBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate_type_LandingEntry.errors = [{instancePath:instancePath+"/approvedBy",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_type_LandingEntry.errors = [{instancePath:instancePath+"/approvedBy",schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.reason !== undefined){
+let data2 = data.reason;
+const _errs7 = errors;
+if(typeof data2 !== "string"){
+validate_type_LandingEntry.errors = [{instancePath:instancePath+"/reason",schemaPath:"spec://protocol/#/$defs/HoldReason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((((((((data2 === "tests_changed") || (data2 === "protected_files")) || (data2 === "repair_failed")) || (data2 === "changed")) || (data2 === "base_fails")) || (data2 === "limit")) || (data2 === "checks")) || (data2 === "blocked"))){
+validate_type_LandingEntry.errors = [{instancePath:instancePath+"/reason",schemaPath:"spec://protocol/#/$defs/HoldReason/enum",keyword:"enum",params:{allowedValues: schema_079ef74bc67a.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs7 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+validate_type_LandingEntry.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_type_LandingEntry.errors = vErrors;
+return errors === 0;
+}
+
 function validate_type_McpServerConfig(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -10102,7 +10197,7 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.access_changed"] === undefined) && (missing0 = "session.access_changed"))) || ((data["session.opened"] === undefined) && (missing0 = "session.opened"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.conversation_started"] === undefined) && (missing0 = "session.conversation_started"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.file_saved"] === undefined) && (missing0 = "session.file_saved"))) || ((data["session.changes_discarded"] === undefined) && (missing0 = "session.changes_discarded"))) || ((data["session.changes_restored"] === undefined) && (missing0 = "session.changes_restored"))) || ((data["session.files_lost"] === undefined) && (missing0 = "session.files_lost"))) || ((data["session.committed"] === undefined) && (missing0 = "session.committed"))) || ((data["session.branch_updated"] === undefined) && (missing0 = "session.branch_updated"))) || ((data["session.delivered"] === undefined) && (missing0 = "session.delivered"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["session.process_started"] === undefined) && (missing0 = "session.process_started"))) || ((data["session.process_removed"] === undefined) && (missing0 = "session.process_removed"))) || ((data["repository.created"] === undefined) && (missing0 = "repository.created"))) || ((data["repository.changed"] === undefined) && (missing0 = "repository.changed"))) || ((data["repository.deleted"] === undefined) && (missing0 = "repository.deleted"))) || ((data["permission_rule.created"] === undefined) && (missing0 = "permission_rule.created"))) || ((data["permission_rule.applied"] === undefined) && (missing0 = "permission_rule.applied"))) || ((data["permission_rule.deleted"] === undefined) && (missing0 = "permission_rule.deleted"))) || ((data["host_grant.created"] === undefined) && (missing0 = "host_grant.created"))) || ((data["host_grant.deleted"] === undefined) && (missing0 = "host_grant.deleted"))) || ((data["pull_request.proposed"] === undefined) && (missing0 = "pull_request.proposed"))) || ((data["pull_request.merged"] === undefined) && (missing0 = "pull_request.merged"))) || ((data["pull_request.auto_merge_enabled"] === undefined) && (missing0 = "pull_request.auto_merge_enabled"))) || ((data["pull_request.auto_merge_cancelled"] === undefined) && (missing0 = "pull_request.auto_merge_cancelled"))) || ((data["pull_request.found"] === undefined) && (missing0 = "pull_request.found"))) || ((data["pull_request.replied"] === undefined) && (missing0 = "pull_request.replied"))) || ((data["pull_request.thread_resolved"] === undefined) && (missing0 = "pull_request.thread_resolved"))) || ((data["pull_request.review_requested"] === undefined) && (missing0 = "pull_request.review_requested"))) || ((data["pull_request.checks_restarted"] === undefined) && (missing0 = "pull_request.checks_restarted"))) || ((data["pull_request.branch_deleted"] === undefined) && (missing0 = "pull_request.branch_deleted"))) || ((data["branch.renamed"] === undefined) && (missing0 = "branch.renamed"))) || ((data["comparison.created"] === undefined) && (missing0 = "comparison.created"))) || ((data["comparison.ready"] === undefined) && (missing0 = "comparison.ready"))) || ((data["comparison.feedback_sent"] === undefined) && (missing0 = "comparison.feedback_sent"))) || ((data["comparison.retested"] === undefined) && (missing0 = "comparison.retested"))) || ((data["comparison.kept"] === undefined) && (missing0 = "comparison.kept"))) || ((data["comparison.stopped"] === undefined) && (missing0 = "comparison.stopped"))) || ((data["review.created"] === undefined) && (missing0 = "review.created"))) || ((data["review.ready"] === undefined) && (missing0 = "review.ready"))) || ((data["review.failed"] === undefined) && (missing0 = "review.failed"))) || ((data["review.changed"] === undefined) && (missing0 = "review.changed"))) || ((data["review.sent"] === undefined) && (missing0 = "review.sent"))) || ((data["review.retested"] === undefined) && (missing0 = "review.retested"))) || ((data["review.stopped"] === undefined) && (missing0 = "review.stopped"))) || ((data["agent.changed"] === undefined) && (missing0 = "agent.changed"))) || ((data["agent.deleted"] === undefined) && (missing0 = "agent.deleted"))) || ((data["mcp_server.changed"] === undefined) && (missing0 = "mcp_server.changed"))) || ((data["mcp_server.deleted"] === undefined) && (missing0 = "mcp_server.deleted"))) || ((data["mcp_connection.started"] === undefined) && (missing0 = "mcp_connection.started"))) || ((data["mcp_connection.created"] === undefined) && (missing0 = "mcp_connection.created"))) || ((data["mcp_connection.deleted"] === undefined) && (missing0 = "mcp_connection.deleted"))) || ((data["member.erased"] === undefined) && (missing0 = "member.erased"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["visitor.revoked"] === undefined) && (missing0 = "visitor.revoked"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["directory_user.created"] === undefined) && (missing0 = "directory_user.created"))) || ((data["directory_user.changed"] === undefined) && (missing0 = "directory_user.changed"))) || ((data["directory_user.deleted"] === undefined) && (missing0 = "directory_user.deleted"))) || ((data["directory_group.created"] === undefined) && (missing0 = "directory_group.created"))) || ((data["directory_group.changed"] === undefined) && (missing0 = "directory_group.changed"))) || ((data["directory_group.deleted"] === undefined) && (missing0 = "directory_group.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["personal_credential.changed"] === undefined) && (missing0 = "personal_credential.changed"))) || ((data["personal_credential.deleted"] === undefined) && (missing0 = "personal_credential.deleted"))) || ((data["personal_sign_in.started"] === undefined) && (missing0 = "personal_sign_in.started"))) || ((data["personal_sign_in.created"] === undefined) && (missing0 = "personal_sign_in.created"))) || ((data["personal_sign_in.deleted"] === undefined) && (missing0 = "personal_sign_in.deleted"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["storage.freed"] === undefined) && (missing0 = "storage.freed"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.held"] === undefined) && (missing0 = "automation_run.held"))) || ((data["automation_run.released"] === undefined) && (missing0 = "automation_run.released"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.posted"] === undefined) && (missing0 = "automation_run.posted"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
+if(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.access_changed"] === undefined) && (missing0 = "session.access_changed"))) || ((data["session.opened"] === undefined) && (missing0 = "session.opened"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.conversation_started"] === undefined) && (missing0 = "session.conversation_started"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.file_saved"] === undefined) && (missing0 = "session.file_saved"))) || ((data["session.changes_discarded"] === undefined) && (missing0 = "session.changes_discarded"))) || ((data["session.changes_restored"] === undefined) && (missing0 = "session.changes_restored"))) || ((data["session.files_lost"] === undefined) && (missing0 = "session.files_lost"))) || ((data["session.committed"] === undefined) && (missing0 = "session.committed"))) || ((data["session.branch_updated"] === undefined) && (missing0 = "session.branch_updated"))) || ((data["session.delivered"] === undefined) && (missing0 = "session.delivered"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["session.process_started"] === undefined) && (missing0 = "session.process_started"))) || ((data["session.process_removed"] === undefined) && (missing0 = "session.process_removed"))) || ((data["repository.created"] === undefined) && (missing0 = "repository.created"))) || ((data["repository.changed"] === undefined) && (missing0 = "repository.changed"))) || ((data["repository.deleted"] === undefined) && (missing0 = "repository.deleted"))) || ((data["permission_rule.created"] === undefined) && (missing0 = "permission_rule.created"))) || ((data["permission_rule.applied"] === undefined) && (missing0 = "permission_rule.applied"))) || ((data["permission_rule.deleted"] === undefined) && (missing0 = "permission_rule.deleted"))) || ((data["host_grant.created"] === undefined) && (missing0 = "host_grant.created"))) || ((data["host_grant.deleted"] === undefined) && (missing0 = "host_grant.deleted"))) || ((data["pull_request.proposed"] === undefined) && (missing0 = "pull_request.proposed"))) || ((data["pull_request.merged"] === undefined) && (missing0 = "pull_request.merged"))) || ((data["pull_request.auto_merge_enabled"] === undefined) && (missing0 = "pull_request.auto_merge_enabled"))) || ((data["pull_request.auto_merge_cancelled"] === undefined) && (missing0 = "pull_request.auto_merge_cancelled"))) || ((data["pull_request.found"] === undefined) && (missing0 = "pull_request.found"))) || ((data["pull_request.replied"] === undefined) && (missing0 = "pull_request.replied"))) || ((data["pull_request.thread_resolved"] === undefined) && (missing0 = "pull_request.thread_resolved"))) || ((data["pull_request.review_requested"] === undefined) && (missing0 = "pull_request.review_requested"))) || ((data["pull_request.checks_restarted"] === undefined) && (missing0 = "pull_request.checks_restarted"))) || ((data["pull_request.branch_deleted"] === undefined) && (missing0 = "pull_request.branch_deleted"))) || ((data["branch.renamed"] === undefined) && (missing0 = "branch.renamed"))) || ((data["comparison.created"] === undefined) && (missing0 = "comparison.created"))) || ((data["comparison.ready"] === undefined) && (missing0 = "comparison.ready"))) || ((data["comparison.feedback_sent"] === undefined) && (missing0 = "comparison.feedback_sent"))) || ((data["comparison.retested"] === undefined) && (missing0 = "comparison.retested"))) || ((data["comparison.kept"] === undefined) && (missing0 = "comparison.kept"))) || ((data["comparison.stopped"] === undefined) && (missing0 = "comparison.stopped"))) || ((data["review.created"] === undefined) && (missing0 = "review.created"))) || ((data["review.ready"] === undefined) && (missing0 = "review.ready"))) || ((data["review.failed"] === undefined) && (missing0 = "review.failed"))) || ((data["review.changed"] === undefined) && (missing0 = "review.changed"))) || ((data["review.sent"] === undefined) && (missing0 = "review.sent"))) || ((data["review.retested"] === undefined) && (missing0 = "review.retested"))) || ((data["review.stopped"] === undefined) && (missing0 = "review.stopped"))) || ((data["session.tests_started"] === undefined) && (missing0 = "session.tests_started"))) || ((data["landing.created"] === undefined) && (missing0 = "landing.created"))) || ((data["landing.held"] === undefined) && (missing0 = "landing.held"))) || ((data["landing.approved"] === undefined) && (missing0 = "landing.approved"))) || ((data["landing.landed"] === undefined) && (missing0 = "landing.landed"))) || ((data["landing.ready"] === undefined) && (missing0 = "landing.ready"))) || ((data["landing.stopped"] === undefined) && (missing0 = "landing.stopped"))) || ((data["agent.changed"] === undefined) && (missing0 = "agent.changed"))) || ((data["agent.deleted"] === undefined) && (missing0 = "agent.deleted"))) || ((data["mcp_server.changed"] === undefined) && (missing0 = "mcp_server.changed"))) || ((data["mcp_server.deleted"] === undefined) && (missing0 = "mcp_server.deleted"))) || ((data["mcp_connection.started"] === undefined) && (missing0 = "mcp_connection.started"))) || ((data["mcp_connection.created"] === undefined) && (missing0 = "mcp_connection.created"))) || ((data["mcp_connection.deleted"] === undefined) && (missing0 = "mcp_connection.deleted"))) || ((data["member.erased"] === undefined) && (missing0 = "member.erased"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["visitor.revoked"] === undefined) && (missing0 = "visitor.revoked"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["directory_user.created"] === undefined) && (missing0 = "directory_user.created"))) || ((data["directory_user.changed"] === undefined) && (missing0 = "directory_user.changed"))) || ((data["directory_user.deleted"] === undefined) && (missing0 = "directory_user.deleted"))) || ((data["directory_group.created"] === undefined) && (missing0 = "directory_group.created"))) || ((data["directory_group.changed"] === undefined) && (missing0 = "directory_group.changed"))) || ((data["directory_group.deleted"] === undefined) && (missing0 = "directory_group.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["personal_credential.changed"] === undefined) && (missing0 = "personal_credential.changed"))) || ((data["personal_credential.deleted"] === undefined) && (missing0 = "personal_credential.deleted"))) || ((data["personal_sign_in.started"] === undefined) && (missing0 = "personal_sign_in.started"))) || ((data["personal_sign_in.created"] === undefined) && (missing0 = "personal_sign_in.created"))) || ((data["personal_sign_in.deleted"] === undefined) && (missing0 = "personal_sign_in.deleted"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["storage.freed"] === undefined) && (missing0 = "storage.freed"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.held"] === undefined) && (missing0 = "automation_run.held"))) || ((data["automation_run.released"] === undefined) && (missing0 = "automation_run.released"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.posted"] === undefined) && (missing0 = "automation_run.posted"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
 validate_whole_JournalData.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -10864,7 +10959,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delive
 return false;
 }
 if(!((((data35 === "branch") || (data35 === "merge")) || (data35 === "apply")) || (data35 === "push"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_4229a5347a73.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_9594380821d3.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid30 = _errs88 === errors;
@@ -11151,7 +11246,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed
 return false;
 }
 if(!((((data48 === "end_turn") || (data48 === "max_tokens")) || (data48 === "max_turn_requests")) || (data48 === "refusal"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_4229a5347a73.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_9594380821d3.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid41 = _errs121 === errors;
@@ -11377,7 +11472,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/pa
 return false;
 }
 if(!((data60 === "timed") || (data60 === "held"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/pause",schemaPath:"#/properties/turn.failed/properties/pause/enum",keyword:"enum",params:{allowedValues: schema_4229a5347a73.properties["turn.failed"].properties.pause.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/pause",schemaPath:"#/properties/turn.failed/properties/pause/enum",keyword:"enum",params:{allowedValues: schema_9594380821d3.properties["turn.failed"].properties.pause.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid47 = _errs147 === errors;
@@ -14041,33 +14136,145 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["agent.changed"] !== undefined){
-let data199 = data["agent.changed"];
+if(data["session.tests_started"] !== undefined){
+let data199 = data["session.tests_started"];
 const _errs432 = errors;
 if(errors === _errs432){
 if(data199 && typeof data199 == "object" && !Array.isArray(data199)){
 let missing49;
-if((data199.agentType === undefined) && (missing49 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed",schemaPath:"#/properties/agent.changed/required",keyword:"required",params:{missingProperty: missing49},message:"must have required property '"+missing49+"'"}];
+if((data199.tree === undefined) && (missing49 = "tree")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.tests_started",schemaPath:"#/properties/session.tests_started/required",keyword:"required",params:{missingProperty: missing49},message:"must have required property '"+missing49+"'"}];
 return false;
 }
 else {
-if(data199.agentType !== undefined){
-let data200 = data199.agentType;
+if(data199.tree !== undefined){
+let data200 = data199.tree;
 const _errs435 = errors;
 if(errors === _errs435){
 if(typeof data200 === "string"){
-if(data200.length > 64 && func_0044e423799d(data200) > 64){
+if(!pattern_1401a3e7c43e.test(data200)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.tests_started/tree",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
+return false;
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.tests_started/tree",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.tests_started",schemaPath:"#/properties/session.tests_started/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs432 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["landing.created"] !== undefined){
+const _errs437 = errors;
+if(!(validate_type_LandingEntry(data["landing.created"], {instancePath:instancePath+"/landing.created",parentData:data,parentDataProperty:"landing.created",rootData}))){
+vErrors = vErrors === null ? validate_type_LandingEntry.errors : vErrors.concat(validate_type_LandingEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs437 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["landing.held"] !== undefined){
+const _errs438 = errors;
+if(!(validate_type_LandingEntry(data["landing.held"], {instancePath:instancePath+"/landing.held",parentData:data,parentDataProperty:"landing.held",rootData}))){
+vErrors = vErrors === null ? validate_type_LandingEntry.errors : vErrors.concat(validate_type_LandingEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs438 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["landing.approved"] !== undefined){
+const _errs439 = errors;
+if(!(validate_type_LandingEntry(data["landing.approved"], {instancePath:instancePath+"/landing.approved",parentData:data,parentDataProperty:"landing.approved",rootData}))){
+vErrors = vErrors === null ? validate_type_LandingEntry.errors : vErrors.concat(validate_type_LandingEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs439 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["landing.landed"] !== undefined){
+const _errs440 = errors;
+if(!(validate_type_LandingEntry(data["landing.landed"], {instancePath:instancePath+"/landing.landed",parentData:data,parentDataProperty:"landing.landed",rootData}))){
+vErrors = vErrors === null ? validate_type_LandingEntry.errors : vErrors.concat(validate_type_LandingEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs440 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["landing.ready"] !== undefined){
+const _errs441 = errors;
+if(!(validate_type_LandingEntry(data["landing.ready"], {instancePath:instancePath+"/landing.ready",parentData:data,parentDataProperty:"landing.ready",rootData}))){
+vErrors = vErrors === null ? validate_type_LandingEntry.errors : vErrors.concat(validate_type_LandingEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs441 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["landing.stopped"] !== undefined){
+const _errs442 = errors;
+if(!(validate_type_LandingEntry(data["landing.stopped"], {instancePath:instancePath+"/landing.stopped",parentData:data,parentDataProperty:"landing.stopped",rootData}))){
+vErrors = vErrors === null ? validate_type_LandingEntry.errors : vErrors.concat(validate_type_LandingEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs442 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["agent.changed"] !== undefined){
+let data207 = data["agent.changed"];
+const _errs443 = errors;
+if(errors === _errs443){
+if(data207 && typeof data207 == "object" && !Array.isArray(data207)){
+let missing50;
+if((data207.agentType === undefined) && (missing50 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed",schemaPath:"#/properties/agent.changed/required",keyword:"required",params:{missingProperty: missing50},message:"must have required property '"+missing50+"'"}];
+return false;
+}
+else {
+if(data207.agentType !== undefined){
+let data208 = data207.agentType;
+const _errs446 = errors;
+if(errors === _errs446){
+if(typeof data208 === "string"){
+if(data208.length > 64 && func_0044e423799d(data208) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data200.length < 1){
+if(data208.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data200)){
+if(!pattern_2cc762e757a6.test(data208)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -14087,39 +14294,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed"
 return false;
 }
 }
-var valid0 = _errs432 === errors;
+var valid0 = _errs443 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["agent.deleted"] !== undefined){
-let data201 = data["agent.deleted"];
-const _errs437 = errors;
-if(errors === _errs437){
-if(data201 && typeof data201 == "object" && !Array.isArray(data201)){
-let missing50;
-if((data201.agentType === undefined) && (missing50 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted",schemaPath:"#/properties/agent.deleted/required",keyword:"required",params:{missingProperty: missing50},message:"must have required property '"+missing50+"'"}];
+let data209 = data["agent.deleted"];
+const _errs448 = errors;
+if(errors === _errs448){
+if(data209 && typeof data209 == "object" && !Array.isArray(data209)){
+let missing51;
+if((data209.agentType === undefined) && (missing51 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted",schemaPath:"#/properties/agent.deleted/required",keyword:"required",params:{missingProperty: missing51},message:"must have required property '"+missing51+"'"}];
 return false;
 }
 else {
-if(data201.agentType !== undefined){
-let data202 = data201.agentType;
-const _errs440 = errors;
-if(errors === _errs440){
-if(typeof data202 === "string"){
-if(data202.length > 64 && func_0044e423799d(data202) > 64){
+if(data209.agentType !== undefined){
+let data210 = data209.agentType;
+const _errs451 = errors;
+if(errors === _errs451){
+if(typeof data210 === "string"){
+if(data210.length > 64 && func_0044e423799d(data210) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data202.length < 1){
+if(data210.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data202)){
+if(!pattern_2cc762e757a6.test(data210)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -14139,39 +14346,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted"
 return false;
 }
 }
-var valid0 = _errs437 === errors;
+var valid0 = _errs448 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.changed"] !== undefined){
-let data203 = data["mcp_server.changed"];
-const _errs442 = errors;
-if(errors === _errs442){
-if(data203 && typeof data203 == "object" && !Array.isArray(data203)){
-let missing51;
-if((data203.name === undefined) && (missing51 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing51},message:"must have required property '"+missing51+"'"}];
+let data211 = data["mcp_server.changed"];
+const _errs453 = errors;
+if(errors === _errs453){
+if(data211 && typeof data211 == "object" && !Array.isArray(data211)){
+let missing52;
+if((data211.name === undefined) && (missing52 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing52},message:"must have required property '"+missing52+"'"}];
 return false;
 }
 else {
-if(data203.name !== undefined){
-let data204 = data203.name;
-const _errs445 = errors;
-if(errors === _errs445){
-if(typeof data204 === "string"){
-if(data204.length > 64 && func_0044e423799d(data204) > 64){
+if(data211.name !== undefined){
+let data212 = data211.name;
+const _errs456 = errors;
+if(errors === _errs456){
+if(typeof data212 === "string"){
+if(data212.length > 64 && func_0044e423799d(data212) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data204.length < 1){
+if(data212.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data204)){
+if(!pattern_4557c6f7301c.test(data212)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -14191,39 +14398,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.cha
 return false;
 }
 }
-var valid0 = _errs442 === errors;
+var valid0 = _errs453 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.deleted"] !== undefined){
-let data205 = data["mcp_server.deleted"];
-const _errs447 = errors;
-if(errors === _errs447){
-if(data205 && typeof data205 == "object" && !Array.isArray(data205)){
-let missing52;
-if((data205.name === undefined) && (missing52 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing52},message:"must have required property '"+missing52+"'"}];
+let data213 = data["mcp_server.deleted"];
+const _errs458 = errors;
+if(errors === _errs458){
+if(data213 && typeof data213 == "object" && !Array.isArray(data213)){
+let missing53;
+if((data213.name === undefined) && (missing53 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing53},message:"must have required property '"+missing53+"'"}];
 return false;
 }
 else {
-if(data205.name !== undefined){
-let data206 = data205.name;
-const _errs450 = errors;
-if(errors === _errs450){
-if(typeof data206 === "string"){
-if(data206.length > 64 && func_0044e423799d(data206) > 64){
+if(data213.name !== undefined){
+let data214 = data213.name;
+const _errs461 = errors;
+if(errors === _errs461){
+if(typeof data214 === "string"){
+if(data214.length > 64 && func_0044e423799d(data214) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data206.length < 1){
+if(data214.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data206)){
+if(!pattern_4557c6f7301c.test(data214)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -14243,39 +14450,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.del
 return false;
 }
 }
-var valid0 = _errs447 === errors;
+var valid0 = _errs458 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_connection.started"] !== undefined){
-let data207 = data["mcp_connection.started"];
-const _errs452 = errors;
-if(errors === _errs452){
-if(data207 && typeof data207 == "object" && !Array.isArray(data207)){
-let missing53;
-if((data207.name === undefined) && (missing53 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started",schemaPath:"#/properties/mcp_connection.started/required",keyword:"required",params:{missingProperty: missing53},message:"must have required property '"+missing53+"'"}];
+let data215 = data["mcp_connection.started"];
+const _errs463 = errors;
+if(errors === _errs463){
+if(data215 && typeof data215 == "object" && !Array.isArray(data215)){
+let missing54;
+if((data215.name === undefined) && (missing54 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started",schemaPath:"#/properties/mcp_connection.started/required",keyword:"required",params:{missingProperty: missing54},message:"must have required property '"+missing54+"'"}];
 return false;
 }
 else {
-if(data207.name !== undefined){
-let data208 = data207.name;
-const _errs455 = errors;
-if(errors === _errs455){
-if(typeof data208 === "string"){
-if(data208.length > 64 && func_0044e423799d(data208) > 64){
+if(data215.name !== undefined){
+let data216 = data215.name;
+const _errs466 = errors;
+if(errors === _errs466){
+if(typeof data216 === "string"){
+if(data216.length > 64 && func_0044e423799d(data216) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data208.length < 1){
+if(data216.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data208)){
+if(!pattern_4557c6f7301c.test(data216)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -14295,39 +14502,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection
 return false;
 }
 }
-var valid0 = _errs452 === errors;
+var valid0 = _errs463 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_connection.created"] !== undefined){
-let data209 = data["mcp_connection.created"];
-const _errs457 = errors;
-if(errors === _errs457){
-if(data209 && typeof data209 == "object" && !Array.isArray(data209)){
-let missing54;
-if((data209.name === undefined) && (missing54 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created",schemaPath:"#/properties/mcp_connection.created/required",keyword:"required",params:{missingProperty: missing54},message:"must have required property '"+missing54+"'"}];
+let data217 = data["mcp_connection.created"];
+const _errs468 = errors;
+if(errors === _errs468){
+if(data217 && typeof data217 == "object" && !Array.isArray(data217)){
+let missing55;
+if((data217.name === undefined) && (missing55 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created",schemaPath:"#/properties/mcp_connection.created/required",keyword:"required",params:{missingProperty: missing55},message:"must have required property '"+missing55+"'"}];
 return false;
 }
 else {
-if(data209.name !== undefined){
-let data210 = data209.name;
-const _errs460 = errors;
-if(errors === _errs460){
-if(typeof data210 === "string"){
-if(data210.length > 64 && func_0044e423799d(data210) > 64){
+if(data217.name !== undefined){
+let data218 = data217.name;
+const _errs471 = errors;
+if(errors === _errs471){
+if(typeof data218 === "string"){
+if(data218.length > 64 && func_0044e423799d(data218) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data210.length < 1){
+if(data218.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data210)){
+if(!pattern_4557c6f7301c.test(data218)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -14347,39 +14554,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection
 return false;
 }
 }
-var valid0 = _errs457 === errors;
+var valid0 = _errs468 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_connection.deleted"] !== undefined){
-let data211 = data["mcp_connection.deleted"];
-const _errs462 = errors;
-if(errors === _errs462){
-if(data211 && typeof data211 == "object" && !Array.isArray(data211)){
-let missing55;
-if((data211.name === undefined) && (missing55 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted",schemaPath:"#/properties/mcp_connection.deleted/required",keyword:"required",params:{missingProperty: missing55},message:"must have required property '"+missing55+"'"}];
+let data219 = data["mcp_connection.deleted"];
+const _errs473 = errors;
+if(errors === _errs473){
+if(data219 && typeof data219 == "object" && !Array.isArray(data219)){
+let missing56;
+if((data219.name === undefined) && (missing56 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted",schemaPath:"#/properties/mcp_connection.deleted/required",keyword:"required",params:{missingProperty: missing56},message:"must have required property '"+missing56+"'"}];
 return false;
 }
 else {
-if(data211.name !== undefined){
-let data212 = data211.name;
-const _errs465 = errors;
-if(errors === _errs465){
-if(typeof data212 === "string"){
-if(data212.length > 64 && func_0044e423799d(data212) > 64){
+if(data219.name !== undefined){
+let data220 = data219.name;
+const _errs476 = errors;
+if(errors === _errs476){
+if(typeof data220 === "string"){
+if(data220.length > 64 && func_0044e423799d(data220) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data212.length < 1){
+if(data220.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data212)){
+if(!pattern_4557c6f7301c.test(data220)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -14399,114 +14606,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection
 return false;
 }
 }
-var valid0 = _errs462 === errors;
+var valid0 = _errs473 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.erased"] !== undefined){
-let data213 = data["member.erased"];
-const _errs467 = errors;
-if(errors === _errs467){
-if(!(data213 && typeof data213 == "object" && !Array.isArray(data213))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.erased",schemaPath:"#/properties/member.erased/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs467 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["room.changed"] !== undefined){
-const _errs469 = errors;
-if(!(validate_type_ConfigurationData(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs469 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["room.deleted"] !== undefined){
-const _errs470 = errors;
-if(!(validate_type_ConfigurationData(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs470 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["visitor.revoked"] !== undefined){
-const _errs471 = errors;
-if(!(validate_type_RoomTokenRevocation(data["visitor.revoked"], {instancePath:instancePath+"/visitor.revoked",parentData:data,parentDataProperty:"visitor.revoked",rootData}))){
-vErrors = vErrors === null ? validate_type_RoomTokenRevocation.errors : vErrors.concat(validate_type_RoomTokenRevocation.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs471 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.created"] !== undefined){
-let data217 = data["api_key.created"];
-const _errs472 = errors;
-if(errors === _errs472){
-if(!(data217 && typeof data217 == "object" && !Array.isArray(data217))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs472 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.changed"] !== undefined){
-let data218 = data["api_key.changed"];
-const _errs474 = errors;
-if(errors === _errs474){
-if(!(data218 && typeof data218 == "object" && !Array.isArray(data218))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs474 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.rotated"] !== undefined){
-let data219 = data["api_key.rotated"];
-const _errs476 = errors;
-if(errors === _errs476){
-if(!(data219 && typeof data219 == "object" && !Array.isArray(data219))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs476 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.deleted"] !== undefined){
-let data220 = data["api_key.deleted"];
+let data221 = data["member.erased"];
 const _errs478 = errors;
 if(errors === _errs478){
-if(!(data220 && typeof data220 == "object" && !Array.isArray(data220))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data221 && typeof data221 == "object" && !Array.isArray(data221))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.erased",schemaPath:"#/properties/member.erased/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14516,14 +14627,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.created"] !== undefined){
-let data221 = data["role.created"];
+if(data["room.changed"] !== undefined){
 const _errs480 = errors;
-if(errors === _errs480){
-if(!(data221 && typeof data221 == "object" && !Array.isArray(data221))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_ConfigurationData(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs480 === errors;
 }
@@ -14531,14 +14639,23 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.changed"] !== undefined){
-let data222 = data["role.changed"];
-const _errs482 = errors;
-if(errors === _errs482){
-if(!(data222 && typeof data222 == "object" && !Array.isArray(data222))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
+if(data["room.deleted"] !== undefined){
+const _errs481 = errors;
+if(!(validate_type_ConfigurationData(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
 }
+var valid0 = _errs481 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["visitor.revoked"] !== undefined){
+const _errs482 = errors;
+if(!(validate_type_RoomTokenRevocation(data["visitor.revoked"], {instancePath:instancePath+"/visitor.revoked",parentData:data,parentDataProperty:"visitor.revoked",rootData}))){
+vErrors = vErrors === null ? validate_type_RoomTokenRevocation.errors : vErrors.concat(validate_type_RoomTokenRevocation.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs482 === errors;
 }
@@ -14546,38 +14663,44 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.deleted"] !== undefined){
-let data223 = data["role.deleted"];
-const _errs484 = errors;
-if(errors === _errs484){
-if(!(data223 && typeof data223 == "object" && !Array.isArray(data223))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(data["api_key.created"] !== undefined){
+let data225 = data["api_key.created"];
+const _errs483 = errors;
+if(errors === _errs483){
+if(!(data225 && typeof data225 == "object" && !Array.isArray(data225))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs484 === errors;
+var valid0 = _errs483 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.dead"] !== undefined){
-const _errs486 = errors;
-if(!(validate_type_JobEntryData(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
+if(data["api_key.changed"] !== undefined){
+let data226 = data["api_key.changed"];
+const _errs485 = errors;
+if(errors === _errs485){
+if(!(data226 && typeof data226 == "object" && !Array.isArray(data226))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
 }
-var valid0 = _errs486 === errors;
+}
+var valid0 = _errs485 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.cancelled"] !== undefined){
+if(data["api_key.rotated"] !== undefined){
+let data227 = data["api_key.rotated"];
 const _errs487 = errors;
-if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
+if(errors === _errs487){
+if(!(data227 && typeof data227 == "object" && !Array.isArray(data227))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs487 === errors;
 }
@@ -14585,24 +14708,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.retried"] !== undefined){
-const _errs488 = errors;
-if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs488 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["sign_in_provider.created"] !== undefined){
-let data227 = data["sign_in_provider.created"];
+if(data["api_key.deleted"] !== undefined){
+let data228 = data["api_key.deleted"];
 const _errs489 = errors;
 if(errors === _errs489){
-if(!(data227 && typeof data227 == "object" && !Array.isArray(data227))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data228 && typeof data228 == "object" && !Array.isArray(data228))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14612,12 +14723,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.changed"] !== undefined){
-let data228 = data["sign_in_provider.changed"];
+if(data["role.created"] !== undefined){
+let data229 = data["role.created"];
 const _errs491 = errors;
 if(errors === _errs491){
-if(!(data228 && typeof data228 == "object" && !Array.isArray(data228))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data229 && typeof data229 == "object" && !Array.isArray(data229))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14627,12 +14738,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.deleted"] !== undefined){
-let data229 = data["sign_in_provider.deleted"];
+if(data["role.changed"] !== undefined){
+let data230 = data["role.changed"];
 const _errs493 = errors;
 if(errors === _errs493){
-if(!(data229 && typeof data229 == "object" && !Array.isArray(data229))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data230 && typeof data230 == "object" && !Array.isArray(data230))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14642,12 +14753,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_user.created"] !== undefined){
-let data230 = data["directory_user.created"];
+if(data["role.deleted"] !== undefined){
+let data231 = data["role.deleted"];
 const _errs495 = errors;
 if(errors === _errs495){
-if(!(data230 && typeof data230 == "object" && !Array.isArray(data230))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.created",schemaPath:"#/properties/directory_user.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data231 && typeof data231 == "object" && !Array.isArray(data231))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14657,14 +14768,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_user.changed"] !== undefined){
-let data231 = data["directory_user.changed"];
+if(data["job.dead"] !== undefined){
 const _errs497 = errors;
-if(errors === _errs497){
-if(!(data231 && typeof data231 == "object" && !Array.isArray(data231))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.changed",schemaPath:"#/properties/directory_user.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_JobEntryData(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs497 === errors;
 }
@@ -14672,14 +14780,23 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_user.deleted"] !== undefined){
-let data232 = data["directory_user.deleted"];
-const _errs499 = errors;
-if(errors === _errs499){
-if(!(data232 && typeof data232 == "object" && !Array.isArray(data232))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.deleted",schemaPath:"#/properties/directory_user.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
+if(data["job.cancelled"] !== undefined){
+const _errs498 = errors;
+if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
+var valid0 = _errs498 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["job.retried"] !== undefined){
+const _errs499 = errors;
+if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs499 === errors;
 }
@@ -14687,68 +14804,74 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_group.created"] !== undefined){
-let data233 = data["directory_group.created"];
-const _errs501 = errors;
-if(errors === _errs501){
-if(!(data233 && typeof data233 == "object" && !Array.isArray(data233))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.created",schemaPath:"#/properties/directory_group.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs501 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["directory_group.changed"] !== undefined){
-let data234 = data["directory_group.changed"];
-const _errs503 = errors;
-if(errors === _errs503){
-if(!(data234 && typeof data234 == "object" && !Array.isArray(data234))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.changed",schemaPath:"#/properties/directory_group.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs503 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["directory_group.deleted"] !== undefined){
-let data235 = data["directory_group.deleted"];
-const _errs505 = errors;
-if(errors === _errs505){
+if(data["sign_in_provider.created"] !== undefined){
+let data235 = data["sign_in_provider.created"];
+const _errs500 = errors;
+if(errors === _errs500){
 if(!(data235 && typeof data235 == "object" && !Array.isArray(data235))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.deleted",schemaPath:"#/properties/directory_group.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs505 === errors;
+var valid0 = _errs500 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["credential.changed"] !== undefined){
-const _errs507 = errors;
-if(!(validate_type_ConfigurationData(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
+if(data["sign_in_provider.changed"] !== undefined){
+let data236 = data["sign_in_provider.changed"];
+const _errs502 = errors;
+if(errors === _errs502){
+if(!(data236 && typeof data236 == "object" && !Array.isArray(data236))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
 }
-var valid0 = _errs507 === errors;
+}
+var valid0 = _errs502 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["credential.deleted"] !== undefined){
+if(data["sign_in_provider.deleted"] !== undefined){
+let data237 = data["sign_in_provider.deleted"];
+const _errs504 = errors;
+if(errors === _errs504){
+if(!(data237 && typeof data237 == "object" && !Array.isArray(data237))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs504 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["directory_user.created"] !== undefined){
+let data238 = data["directory_user.created"];
+const _errs506 = errors;
+if(errors === _errs506){
+if(!(data238 && typeof data238 == "object" && !Array.isArray(data238))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.created",schemaPath:"#/properties/directory_user.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs506 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["directory_user.changed"] !== undefined){
+let data239 = data["directory_user.changed"];
 const _errs508 = errors;
-if(!(validate_type_ConfigurationData(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
+if(errors === _errs508){
+if(!(data239 && typeof data239 == "object" && !Array.isArray(data239))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.changed",schemaPath:"#/properties/directory_user.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs508 === errors;
 }
@@ -14756,29 +14879,113 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["directory_user.deleted"] !== undefined){
+let data240 = data["directory_user.deleted"];
+const _errs510 = errors;
+if(errors === _errs510){
+if(!(data240 && typeof data240 == "object" && !Array.isArray(data240))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.deleted",schemaPath:"#/properties/directory_user.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs510 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["directory_group.created"] !== undefined){
+let data241 = data["directory_group.created"];
+const _errs512 = errors;
+if(errors === _errs512){
+if(!(data241 && typeof data241 == "object" && !Array.isArray(data241))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.created",schemaPath:"#/properties/directory_group.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs512 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["directory_group.changed"] !== undefined){
+let data242 = data["directory_group.changed"];
+const _errs514 = errors;
+if(errors === _errs514){
+if(!(data242 && typeof data242 == "object" && !Array.isArray(data242))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.changed",schemaPath:"#/properties/directory_group.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs514 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["directory_group.deleted"] !== undefined){
+let data243 = data["directory_group.deleted"];
+const _errs516 = errors;
+if(errors === _errs516){
+if(!(data243 && typeof data243 == "object" && !Array.isArray(data243))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.deleted",schemaPath:"#/properties/directory_group.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs516 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["credential.changed"] !== undefined){
+const _errs518 = errors;
+if(!(validate_type_ConfigurationData(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs518 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["credential.deleted"] !== undefined){
+const _errs519 = errors;
+if(!(validate_type_ConfigurationData(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs519 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["credential.key_rotated"] !== undefined){
-let data238 = data["credential.key_rotated"];
-const _errs509 = errors;
-if(errors === _errs509){
-if(data238 && typeof data238 == "object" && !Array.isArray(data238)){
-let missing56;
-if(((data238.keyId === undefined) && (missing56 = "keyId")) || ((data238.count === undefined) && (missing56 = "count"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing56},message:"must have required property '"+missing56+"'"}];
+let data246 = data["credential.key_rotated"];
+const _errs520 = errors;
+if(errors === _errs520){
+if(data246 && typeof data246 == "object" && !Array.isArray(data246)){
+let missing57;
+if(((data246.keyId === undefined) && (missing57 = "keyId")) || ((data246.count === undefined) && (missing57 = "count"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing57},message:"must have required property '"+missing57+"'"}];
 return false;
 }
 else {
-if(data238.keyId !== undefined){
-let data239 = data238.keyId;
-const _errs511 = errors;
-const _errs512 = errors;
-if(errors === _errs512){
-if(typeof data239 === "string"){
-if(data239.length > 64 && func_0044e423799d(data239) > 64){
+if(data246.keyId !== undefined){
+let data247 = data246.keyId;
+const _errs522 = errors;
+const _errs523 = errors;
+if(errors === _errs523){
+if(typeof data247 === "string"){
+if(data247.length > 64 && func_0044e423799d(data247) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data239.length < 1){
+if(data247.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -14789,32 +14996,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid133 = _errs511 === errors;
+var valid135 = _errs522 === errors;
 }
 else {
-var valid133 = true;
+var valid135 = true;
 }
-if(valid133){
-if(data238.count !== undefined){
-let data240 = data238.count;
-const _errs514 = errors;
-const _errs515 = errors;
-if(!(((typeof data240 == "number") && (!(data240 % 1) && !isNaN(data240))) && (isFinite(data240)))){
+if(valid135){
+if(data246.count !== undefined){
+let data248 = data246.count;
+const _errs525 = errors;
+const _errs526 = errors;
+if(!(((typeof data248 == "number") && (!(data248 % 1) && !isNaN(data248))) && (isFinite(data248)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs515){
-if((typeof data240 == "number") && (isFinite(data240))){
-if(data240 < 0 || isNaN(data240)){
+if(errors === _errs526){
+if((typeof data248 == "number") && (isFinite(data248))){
+if(data248 < 0 || isNaN(data248)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid133 = _errs514 === errors;
+var valid135 = _errs525 === errors;
 }
 else {
-var valid133 = true;
+var valid135 = true;
 }
 }
 }
@@ -14824,39 +15031,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid0 = _errs509 === errors;
+var valid0 = _errs520 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.changed"] !== undefined){
-let data241 = data["personal_credential.changed"];
-const _errs517 = errors;
-if(errors === _errs517){
-if(data241 && typeof data241 == "object" && !Array.isArray(data241)){
-let missing57;
-if((data241.name === undefined) && (missing57 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed",schemaPath:"#/properties/personal_credential.changed/required",keyword:"required",params:{missingProperty: missing57},message:"must have required property '"+missing57+"'"}];
+let data249 = data["personal_credential.changed"];
+const _errs528 = errors;
+if(errors === _errs528){
+if(data249 && typeof data249 == "object" && !Array.isArray(data249)){
+let missing58;
+if((data249.name === undefined) && (missing58 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed",schemaPath:"#/properties/personal_credential.changed/required",keyword:"required",params:{missingProperty: missing58},message:"must have required property '"+missing58+"'"}];
 return false;
 }
 else {
-if(data241.name !== undefined){
-let data242 = data241.name;
-const _errs520 = errors;
-if(errors === _errs520){
-if(typeof data242 === "string"){
-if(data242.length > 100 && func_0044e423799d(data242) > 100){
+if(data249.name !== undefined){
+let data250 = data249.name;
+const _errs531 = errors;
+if(errors === _errs531){
+if(typeof data250 === "string"){
+if(data250.length > 100 && func_0044e423799d(data250) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data242.length < 1){
+if(data250.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data242)){
+if(!pattern_f950d5ebe423.test(data250)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -14876,39 +15083,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs517 === errors;
+var valid0 = _errs528 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.deleted"] !== undefined){
-let data243 = data["personal_credential.deleted"];
-const _errs522 = errors;
-if(errors === _errs522){
-if(data243 && typeof data243 == "object" && !Array.isArray(data243)){
-let missing58;
-if((data243.name === undefined) && (missing58 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted",schemaPath:"#/properties/personal_credential.deleted/required",keyword:"required",params:{missingProperty: missing58},message:"must have required property '"+missing58+"'"}];
+let data251 = data["personal_credential.deleted"];
+const _errs533 = errors;
+if(errors === _errs533){
+if(data251 && typeof data251 == "object" && !Array.isArray(data251)){
+let missing59;
+if((data251.name === undefined) && (missing59 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted",schemaPath:"#/properties/personal_credential.deleted/required",keyword:"required",params:{missingProperty: missing59},message:"must have required property '"+missing59+"'"}];
 return false;
 }
 else {
-if(data243.name !== undefined){
-let data244 = data243.name;
-const _errs525 = errors;
-if(errors === _errs525){
-if(typeof data244 === "string"){
-if(data244.length > 100 && func_0044e423799d(data244) > 100){
+if(data251.name !== undefined){
+let data252 = data251.name;
+const _errs536 = errors;
+if(errors === _errs536){
+if(typeof data252 === "string"){
+if(data252.length > 100 && func_0044e423799d(data252) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data244.length < 1){
+if(data252.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data244)){
+if(!pattern_f950d5ebe423.test(data252)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -14928,39 +15135,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs522 === errors;
+var valid0 = _errs533 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.started"] !== undefined){
-let data245 = data["personal_sign_in.started"];
-const _errs527 = errors;
-if(errors === _errs527){
-if(data245 && typeof data245 == "object" && !Array.isArray(data245)){
-let missing59;
-if((data245.agentType === undefined) && (missing59 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started",schemaPath:"#/properties/personal_sign_in.started/required",keyword:"required",params:{missingProperty: missing59},message:"must have required property '"+missing59+"'"}];
+let data253 = data["personal_sign_in.started"];
+const _errs538 = errors;
+if(errors === _errs538){
+if(data253 && typeof data253 == "object" && !Array.isArray(data253)){
+let missing60;
+if((data253.agentType === undefined) && (missing60 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started",schemaPath:"#/properties/personal_sign_in.started/required",keyword:"required",params:{missingProperty: missing60},message:"must have required property '"+missing60+"'"}];
 return false;
 }
 else {
-if(data245.agentType !== undefined){
-let data246 = data245.agentType;
-const _errs530 = errors;
-if(errors === _errs530){
-if(typeof data246 === "string"){
-if(data246.length > 64 && func_0044e423799d(data246) > 64){
+if(data253.agentType !== undefined){
+let data254 = data253.agentType;
+const _errs541 = errors;
+if(errors === _errs541){
+if(typeof data254 === "string"){
+if(data254.length > 64 && func_0044e423799d(data254) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data246.length < 1){
+if(data254.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data246)){
+if(!pattern_2cc762e757a6.test(data254)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -14980,39 +15187,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs527 === errors;
+var valid0 = _errs538 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.created"] !== undefined){
-let data247 = data["personal_sign_in.created"];
-const _errs532 = errors;
-if(errors === _errs532){
-if(data247 && typeof data247 == "object" && !Array.isArray(data247)){
-let missing60;
-if((data247.agentType === undefined) && (missing60 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created",schemaPath:"#/properties/personal_sign_in.created/required",keyword:"required",params:{missingProperty: missing60},message:"must have required property '"+missing60+"'"}];
+let data255 = data["personal_sign_in.created"];
+const _errs543 = errors;
+if(errors === _errs543){
+if(data255 && typeof data255 == "object" && !Array.isArray(data255)){
+let missing61;
+if((data255.agentType === undefined) && (missing61 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created",schemaPath:"#/properties/personal_sign_in.created/required",keyword:"required",params:{missingProperty: missing61},message:"must have required property '"+missing61+"'"}];
 return false;
 }
 else {
-if(data247.agentType !== undefined){
-let data248 = data247.agentType;
-const _errs535 = errors;
-if(errors === _errs535){
-if(typeof data248 === "string"){
-if(data248.length > 64 && func_0044e423799d(data248) > 64){
+if(data255.agentType !== undefined){
+let data256 = data255.agentType;
+const _errs546 = errors;
+if(errors === _errs546){
+if(typeof data256 === "string"){
+if(data256.length > 64 && func_0044e423799d(data256) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data248.length < 1){
+if(data256.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data248)){
+if(!pattern_2cc762e757a6.test(data256)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -15032,39 +15239,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs532 === errors;
+var valid0 = _errs543 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.deleted"] !== undefined){
-let data249 = data["personal_sign_in.deleted"];
-const _errs537 = errors;
-if(errors === _errs537){
-if(data249 && typeof data249 == "object" && !Array.isArray(data249)){
-let missing61;
-if((data249.agentType === undefined) && (missing61 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",schemaPath:"#/properties/personal_sign_in.deleted/required",keyword:"required",params:{missingProperty: missing61},message:"must have required property '"+missing61+"'"}];
+let data257 = data["personal_sign_in.deleted"];
+const _errs548 = errors;
+if(errors === _errs548){
+if(data257 && typeof data257 == "object" && !Array.isArray(data257)){
+let missing62;
+if((data257.agentType === undefined) && (missing62 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",schemaPath:"#/properties/personal_sign_in.deleted/required",keyword:"required",params:{missingProperty: missing62},message:"must have required property '"+missing62+"'"}];
 return false;
 }
 else {
-if(data249.agentType !== undefined){
-let data250 = data249.agentType;
-const _errs540 = errors;
-if(errors === _errs540){
-if(typeof data250 === "string"){
-if(data250.length > 64 && func_0044e423799d(data250) > 64){
+if(data257.agentType !== undefined){
+let data258 = data257.agentType;
+const _errs551 = errors;
+if(errors === _errs551){
+if(typeof data258 === "string"){
+if(data258.length > 64 && func_0044e423799d(data258) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data250.length < 1){
+if(data258.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data250)){
+if(!pattern_2cc762e757a6.test(data258)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -15084,114 +15291,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs537 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["integration.connected"] !== undefined){
-let data251 = data["integration.connected"];
-const _errs542 = errors;
-if(errors === _errs542){
-if(!(data251 && typeof data251 == "object" && !Array.isArray(data251))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs542 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["integration.changed"] !== undefined){
-let data252 = data["integration.changed"];
-const _errs544 = errors;
-if(errors === _errs544){
-if(!(data252 && typeof data252 == "object" && !Array.isArray(data252))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs544 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["integration.disconnected"] !== undefined){
-let data253 = data["integration.disconnected"];
-const _errs546 = errors;
-if(errors === _errs546){
-if(!(data253 && typeof data253 == "object" && !Array.isArray(data253))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs546 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["issue.created"] !== undefined){
-const _errs548 = errors;
-if(!(validate_type_GithubItemData(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs548 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comment.created"] !== undefined){
-const _errs549 = errors;
-if(!(validate_type_GithubItemData(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs549 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["pull_request.created"] !== undefined){
-const _errs550 = errors;
-if(!(validate_type_GithubItemData(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs550 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["webhook.created"] !== undefined){
-let data257 = data["webhook.created"];
-const _errs551 = errors;
-if(errors === _errs551){
-if(!(data257 && typeof data257 == "object" && !Array.isArray(data257))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs551 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["webhook.changed"] !== undefined){
-let data258 = data["webhook.changed"];
+if(data["integration.connected"] !== undefined){
+let data259 = data["integration.connected"];
 const _errs553 = errors;
 if(errors === _errs553){
-if(!(data258 && typeof data258 == "object" && !Array.isArray(data258))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data259 && typeof data259 == "object" && !Array.isArray(data259))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -15201,12 +15312,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.rotated"] !== undefined){
-let data259 = data["webhook.rotated"];
+if(data["integration.changed"] !== undefined){
+let data260 = data["integration.changed"];
 const _errs555 = errors;
 if(errors === _errs555){
-if(!(data259 && typeof data259 == "object" && !Array.isArray(data259))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data260 && typeof data260 == "object" && !Array.isArray(data260))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -15216,46 +15327,142 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.disabled"] !== undefined){
-let data260 = data["webhook.disabled"];
+if(data["integration.disconnected"] !== undefined){
+let data261 = data["integration.disconnected"];
 const _errs557 = errors;
 if(errors === _errs557){
-if(data260 && typeof data260 == "object" && !Array.isArray(data260)){
-let missing62;
-if(((data260.reason === undefined) && (missing62 = "reason")) || ((data260.owner === undefined) && (missing62 = "owner"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing62},message:"must have required property '"+missing62+"'"}];
+if(!(data261 && typeof data261 == "object" && !Array.isArray(data261))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs557 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["issue.created"] !== undefined){
+const _errs559 = errors;
+if(!(validate_type_GithubItemData(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs559 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["comment.created"] !== undefined){
+const _errs560 = errors;
+if(!(validate_type_GithubItemData(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs560 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["pull_request.created"] !== undefined){
+const _errs561 = errors;
+if(!(validate_type_GithubItemData(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs561 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.created"] !== undefined){
+let data265 = data["webhook.created"];
+const _errs562 = errors;
+if(errors === _errs562){
+if(!(data265 && typeof data265 == "object" && !Array.isArray(data265))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs562 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.changed"] !== undefined){
+let data266 = data["webhook.changed"];
+const _errs564 = errors;
+if(errors === _errs564){
+if(!(data266 && typeof data266 == "object" && !Array.isArray(data266))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs564 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.rotated"] !== undefined){
+let data267 = data["webhook.rotated"];
+const _errs566 = errors;
+if(errors === _errs566){
+if(!(data267 && typeof data267 == "object" && !Array.isArray(data267))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs566 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.disabled"] !== undefined){
+let data268 = data["webhook.disabled"];
+const _errs568 = errors;
+if(errors === _errs568){
+if(data268 && typeof data268 == "object" && !Array.isArray(data268)){
+let missing63;
+if(((data268.reason === undefined) && (missing63 = "reason")) || ((data268.owner === undefined) && (missing63 = "owner"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing63},message:"must have required property '"+missing63+"'"}];
 return false;
 }
 else {
-if(data260.reason !== undefined){
-let data261 = data260.reason;
-const _errs559 = errors;
-if(typeof data261 !== "string"){
+if(data268.reason !== undefined){
+let data269 = data268.reason;
+const _errs570 = errors;
+if(typeof data269 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data261 === "gone") || (data261 === "failing"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_4229a5347a73.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
+if(!((data269 === "gone") || (data269 === "failing"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_9594380821d3.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid146 = _errs559 === errors;
+var valid148 = _errs570 === errors;
 }
 else {
-var valid146 = true;
+var valid148 = true;
 }
-if(valid146){
-if(data260.owner !== undefined){
-let data262 = data260.owner;
-const _errs561 = errors;
-const _errs562 = errors;
-if(errors === _errs562){
-if(typeof data262 === "string"){
-if(data262.length > 255 && func_0044e423799d(data262) > 255){
+if(valid148){
+if(data268.owner !== undefined){
+let data270 = data268.owner;
+const _errs572 = errors;
+const _errs573 = errors;
+if(errors === _errs573){
+if(typeof data270 === "string"){
+if(data270.length > 255 && func_0044e423799d(data270) > 255){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data262.length < 1){
+if(data270.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -15266,10 +15473,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid146 = _errs561 === errors;
+var valid148 = _errs572 === errors;
 }
 else {
-var valid146 = true;
+var valid148 = true;
 }
 }
 }
@@ -15279,63 +15486,63 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid0 = _errs557 === errors;
+var valid0 = _errs568 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.tested"] !== undefined){
-let data263 = data["webhook.tested"];
-const _errs564 = errors;
-if(errors === _errs564){
-if(!(data263 && typeof data263 == "object" && !Array.isArray(data263))){
+let data271 = data["webhook.tested"];
+const _errs575 = errors;
+if(errors === _errs575){
+if(!(data271 && typeof data271 == "object" && !Array.isArray(data271))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.tested",schemaPath:"#/properties/webhook.tested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs564 === errors;
+var valid0 = _errs575 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.deleted"] !== undefined){
-let data264 = data["webhook.deleted"];
-const _errs566 = errors;
-if(errors === _errs566){
-if(!(data264 && typeof data264 == "object" && !Array.isArray(data264))){
+let data272 = data["webhook.deleted"];
+const _errs577 = errors;
+if(errors === _errs577){
+if(!(data272 && typeof data272 == "object" && !Array.isArray(data272))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.deleted",schemaPath:"#/properties/webhook.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs566 === errors;
+var valid0 = _errs577 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["storage.freed"] !== undefined){
-let data265 = data["storage.freed"];
-const _errs568 = errors;
-if(errors === _errs568){
-if(data265 && typeof data265 == "object" && !Array.isArray(data265)){
-let missing63;
-if((data265.freedBytes === undefined) && (missing63 = "freedBytes")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed",schemaPath:"#/properties/storage.freed/required",keyword:"required",params:{missingProperty: missing63},message:"must have required property '"+missing63+"'"}];
+let data273 = data["storage.freed"];
+const _errs579 = errors;
+if(errors === _errs579){
+if(data273 && typeof data273 == "object" && !Array.isArray(data273)){
+let missing64;
+if((data273.freedBytes === undefined) && (missing64 = "freedBytes")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed",schemaPath:"#/properties/storage.freed/required",keyword:"required",params:{missingProperty: missing64},message:"must have required property '"+missing64+"'"}];
 return false;
 }
 else {
-if(data265.freedBytes !== undefined){
-let data266 = data265.freedBytes;
-const _errs571 = errors;
-if(!(((typeof data266 == "number") && (!(data266 % 1) && !isNaN(data266))) && (isFinite(data266)))){
+if(data273.freedBytes !== undefined){
+let data274 = data273.freedBytes;
+const _errs582 = errors;
+if(!(((typeof data274 == "number") && (!(data274 % 1) && !isNaN(data274))) && (isFinite(data274)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed/freedBytes",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs571){
-if((typeof data266 == "number") && (isFinite(data266))){
-if(data266 < 0 || isNaN(data266)){
+if(errors === _errs582){
+if((typeof data274 == "number") && (isFinite(data274))){
+if(data274 < 0 || isNaN(data274)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed/freedBytes",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
@@ -15349,29 +15556,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed"
 return false;
 }
 }
-var valid0 = _errs568 === errors;
+var valid0 = _errs579 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.granted"] !== undefined){
-let data267 = data["credits.granted"];
-const _errs573 = errors;
-if(errors === _errs573){
-if(data267 && typeof data267 == "object" && !Array.isArray(data267)){
-let missing64;
-if((data267.amount === undefined) && (missing64 = "amount")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing64},message:"must have required property '"+missing64+"'"}];
+let data275 = data["credits.granted"];
+const _errs584 = errors;
+if(errors === _errs584){
+if(data275 && typeof data275 == "object" && !Array.isArray(data275)){
+let missing65;
+if((data275.amount === undefined) && (missing65 = "amount")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing65},message:"must have required property '"+missing65+"'"}];
 return false;
 }
 else {
-if(data267.amount !== undefined){
-let data268 = data267.amount;
-const _errs576 = errors;
-if(errors === _errs576){
-if(typeof data268 === "string"){
-if(!pattern_be135fba95f1.test(data268)){
+if(data275.amount !== undefined){
+let data276 = data275.amount;
+const _errs587 = errors;
+if(errors === _errs587){
+if(typeof data276 === "string"){
+if(!pattern_be135fba95f1.test(data276)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -15389,46 +15596,46 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.grante
 return false;
 }
 }
-var valid0 = _errs573 === errors;
+var valid0 = _errs584 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.changed"] !== undefined){
-let data269 = data["budget.changed"];
-const _errs578 = errors;
-if(errors === _errs578){
-if(!(data269 && typeof data269 == "object" && !Array.isArray(data269))){
+let data277 = data["budget.changed"];
+const _errs589 = errors;
+if(errors === _errs589){
+if(!(data277 && typeof data277 == "object" && !Array.isArray(data277))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.changed",schemaPath:"#/properties/budget.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs578 === errors;
+var valid0 = _errs589 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.exceeded"] !== undefined){
-let data270 = data["budget.exceeded"];
-const _errs580 = errors;
-if(errors === _errs580){
-if(data270 && typeof data270 == "object" && !Array.isArray(data270)){
-let missing65;
-if((data270.period === undefined) && (missing65 = "period")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing65},message:"must have required property '"+missing65+"'"}];
+let data278 = data["budget.exceeded"];
+const _errs591 = errors;
+if(errors === _errs591){
+if(data278 && typeof data278 == "object" && !Array.isArray(data278)){
+let missing66;
+if((data278.period === undefined) && (missing66 = "period")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing66},message:"must have required property '"+missing66+"'"}];
 return false;
 }
 else {
-if(data270.period !== undefined){
-let data271 = data270.period;
-if(typeof data271 !== "string"){
+if(data278.period !== undefined){
+let data279 = data278.period;
+if(typeof data279 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data271 === "day") || (data271 === "month"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_4229a5347a73.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
+if(!((data279 === "day") || (data279 === "month"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_9594380821d3.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 }
@@ -15439,108 +15646,108 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceede
 return false;
 }
 }
-var valid0 = _errs580 === errors;
+var valid0 = _errs591 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.created"] !== undefined){
-let data272 = data["automation.created"];
-const _errs584 = errors;
-if(errors === _errs584){
-if(!(data272 && typeof data272 == "object" && !Array.isArray(data272))){
+let data280 = data["automation.created"];
+const _errs595 = errors;
+if(errors === _errs595){
+if(!(data280 && typeof data280 == "object" && !Array.isArray(data280))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs584 === errors;
+var valid0 = _errs595 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.changed"] !== undefined){
-let data273 = data["automation.changed"];
-const _errs586 = errors;
-if(errors === _errs586){
-if(!(data273 && typeof data273 == "object" && !Array.isArray(data273))){
+let data281 = data["automation.changed"];
+const _errs597 = errors;
+if(errors === _errs597){
+if(!(data281 && typeof data281 == "object" && !Array.isArray(data281))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs586 === errors;
+var valid0 = _errs597 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.paused"] !== undefined){
-let data274 = data["automation.paused"];
-const _errs588 = errors;
-if(errors === _errs588){
-if(!(data274 && typeof data274 == "object" && !Array.isArray(data274))){
+let data282 = data["automation.paused"];
+const _errs599 = errors;
+if(errors === _errs599){
+if(!(data282 && typeof data282 == "object" && !Array.isArray(data282))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs588 === errors;
+var valid0 = _errs599 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.resumed"] !== undefined){
-let data275 = data["automation.resumed"];
-const _errs590 = errors;
-if(errors === _errs590){
-if(!(data275 && typeof data275 == "object" && !Array.isArray(data275))){
+let data283 = data["automation.resumed"];
+const _errs601 = errors;
+if(errors === _errs601){
+if(!(data283 && typeof data283 == "object" && !Array.isArray(data283))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs590 === errors;
+var valid0 = _errs601 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.deleted"] !== undefined){
-let data276 = data["automation.deleted"];
-const _errs592 = errors;
-if(errors === _errs592){
-if(!(data276 && typeof data276 == "object" && !Array.isArray(data276))){
+let data284 = data["automation.deleted"];
+const _errs603 = errors;
+if(errors === _errs603){
+if(!(data284 && typeof data284 == "object" && !Array.isArray(data284))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs592 === errors;
+var valid0 = _errs603 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.created"] !== undefined){
-let data277 = data["automation_run.created"];
-const _errs594 = errors;
-if(errors === _errs594){
-if(data277 && typeof data277 == "object" && !Array.isArray(data277)){
-let missing66;
-if(((data277.runId === undefined) && (missing66 = "runId")) || ((data277.cause === undefined) && (missing66 = "cause"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing66},message:"must have required property '"+missing66+"'"}];
+let data285 = data["automation_run.created"];
+const _errs605 = errors;
+if(errors === _errs605){
+if(data285 && typeof data285 == "object" && !Array.isArray(data285)){
+let missing67;
+if(((data285.runId === undefined) && (missing67 = "runId")) || ((data285.cause === undefined) && (missing67 = "cause"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing67},message:"must have required property '"+missing67+"'"}];
 return false;
 }
 else {
-if(data277.runId !== undefined){
-let data278 = data277.runId;
-const _errs596 = errors;
-const _errs597 = errors;
-if(typeof data278 === "string"){
-func_223810ecdb56(data278, data277, "runId");
+if(data285.runId !== undefined){
+let data286 = data285.runId;
+const _errs607 = errors;
+const _errs608 = errors;
+if(typeof data286 === "string"){
+func_223810ecdb56(data286, data285, "runId");
 }
-if(errors === _errs597){
-if(typeof data278 === "string"){
-if(!pattern_7048d6116204.test(data278)){
+if(errors === _errs608){
+if(typeof data286 === "string"){
+if(!pattern_7048d6116204.test(data286)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15550,27 +15757,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid153 = _errs596 === errors;
+var valid155 = _errs607 === errors;
 }
 else {
-var valid153 = true;
+var valid155 = true;
 }
-if(valid153){
-if(data277.cause !== undefined){
-let data279 = data277.cause;
-const _errs599 = errors;
-if(typeof data279 !== "string"){
+if(valid155){
+if(data285.cause !== undefined){
+let data287 = data285.cause;
+const _errs610 = errors;
+if(typeof data287 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((data279 === "schedule") || (data279 === "interval")) || (data279 === "event")) || (data279 === "webhook")) || (data279 === "user"))){
+if(!(((((data287 === "schedule") || (data287 === "interval")) || (data287 === "event")) || (data287 === "webhook")) || (data287 === "user"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema_1cc7928049bb.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid153 = _errs599 === errors;
+var valid155 = _errs610 === errors;
 }
 else {
-var valid153 = true;
+var valid155 = true;
 }
 }
 }
@@ -15580,33 +15787,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs594 === errors;
+var valid0 = _errs605 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.held"] !== undefined){
-let data280 = data["automation_run.held"];
-const _errs602 = errors;
-if(errors === _errs602){
-if(data280 && typeof data280 == "object" && !Array.isArray(data280)){
-let missing67;
-if(((data280.runId === undefined) && (missing67 = "runId")) || ((data280.heldBy === undefined) && (missing67 = "heldBy"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held",schemaPath:"#/properties/automation_run.held/required",keyword:"required",params:{missingProperty: missing67},message:"must have required property '"+missing67+"'"}];
+let data288 = data["automation_run.held"];
+const _errs613 = errors;
+if(errors === _errs613){
+if(data288 && typeof data288 == "object" && !Array.isArray(data288)){
+let missing68;
+if(((data288.runId === undefined) && (missing68 = "runId")) || ((data288.heldBy === undefined) && (missing68 = "heldBy"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held",schemaPath:"#/properties/automation_run.held/required",keyword:"required",params:{missingProperty: missing68},message:"must have required property '"+missing68+"'"}];
 return false;
 }
 else {
-if(data280.runId !== undefined){
-let data281 = data280.runId;
-const _errs604 = errors;
-const _errs605 = errors;
-if(typeof data281 === "string"){
-func_223810ecdb56(data281, data280, "runId");
+if(data288.runId !== undefined){
+let data289 = data288.runId;
+const _errs615 = errors;
+const _errs616 = errors;
+if(typeof data289 === "string"){
+func_223810ecdb56(data289, data288, "runId");
 }
-if(errors === _errs605){
-if(typeof data281 === "string"){
-if(!pattern_7048d6116204.test(data281)){
+if(errors === _errs616){
+if(typeof data289 === "string"){
+if(!pattern_7048d6116204.test(data289)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15616,27 +15823,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid156 = _errs604 === errors;
+var valid158 = _errs615 === errors;
 }
 else {
-var valid156 = true;
+var valid158 = true;
 }
-if(valid156){
-if(data280.heldBy !== undefined){
-let data282 = data280.heldBy;
-const _errs607 = errors;
-if(typeof data282 !== "string"){
+if(valid158){
+if(data288.heldBy !== undefined){
+let data290 = data288.heldBy;
+const _errs618 = errors;
+if(typeof data290 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data282 === "pause") || (data282 === "dailyLimit")) || (data282 === "overload"))){
+if(!(((data290 === "pause") || (data290 === "dailyLimit")) || (data290 === "overload"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/enum",keyword:"enum",params:{allowedValues: schema_d557c4e0fc15.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid156 = _errs607 === errors;
+var valid158 = _errs618 === errors;
 }
 else {
-var valid156 = true;
+var valid158 = true;
 }
 }
 }
@@ -15646,69 +15853,69 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs602 === errors;
+var valid0 = _errs613 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.released"] !== undefined){
-const _errs610 = errors;
+const _errs621 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.released"], {instancePath:instancePath+"/automation_run.released",parentData:data,parentDataProperty:"automation_run.released",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs610 === errors;
+var valid0 = _errs621 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.started"] !== undefined){
-const _errs611 = errors;
+const _errs622 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs611 === errors;
+var valid0 = _errs622 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.waiting"] !== undefined){
-const _errs612 = errors;
+const _errs623 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs612 === errors;
+var valid0 = _errs623 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.decided"] !== undefined){
-let data286 = data["automation_run.decided"];
-const _errs613 = errors;
-if(errors === _errs613){
-if(data286 && typeof data286 == "object" && !Array.isArray(data286)){
-let missing68;
-if(((data286.runId === undefined) && (missing68 = "runId")) || ((data286.approved === undefined) && (missing68 = "approved"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing68},message:"must have required property '"+missing68+"'"}];
+let data294 = data["automation_run.decided"];
+const _errs624 = errors;
+if(errors === _errs624){
+if(data294 && typeof data294 == "object" && !Array.isArray(data294)){
+let missing69;
+if(((data294.runId === undefined) && (missing69 = "runId")) || ((data294.approved === undefined) && (missing69 = "approved"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing69},message:"must have required property '"+missing69+"'"}];
 return false;
 }
 else {
-if(data286.runId !== undefined){
-let data287 = data286.runId;
-const _errs615 = errors;
-const _errs616 = errors;
-if(typeof data287 === "string"){
-func_223810ecdb56(data287, data286, "runId");
+if(data294.runId !== undefined){
+let data295 = data294.runId;
+const _errs626 = errors;
+const _errs627 = errors;
+if(typeof data295 === "string"){
+func_223810ecdb56(data295, data294, "runId");
 }
-if(errors === _errs616){
-if(typeof data287 === "string"){
-if(!pattern_7048d6116204.test(data287)){
+if(errors === _errs627){
+if(typeof data295 === "string"){
+if(!pattern_7048d6116204.test(data295)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15718,22 +15925,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid159 = _errs615 === errors;
+var valid161 = _errs626 === errors;
 }
 else {
-var valid159 = true;
+var valid161 = true;
 }
-if(valid159){
-if(data286.approved !== undefined){
-const _errs618 = errors;
-if(typeof data286.approved !== "boolean"){
+if(valid161){
+if(data294.approved !== undefined){
+const _errs629 = errors;
+if(typeof data294.approved !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/approved",schemaPath:"#/properties/automation_run.decided/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid159 = _errs618 === errors;
+var valid161 = _errs629 === errors;
 }
 else {
-var valid159 = true;
+var valid161 = true;
 }
 }
 }
@@ -15743,45 +15950,45 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs613 === errors;
+var valid0 = _errs624 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.succeeded"] !== undefined){
-const _errs620 = errors;
+const _errs631 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.succeeded"], {instancePath:instancePath+"/automation_run.succeeded",parentData:data,parentDataProperty:"automation_run.succeeded",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs620 === errors;
+var valid0 = _errs631 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.posted"] !== undefined){
-let data290 = data["automation_run.posted"];
-const _errs621 = errors;
-if(errors === _errs621){
-if(data290 && typeof data290 == "object" && !Array.isArray(data290)){
-let missing69;
-if(((data290.runId === undefined) && (missing69 = "runId")) || ((data290.url === undefined) && (missing69 = "url"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted",schemaPath:"#/properties/automation_run.posted/required",keyword:"required",params:{missingProperty: missing69},message:"must have required property '"+missing69+"'"}];
+let data298 = data["automation_run.posted"];
+const _errs632 = errors;
+if(errors === _errs632){
+if(data298 && typeof data298 == "object" && !Array.isArray(data298)){
+let missing70;
+if(((data298.runId === undefined) && (missing70 = "runId")) || ((data298.url === undefined) && (missing70 = "url"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted",schemaPath:"#/properties/automation_run.posted/required",keyword:"required",params:{missingProperty: missing70},message:"must have required property '"+missing70+"'"}];
 return false;
 }
 else {
-if(data290.runId !== undefined){
-let data291 = data290.runId;
-const _errs623 = errors;
-const _errs624 = errors;
-if(typeof data291 === "string"){
-func_223810ecdb56(data291, data290, "runId");
+if(data298.runId !== undefined){
+let data299 = data298.runId;
+const _errs634 = errors;
+const _errs635 = errors;
+if(typeof data299 === "string"){
+func_223810ecdb56(data299, data298, "runId");
 }
-if(errors === _errs624){
-if(typeof data291 === "string"){
-if(!pattern_7048d6116204.test(data291)){
+if(errors === _errs635){
+if(typeof data299 === "string"){
+if(!pattern_7048d6116204.test(data299)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15791,18 +15998,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid161 = _errs623 === errors;
+var valid163 = _errs634 === errors;
 }
 else {
-var valid161 = true;
+var valid163 = true;
 }
-if(valid161){
-if(data290.url !== undefined){
-let data292 = data290.url;
-const _errs626 = errors;
-if(errors === _errs626){
-if(typeof data292 === "string"){
-if(data292.length > 2000 && func_0044e423799d(data292) > 2000){
+if(valid163){
+if(data298.url !== undefined){
+let data300 = data298.url;
+const _errs637 = errors;
+if(errors === _errs637){
+if(typeof data300 === "string"){
+if(data300.length > 2000 && func_0044e423799d(data300) > 2000){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/url",schemaPath:"#/properties/automation_run.posted/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
@@ -15812,10 +16019,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid161 = _errs626 === errors;
+var valid163 = _errs637 === errors;
 }
 else {
-var valid161 = true;
+var valid163 = true;
 }
 }
 }
@@ -15825,33 +16032,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs621 === errors;
+var valid0 = _errs632 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.failed"] !== undefined){
-let data293 = data["automation_run.failed"];
-const _errs628 = errors;
-if(errors === _errs628){
-if(data293 && typeof data293 == "object" && !Array.isArray(data293)){
-let missing70;
-if(((data293.runId === undefined) && (missing70 = "runId")) || ((data293.code === undefined) && (missing70 = "code"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing70},message:"must have required property '"+missing70+"'"}];
+let data301 = data["automation_run.failed"];
+const _errs639 = errors;
+if(errors === _errs639){
+if(data301 && typeof data301 == "object" && !Array.isArray(data301)){
+let missing71;
+if(((data301.runId === undefined) && (missing71 = "runId")) || ((data301.code === undefined) && (missing71 = "code"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing71},message:"must have required property '"+missing71+"'"}];
 return false;
 }
 else {
-if(data293.runId !== undefined){
-let data294 = data293.runId;
-const _errs630 = errors;
-const _errs631 = errors;
-if(typeof data294 === "string"){
-func_223810ecdb56(data294, data293, "runId");
+if(data301.runId !== undefined){
+let data302 = data301.runId;
+const _errs641 = errors;
+const _errs642 = errors;
+if(typeof data302 === "string"){
+func_223810ecdb56(data302, data301, "runId");
 }
-if(errors === _errs631){
-if(typeof data294 === "string"){
-if(!pattern_7048d6116204.test(data294)){
+if(errors === _errs642){
+if(typeof data302 === "string"){
+if(!pattern_7048d6116204.test(data302)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15861,27 +16068,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid163 = _errs630 === errors;
+var valid165 = _errs641 === errors;
 }
 else {
-var valid163 = true;
+var valid165 = true;
 }
-if(valid163){
-if(data293.code !== undefined){
-let data295 = data293.code;
-const _errs633 = errors;
-if(typeof data295 !== "string"){
+if(valid165){
+if(data301.code !== undefined){
+let data303 = data301.code;
+const _errs644 = errors;
+if(typeof data303 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data295 === "INVALID_JSON") || (data295 === "INVALID_MESSAGE")) || (data295 === "INVALID_REQUEST")) || (data295 === "METHOD_NOT_FOUND")) || (data295 === "REQUEST_CANCELLED")) || (data295 === "MESSAGE_TOO_LARGE")) || (data295 === "UNAUTHENTICATED")) || (data295 === "AUTH_FAILED")) || (data295 === "AUTH_TIMEOUT")) || (data295 === "AUTH_RATE_LIMITED")) || (data295 === "FORBIDDEN")) || (data295 === "STEP_UP_REQUIRED")) || (data295 === "RATE_LIMITED")) || (data295 === "PROTOCOL_VERSION_MISMATCH")) || (data295 === "SESSION_NOT_FOUND")) || (data295 === "SESSION_ARCHIVED")) || (data295 === "INVALID_STATE")) || (data295 === "TURN_IN_PROGRESS")) || (data295 === "NO_ACTIVE_TURN")) || (data295 === "QUESTION_NOT_FOUND")) || (data295 === "FILE_NOT_FOUND")) || (data295 === "ITERATION_NOT_FOUND")) || (data295 === "PATH_OUTSIDE_WORKSPACE")) || (data295 === "FILE_TOO_LARGE")) || (data295 === "RANGE_NOT_SATISFIABLE")) || (data295 === "QUOTA_EXCEEDED")) || (data295 === "UNSUPPORTED_MEDIA_TYPE")) || (data295 === "OBJECTS_UNAVAILABLE")) || (data295 === "QUEUE_FULL")) || (data295 === "TURN_NOT_QUEUED")) || (data295 === "TURN_STOPPED")) || (data295 === "TURN_TIMED_OUT")) || (data295 === "OUTPUT_INVALID")) || (data295 === "AGENT_NOT_FOUND")) || (data295 === "AGENT_UNAVAILABLE")) || (data295 === "AGENT_FAILED")) || (data295 === "UPSTREAM_TIMEOUT")) || (data295 === "GATEWAY_RESTARTED")) || (data295 === "INSUFFICIENT_CREDITS")) || (data295 === "BUDGET_EXCEEDED")) || (data295 === "ROOM_NOT_FOUND")) || (data295 === "ROOM_EXISTS")) || (data295 === "ROOM_FULL")) || (data295 === "JOIN_DENIED")) || (data295 === "EVENT_NOT_ALLOWED")) || (data295 === "VALIDATION_FAILED")) || (data295 === "MEMBER_NOT_FOUND")) || (data295 === "LAST_OWNER")) || (data295 === "TENANT_SUSPENDED")) || (data295 === "TENANT_ARCHIVED")) || (data295 === "NOT_FOUND")) || (data295 === "CONFLICT")) || (data295 === "VERSION_CONFLICT")) || (data295 === "PRECONDITION_FAILED")) || (data295 === "INTEGRATION_NOT_CONNECTED")) || (data295 === "INTEGRATION_REFUSED")) || (data295 === "INTEGRATION_UNAVAILABLE")) || (data295 === "CONFIG_UNAVAILABLE")) || (data295 === "COMPACTED")) || (data295 === "SLOW_CONSUMER")) || (data295 === "SHUTTING_DOWN")) || (data295 === "OWNER_UNAVAILABLE")) || (data295 === "OUTCOME_UNKNOWN")) || (data295 === "INTERNAL"))){
+if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data303 === "INVALID_JSON") || (data303 === "INVALID_MESSAGE")) || (data303 === "INVALID_REQUEST")) || (data303 === "METHOD_NOT_FOUND")) || (data303 === "REQUEST_CANCELLED")) || (data303 === "MESSAGE_TOO_LARGE")) || (data303 === "UNAUTHENTICATED")) || (data303 === "AUTH_FAILED")) || (data303 === "AUTH_TIMEOUT")) || (data303 === "AUTH_RATE_LIMITED")) || (data303 === "FORBIDDEN")) || (data303 === "STEP_UP_REQUIRED")) || (data303 === "RATE_LIMITED")) || (data303 === "PROTOCOL_VERSION_MISMATCH")) || (data303 === "SESSION_NOT_FOUND")) || (data303 === "SESSION_ARCHIVED")) || (data303 === "INVALID_STATE")) || (data303 === "TURN_IN_PROGRESS")) || (data303 === "NO_ACTIVE_TURN")) || (data303 === "QUESTION_NOT_FOUND")) || (data303 === "FILE_NOT_FOUND")) || (data303 === "ITERATION_NOT_FOUND")) || (data303 === "PATH_OUTSIDE_WORKSPACE")) || (data303 === "FILE_TOO_LARGE")) || (data303 === "RANGE_NOT_SATISFIABLE")) || (data303 === "QUOTA_EXCEEDED")) || (data303 === "UNSUPPORTED_MEDIA_TYPE")) || (data303 === "OBJECTS_UNAVAILABLE")) || (data303 === "QUEUE_FULL")) || (data303 === "TURN_NOT_QUEUED")) || (data303 === "TURN_STOPPED")) || (data303 === "TURN_TIMED_OUT")) || (data303 === "OUTPUT_INVALID")) || (data303 === "AGENT_NOT_FOUND")) || (data303 === "AGENT_UNAVAILABLE")) || (data303 === "AGENT_FAILED")) || (data303 === "UPSTREAM_TIMEOUT")) || (data303 === "GATEWAY_RESTARTED")) || (data303 === "INSUFFICIENT_CREDITS")) || (data303 === "BUDGET_EXCEEDED")) || (data303 === "ROOM_NOT_FOUND")) || (data303 === "ROOM_EXISTS")) || (data303 === "ROOM_FULL")) || (data303 === "JOIN_DENIED")) || (data303 === "EVENT_NOT_ALLOWED")) || (data303 === "VALIDATION_FAILED")) || (data303 === "MEMBER_NOT_FOUND")) || (data303 === "LAST_OWNER")) || (data303 === "TENANT_SUSPENDED")) || (data303 === "TENANT_ARCHIVED")) || (data303 === "NOT_FOUND")) || (data303 === "CONFLICT")) || (data303 === "VERSION_CONFLICT")) || (data303 === "PRECONDITION_FAILED")) || (data303 === "INTEGRATION_NOT_CONNECTED")) || (data303 === "INTEGRATION_REFUSED")) || (data303 === "INTEGRATION_UNAVAILABLE")) || (data303 === "CONFIG_UNAVAILABLE")) || (data303 === "COMPACTED")) || (data303 === "SLOW_CONSUMER")) || (data303 === "SHUTTING_DOWN")) || (data303 === "OWNER_UNAVAILABLE")) || (data303 === "OUTCOME_UNKNOWN")) || (data303 === "INTERNAL"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema_5696378187a1.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid163 = _errs633 === errors;
+var valid165 = _errs644 === errors;
 }
 else {
-var valid163 = true;
+var valid165 = true;
 }
 }
 }
@@ -15891,84 +16098,84 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs628 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation_run.cancelled"] !== undefined){
-const _errs636 = errors;
-if(!(validate_type_AutomationRunData(data["automation_run.cancelled"], {instancePath:instancePath+"/automation_run.cancelled",parentData:data,parentDataProperty:"automation_run.cancelled",rootData}))){
-vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs636 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["export.created"] !== undefined){
-const _errs637 = errors;
-if(!(validate_type_NewExport(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
-vErrors = vErrors === null ? validate_type_NewExport.errors : vErrors.concat(validate_type_NewExport.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs637 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["export.completed"] !== undefined){
-const _errs638 = errors;
-if(!(validate_type_TransferEntryData(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
-vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs638 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["export.failed"] !== undefined){
-let data299 = data["export.failed"];
-const _errs639 = errors;
-if(errors === _errs639){
-if(!(data299 && typeof data299 == "object" && !Array.isArray(data299))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs639 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data["automation_run.cancelled"] !== undefined){
+const _errs647 = errors;
+if(!(validate_type_AutomationRunData(data["automation_run.cancelled"], {instancePath:instancePath+"/automation_run.cancelled",parentData:data,parentDataProperty:"automation_run.cancelled",rootData}))){
+vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs647 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["export.created"] !== undefined){
+const _errs648 = errors;
+if(!(validate_type_NewExport(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
+vErrors = vErrors === null ? validate_type_NewExport.errors : vErrors.concat(validate_type_NewExport.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs648 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["export.completed"] !== undefined){
+const _errs649 = errors;
+if(!(validate_type_TransferEntryData(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
+vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs649 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["export.failed"] !== undefined){
+let data307 = data["export.failed"];
+const _errs650 = errors;
+if(errors === _errs650){
+if(!(data307 && typeof data307 == "object" && !Array.isArray(data307))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs650 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["import.created"] !== undefined){
-let data300 = data["import.created"];
-const _errs641 = errors;
-if(errors === _errs641){
-if(data300 && typeof data300 == "object" && !Array.isArray(data300)){
-let missing71;
-if(((data300.fileId === undefined) && (missing71 = "fileId")) || ((data300.dryRun === undefined) && (missing71 = "dryRun"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing71},message:"must have required property '"+missing71+"'"}];
+let data308 = data["import.created"];
+const _errs652 = errors;
+if(errors === _errs652){
+if(data308 && typeof data308 == "object" && !Array.isArray(data308)){
+let missing72;
+if(((data308.fileId === undefined) && (missing72 = "fileId")) || ((data308.dryRun === undefined) && (missing72 = "dryRun"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing72},message:"must have required property '"+missing72+"'"}];
 return false;
 }
 else {
-if(data300.fileId !== undefined){
-let data301 = data300.fileId;
-const _errs643 = errors;
-const _errs644 = errors;
-if(typeof data301 === "string"){
-func_223810ecdb56(data301, data300, "fileId");
+if(data308.fileId !== undefined){
+let data309 = data308.fileId;
+const _errs654 = errors;
+const _errs655 = errors;
+if(typeof data309 === "string"){
+func_223810ecdb56(data309, data308, "fileId");
 }
-if(errors === _errs644){
-if(typeof data301 === "string"){
-if(!pattern_7048d6116204.test(data301)){
+if(errors === _errs655){
+if(typeof data309 === "string"){
+if(!pattern_7048d6116204.test(data309)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15978,22 +16185,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created
 return false;
 }
 }
-var valid166 = _errs643 === errors;
+var valid168 = _errs654 === errors;
 }
 else {
-var valid166 = true;
+var valid168 = true;
 }
-if(valid166){
-if(data300.dryRun !== undefined){
-const _errs646 = errors;
-if(typeof data300.dryRun !== "boolean"){
+if(valid168){
+if(data308.dryRun !== undefined){
+const _errs657 = errors;
+if(typeof data308.dryRun !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/dryRun",schemaPath:"#/properties/import.created/properties/dryRun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid166 = _errs646 === errors;
+var valid168 = _errs657 === errors;
 }
 else {
-var valid166 = true;
+var valid168 = true;
 }
 }
 }
@@ -16003,37 +16210,44 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created
 return false;
 }
 }
-var valid0 = _errs641 === errors;
+var valid0 = _errs652 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.completed"] !== undefined){
-const _errs648 = errors;
+const _errs659 = errors;
 if(!(validate_type_TransferEntryData(data["import.completed"], {instancePath:instancePath+"/import.completed",parentData:data,parentDataProperty:"import.completed",rootData}))){
 vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs648 === errors;
+var valid0 = _errs659 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.failed"] !== undefined){
-let data304 = data["import.failed"];
-const _errs649 = errors;
-if(errors === _errs649){
-if(!(data304 && typeof data304 == "object" && !Array.isArray(data304))){
+let data312 = data["import.failed"];
+const _errs660 = errors;
+if(errors === _errs660){
+if(!(data312 && typeof data312 == "object" && !Array.isArray(data312))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.failed",schemaPath:"#/properties/import.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs649 === errors;
+var valid0 = _errs660 === errors;
 }
 else {
 var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
 }
 }
 }

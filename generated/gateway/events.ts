@@ -52,6 +52,7 @@ import type {
   InboxItem,
   JoinRoom,
   JoinSession,
+  LandingUpdated,
   LeaveRoom,
   LeaveSession,
   ListFiles,
@@ -113,6 +114,7 @@ import type {
   SubscribeRoom,
   TerminalComplete,
   TerminalStream,
+  TestsUpdated,
   TextDelta,
   ThinkingComplete,
   ThinkingProgress,
@@ -279,6 +281,8 @@ export type AnyServerEvent =
   | RoomDeleted
   | ComparisonUpdated
   | ReviewUpdated
+  | TestsUpdated
+  | LandingUpdated
   | FlagsChanged;
 
 /** The `type` of an event. */
@@ -345,4 +349,6 @@ export const DURABLE_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
   "mcp_server.failed",
   "comparison.updated",
   "review.updated",
+  "tests.updated",
+  "landing.updated",
 ]);

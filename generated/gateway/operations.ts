@@ -135,6 +135,10 @@ import type {
   JournalPage,
   JournalPosition,
   KeyRotation,
+  Landing,
+  LandingApproval,
+  LandingId,
+  LandingPage,
   LedgerEntryKind,
   LedgerPage,
   LimitChoice,
@@ -178,6 +182,7 @@ import type {
   NewIntegration,
   NewInvitation,
   NewKeyRotation,
+  NewLanding,
   NewMember,
   NewProject,
   NewPush,
@@ -275,6 +280,7 @@ import type {
   SessionProcess,
   SessionProcessList,
   SessionPullRequest,
+  SessionTestRun,
   SessionVisibility,
   Settings,
   SettingsPatch,
@@ -1688,6 +1694,94 @@ export interface ReviewsStopInput {
 }
 
 export type ReviewsStopResult = { status: 200; body: Review };
+
+export interface SessionTestsRunInput {
+  sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+}
+
+export type SessionTestsRunResult = { status: 200; body: SessionTestRun };
+
+export interface SessionTestsReadInput {
+  sessionId: SessionId;
+}
+
+export type SessionTestsReadResult = { status: 200; body: SessionTestRun };
+
+export interface LandingsCreateInput {
+  sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  /**
+   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
+   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
+   */
+  prefer?: string;
+  body: WithDefaults<NewLanding, "maxRounds" | "permissions" | "stopBeforeMerge" | "allowNoChecks">;
+}
+
+export type LandingsCreateResult = { status: 201; body: Landing; headers: { location: string; etag: string } };
+
+export interface LandingsListInput {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+  /** Lists only the landings of this session. */
+  sessionId?: SessionId;
+  /** If true, lists only landings that have not ended, including held ones. */
+  open: boolean;
+}
+
+export type LandingsListResult = { status: 200; body: LandingPage };
+
+export interface LandingsReadInput {
+  sessionId: SessionId;
+  landingId: LandingId;
+}
+
+export type LandingsReadResult = { status: 200; body: Landing; headers: { etag: string } } | { status: 304; headers: { etag: string } };
+
+export interface LandingsApproveInput {
+  sessionId: SessionId;
+  landingId: LandingId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  /**
+   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
+   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
+   */
+  prefer?: string;
+  body: LandingApproval;
+}
+
+export type LandingsApproveResult = { status: 200; body: Landing };
+
+export interface LandingsStopInput {
+  sessionId: SessionId;
+  landingId: LandingId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+}
+
+export type LandingsStopResult = { status: 200; body: Landing };
 
 export interface FilesListInput {
   /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
@@ -4484,6 +4578,47 @@ export interface ReviewsOperations<Call> {
   readonly stop: (input: ReviewsStopInput, call: Call) => Promise<ReviewsStopResult>;
 }
 
+export interface SessionTestsOperations<Call> {
+  /**
+   * Runs the tests of a session. Responds when the run is accepted. It replaces the previous run, unless that is still testing the same files.
+   * Fails with `INVALID_STATE` if the session has no repository with a test command.
+   */
+  readonly run: (input: SessionTestsRunInput, call: Call) => Promise<SessionTestsRunResult>;
+
+  /** Returns the latest test run. Fails with `NOT_FOUND` if the session has none. */
+  readonly read: (input: SessionTestsReadInput, call: Call) => Promise<SessionTestsReadResult>;
+}
+
+export interface LandingsOperations<Call> {
+  /**
+   * Lands the work of a session. Commits its files, except personal ones, and records them as approved. The gateway then merges them with
+   * the base, tests the result, lets the agent repair it, writes the base, and archives the session. Another prompt or a rewind stops it.
+   *
+   * Writing the base at a server also requires `credential:manage`, which is checked again at the merge. Fails with `CONFLICT` if the files
+   * differ from `tree`. Fails with `INVALID_STATE` if the session has an open landing, no changes or no way to land, or if the way needs
+   * a test command that the repository lacks.
+   */
+  readonly create: (input: LandingsCreateInput, call: Call) => Promise<LandingsCreateResult>;
+
+  /** Lists landings, newest first. */
+  readonly list: (input: LandingsListInput, call: Call) => Promise<LandingsListResult>;
+
+  /** Returns a landing. */
+  readonly read: (input: LandingsReadInput, call: Call) => Promise<LandingsReadResult>;
+
+  /**
+   * Continues a held landing. The present files and their tests become the approved ones, and the limits of rounds and cost begin again.
+   * It requires the same permissions as a new landing. Fails with `INVALID_STATE` unless the landing is held.
+   */
+  readonly approve: (input: LandingsApproveInput, call: Call) => Promise<LandingsApproveResult>;
+
+  /**
+   * Stops a landing. Ends its tests and its repair. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`
+   * until the gateway knows the result, and then becomes `landed` or `stopped`.
+   */
+  readonly stop: (input: LandingsStopInput, call: Call) => Promise<LandingsStopResult>;
+}
+
 export interface FilesOperations<Call> {
   /** Lists the tenant's uploaded files, newest first. */
   readonly list: (input: FilesListInput, call: Call) => Promise<FilesListResult>;
@@ -5544,6 +5679,8 @@ export interface Operations<Call> {
   readonly sessionBranchNames: SessionBranchNamesOperations<Call>;
   readonly comparisons: ComparisonsOperations<Call>;
   readonly reviews: ReviewsOperations<Call>;
+  readonly sessionTests: SessionTestsOperations<Call>;
+  readonly landings: LandingsOperations<Call>;
   readonly files: FilesOperations<Call>;
   readonly fileLinks: FileLinksOperations<Call>;
   readonly uploads: UploadsOperations<Call>;

@@ -139,6 +139,8 @@ export const SCALARS = {
    * another entry has this number, because the journal was restored from a backup. 0 is the position before the oldest entry.
    */
   JournalPosition: { pattern: "^[0-9]{1,16}(:[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12})?$" },
+  /** ID of a landing, assigned by the gateway. */
+  LandingId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
   /** Name of a limit of a subscription, as its agent reports it. */
   LimitName: { maxLength: 100 },
   /** Name of a label or a state in Linear. */

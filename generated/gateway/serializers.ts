@@ -203,6 +203,11 @@ import type {
   JournalEntry,
   JournalPage,
   KeyRotation,
+  Landing,
+  LandingPage,
+  LandingStatus,
+  LandingStep,
+  LandingUpdated,
   LedgerEntry,
   LedgerPage,
   LimitChoice,
@@ -357,6 +362,7 @@ import type {
   SessionSource,
   SessionState,
   SessionSynced,
+  SessionTestRun,
   SessionUnarchived,
   SessionUpdated,
   SessionUsage,
@@ -402,6 +408,7 @@ import type {
   TerminalStream,
   TestChange,
   TestRun,
+  TestsUpdated,
   TextBlock,
   TextDelta,
   ThinkingComplete,
@@ -734,6 +741,7 @@ export function serializeSession(value: Session): string {
   if (value.hasUnstoredFiles !== undefined) json += ",\"hasUnstoredFiles\":" + value.hasUnstoredFiles;
   if (value.failure !== undefined) json += ",\"failure\":" + serializeFailedTurn(value.failure);
   if (value.reviewState !== undefined) json += ",\"reviewState\":\"" + value.reviewState + "\"";
+  if (value.landing !== undefined) json += ",\"landing\":" + serializeLandingStatus(value.landing);
   return json + "}";
 }
 
@@ -1013,6 +1021,8 @@ export function serializeDiscardReceipt(value: DiscardReceipt): string {
 export function serializeDeliveryWays(value: DeliveryWays): string {
   let json = "{\"ways\":" + (JSON.stringify(value.ways) ?? "null");
   if (value.ownLogin !== undefined) json += ",\"ownLogin\":" + JSON.stringify(value.ownLogin);
+  if (value.landingWays !== undefined) json += ",\"landingWays\":" + (JSON.stringify(value.landingWays) ?? "null");
+  if (value.testCommand !== undefined) json += ",\"testCommand\":" + JSON.stringify(value.testCommand);
   return json + "}";
 }
 
@@ -1092,6 +1102,29 @@ export function serializeReviewEstimate(value: ReviewEstimate): string {
 
 export function serializeReviewPage(value: ReviewPage): string {
   return "{\"items\":" + `[${value.items.map(serializeReview).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
+export function serializeSessionTestRun(value: SessionTestRun): string {
+  let json = "{\"id\":" + JSON.stringify(value.id) + ",\"status\":\"" + value.status + "\",\"command\":" + JSON.stringify(value.command) + ",\"output\":" + JSON.stringify(value.output) + ",\"tree\":" + JSON.stringify(value.tree) + ",\"isOutdated\":" + value.isOutdated + ",\"createdAt\":\"" + value.createdAt + "\"";
+  if (value.exitCode !== undefined) json += ",\"exitCode\":" + jsonNumber(value.exitCode);
+  if (value.durationMs !== undefined) json += ",\"durationMs\":" + jsonNumber(value.durationMs);
+  if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
+  if (value.outputTruncated !== undefined) json += ",\"outputTruncated\":" + value.outputTruncated;
+  return json + "}";
+}
+
+export function serializeLanding(value: Landing): string {
+  let json = "{\"id\":\"" + value.id + "\",\"state\":\"" + value.state + "\",\"round\":" + jsonNumber(value.round) + ",\"maxRounds\":" + jsonNumber(value.maxRounds) + ",\"sessionId\":\"" + value.sessionId + "\",\"repositoryId\":\"" + value.repositoryId + "\",\"subject\":" + JSON.stringify(value.subject) + ",\"way\":\"" + value.way + "\",\"base\":" + JSON.stringify(value.base) + ",\"approvedCheckpoint\":" + JSON.stringify(value.approvedCheckpoint) + ",\"repairs\":" + jsonNumber(value.repairs) + ",\"steps\":" + `[${value.steps.map(serializeLandingStep).join(",")}]` + ",\"approvedBy\":" + JSON.stringify(value.approvedBy) + ",\"createdAt\":\"" + value.createdAt + "\",\"updatedAt\":\"" + value.updatedAt + "\"";
+  if (value.reason !== undefined) json += ",\"reason\":\"" + value.reason + "\"";
+  if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
+  if (value.commit !== undefined) json += ",\"commit\":" + JSON.stringify(value.commit);
+  if (value.pullRequestUrl !== undefined) json += ",\"pullRequestUrl\":" + JSON.stringify(value.pullRequestUrl);
+  if (value.usage !== undefined) json += ",\"usage\":" + serializeTurnUsage(value.usage);
+  return json + "}";
+}
+
+export function serializeLandingPage(value: LandingPage): string {
+  return "{\"items\":" + `[${value.items.map(serializeLanding).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
 }
 
 export function serializeUploadedFilePage(value: UploadedFilePage): string {
@@ -1956,6 +1989,13 @@ export function serializeTrustRequest(value: TrustRequest): string {
   return "{\"repositoryId\":\"" + value.repositoryId + "\",\"files\":" + `[${value.files.map(serializeProgramFile).join(",")}]` + ",\"moreFiles\":" + jsonNumber(value.moreFiles) + ",\"commands\":" + (JSON.stringify(value.commands) ?? "null") + ",\"acceptance\":" + writeTrustRequestAcceptance(value.acceptance) + "}";
 }
 
+export function serializeLandingStatus(value: LandingStatus): string {
+  let json = "{\"id\":\"" + value.id + "\",\"state\":\"" + value.state + "\",\"round\":" + jsonNumber(value.round) + ",\"maxRounds\":" + jsonNumber(value.maxRounds);
+  if (value.reason !== undefined) json += ",\"reason\":\"" + value.reason + "\"";
+  if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
+  return json + "}";
+}
+
 export function serializeServerInfo(value: ServerInfo): string {
   return "{\"name\":" + JSON.stringify(value.name) + ",\"version\":" + JSON.stringify(value.version) + "}";
 }
@@ -2267,6 +2307,12 @@ export function serializeFinding(value: Finding): string {
   if (value.line !== undefined) json += ",\"line\":" + jsonNumber(value.line);
   if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
   if (value.test !== undefined) json += ",\"test\":" + serializeFindingTest(value.test);
+  return json + "}";
+}
+
+export function serializeLandingStep(value: LandingStep): string {
+  let json = "{\"at\":\"" + value.at + "\",\"kind\":\"" + value.kind + "\",\"text\":" + JSON.stringify(value.text);
+  if (value.output !== undefined) json += ",\"output\":" + JSON.stringify(value.output);
   return json + "}";
 }
 
@@ -3312,6 +3358,14 @@ function logReviewUpdated(value: LogBody<ReviewUpdated>, head: string): string {
   return "{\"type\":\"review.updated\"" + head + ",\"reviewId\":\"" + value.reviewId + "\",\"state\":\"" + value.state + "\"}";
 }
 
+function logTestsUpdated(value: LogBody<TestsUpdated>, head: string): string {
+  return "{\"type\":\"tests.updated\"" + head + ",\"status\":\"" + value.status + "\"}";
+}
+
+function logLandingUpdated(value: LogBody<LandingUpdated>, head: string): string {
+  return "{\"type\":\"landing.updated\"" + head + ",\"landing\":" + serializeLandingStatus(value.landing) + "}";
+}
+
 /** A durable event without the fields added by the log. */
 export type DurableEventBody = LogBody<DurableEvent>;
 
@@ -3440,6 +3494,10 @@ export function serializeDurable(event: DurableEventBody, head: string): string 
       return logComparisonUpdated(event, head);
     case "review.updated":
       return logReviewUpdated(event, head);
+    case "tests.updated":
+      return logTestsUpdated(event, head);
+    case "landing.updated":
+      return logLandingUpdated(event, head);
   }
 }
 

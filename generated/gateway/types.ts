@@ -3070,6 +3070,10 @@ export interface DeliveryWays {
   ways: ("pull_request" | "push" | "merge" | "branch" | "apply")[];
   /** Present if a pull request needs the user's own login: the URL to set as `ownLogin` of the repository once they have agreed. */
   ownLogin?: string;
+  /** The ways in which the work can land, with the default first. Absent if there is none. All but `pull_request` need `testCommand`. */
+  landingWays?: LandingWay[];
+  /** The test command of the repository. Absent if it has none. */
+  testCommand?: string;
 }
 
 /** A deterministic agent that is built into the gateway and needs no network. */
@@ -3299,7 +3303,7 @@ export interface DraftProblem {
 }
 
 /** Any event of a session's log. */
-export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | FileSaved | SessionRewound | ConversationStarted | CheckpointCreated | CheckpointFailed | FilesLost | FilesUnstored | FilesStored | ChangesDiscarded | ChangesRestored | CommitCreated | CommitDelivered | BranchUpdated | PullRequestUpdated | ComparisonUpdated | ReviewUpdated | ProcessStarted | ProcessOutput | ProcessExited;
+export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | FileSaved | SessionRewound | ConversationStarted | CheckpointCreated | CheckpointFailed | FilesLost | FilesUnstored | FilesStored | ChangesDiscarded | ChangesRestored | CommitCreated | CommitDelivered | BranchUpdated | PullRequestUpdated | ComparisonUpdated | ReviewUpdated | TestsUpdated | LandingUpdated | ProcessStarted | ProcessOutput | ProcessExited;
 
 /**
  * Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in
@@ -4546,6 +4550,19 @@ export interface HistoryToolCall {
   inBackground?: boolean;
 }
 
+/**
+ * Reason why a landing is held.
+ * - `tests_changed`: a repair has removed or skipped tests, passes only without the approved tests, or has changed tests that cannot be run.
+ * - `protected_files`: a repair has changed hooks, CI files, or files that select the tests.
+ * - `repair_failed`: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
+ * - `changed`: code has changed for a comment, or somebody else has pushed or edited files.
+ * - `base_fails`: the base fails without the work.
+ * - `limit`: the rounds or credits are used up.
+ * - `checks`: checks are missing, cancelled, or do not end.
+ * - `blocked`: something else prevents the next step, such as a permission or a rule of the server.
+ */
+export type HoldReason = "tests_changed" | "protected_files" | "repair_failed" | "changed" | "base_fails" | "limit" | "checks" | "blocked";
+
 /** Something that acts in a member's name. */
 export interface Holding {
   kind: HoldingKind;
@@ -5711,6 +5728,22 @@ export interface JournalData {
   "review.retested": ReviewEntry;
   /** A review was stopped. */
   "review.stopped": ReviewEntry;
+  /** A user has started the tests of a session. */
+  "session.tests_started": {
+    tree: GitObjectId;
+  };
+  /** A landing was started. */
+  "landing.created": LandingEntry;
+  /** A landing waits for a person. */
+  "landing.held": LandingEntry;
+  /** A held landing was approved again. */
+  "landing.approved": LandingEntry;
+  /** The base has the work of a landing. */
+  "landing.landed": LandingEntry;
+  /** A landing has left a pull request whose checks have passed. */
+  "landing.ready": LandingEntry;
+  /** A landing has ended without a merge. */
+  "landing.stopped": LandingEntry;
   /** An agent was added or replaced. */
   "agent.changed": {
     agentType: AgentType;
@@ -6011,6 +6044,126 @@ export interface KeyRotation {
   /** Up to 100 of the unreadable secrets. */
   examples: UnreadableSecret[];
 }
+
+/** Approved work on its way into the base. */
+export interface Landing {
+  id: LandingId;
+  state: LandingState;
+  /** Present while it is held. */
+  reason?: HoldReason;
+  /** Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. */
+  message?: ErrorMessage;
+  /** Number of the repairs that have begun since the last approval. */
+  round: Count;
+  /** Maximum of `round`. */
+  maxRounds: Count;
+  sessionId: SessionId;
+  repositoryId: RepositoryId;
+  /** First line of the message of its commits. */
+  subject: string;
+  way: LandingWay;
+  /** Branch that gets the work. */
+  base: string;
+  /** Checkpoint of the last approval. The scope `since` of the session's changes shows what has changed since then. */
+  approvedCheckpoint: GitObjectId;
+  /** Commit of the base that has the tested files. Present once it has landed, unless others have merged the work. */
+  commit?: GitObjectId;
+  /** Page of its pull request. */
+  pullRequestUrl?: string;
+  /** Number of all its repairs. */
+  repairs: Count;
+  /** Tokens and cost of all its repairs. Absent if the agent has reported none. */
+  usage?: TurnUsage;
+  /** Its last 100 steps, oldest first. */
+  steps: LandingStep[];
+  /** User who has approved it last, and for whom the gateway merges. */
+  approvedBy: UserId;
+  createdAt: Instant;
+  updatedAt: Instant;
+}
+
+/** Request body for approving the files of a session. */
+export interface LandingApproval {
+  /** Tree of the working files that was reviewed: `to` of the changes. By default the present files are approved. */
+  tree?: GitObjectId;
+}
+
+/** Data of a journal entry about a landing. */
+export interface LandingEntry {
+  landingId: LandingId;
+  /** User who has approved it last. */
+  approvedBy: UserId;
+  /** Present if it is held. */
+  reason?: HoldReason;
+}
+
+/** ID of a landing, assigned by the gateway. */
+export type LandingId = string;
+
+/** A page of landings. */
+export interface LandingPage {
+  /** Items of this page. */
+  items: Landing[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+}
+
+/**
+ * State of a landing. The last three are final.
+ * - `queued`: it waits for older landings of the same repository and base.
+ * - `testing`: the gateway merges the work with the base, and tests the result.
+ * - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
+ * - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
+ * - `merging`: the gateway writes the base, or the server's merge queue has the pull request.
+ * - `held`: a person has to approve or stop it.
+ * - `landed`: the base has the work.
+ * - `ready`: the checks of the pull request have passed, and `stopBeforeMerge` leaves it open.
+ * - `stopped`: it has ended without a merge.
+ */
+export type LandingState = "queued" | "testing" | "repairing" | "checking" | "merging" | "held" | "landed" | "ready" | "stopped";
+
+/** The progress of a landing. */
+export interface LandingStatus {
+  id: LandingId;
+  state: LandingState;
+  /** Present while it is held. */
+  reason?: HoldReason;
+  /** Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. */
+  message?: ErrorMessage;
+  /** Number of the repairs that have begun since the last approval. */
+  round: Count;
+  /** Maximum of `round`. */
+  maxRounds: Count;
+}
+
+/** An entry in the history of a landing. */
+export interface LandingStep {
+  at: Instant;
+  /** Kind of the step. `flaky` is a failure that did not repeat. */
+  kind: "approved" | "passed" | "failed" | "flaky" | "repair" | "pushed" | "rerun" | "held" | "ended";
+  /** Description for people. */
+  text: ErrorMessage;
+  /** Excerpt of the output of a failed test run. Lists of landings omit it. */
+  output?: string;
+}
+
+/** A landing of this session was started or has changed. */
+export interface LandingUpdated {
+  type: "landing.updated";
+  sessionId: SessionId;
+  seq: Seq;
+  /** Time of the event, in Unix milliseconds. */
+  ts: UnixMillis;
+  landing: LandingStatus;
+}
+
+/**
+ * Way in which a landing reaches its base.
+ * - `folder`: the gateway merges into the branch of the repository's folder.
+ * - `remote`: it pushes the merge to the branch at the git server.
+ * - `pull_request`: it opens or updates a pull request, and merges that.
+ */
+export type LandingWay = "folder" | "remote" | "pull_request";
 
 /** Leaves a room. Has no effect if the connection has not joined it. */
 export interface LeaveRoom {
@@ -6757,6 +6910,8 @@ export interface NewDelivery {
   how?: DeliveryKind;
   /** For `branch`: the commit of the folder's branch that may be replaced although `commit` does not contain it. */
   replaces?: GitObjectId;
+  /** For `merge`: the commit at which the folder's branch must be, for example the tested one. Otherwise the delivery fails with `CONFLICT`. */
+  expectedBase?: GitObjectId;
   /** If true, no hook runs. */
   skipHooks?: boolean;
   /** If true, the gateway creates no signature and accepts unsigned commits, although the user's git has `commit.gpgSign`. */
@@ -6927,6 +7082,36 @@ export interface NewInvitation {
 export interface NewKeyRotation {
   /** Whether to rotate the key for all tenants of the gateway. Only operators can do this. */
   allTenants?: boolean;
+}
+
+/** Request body for starting a landing. */
+export interface NewLanding {
+  /** Tree of the working files that was reviewed: `to` of the changes. By default the present files are approved. */
+  tree?: GitObjectId;
+  /** One of `landingWays` of the session's ways to deliver; by default the first. */
+  way?: LandingWay;
+  /** Maximum number of the agent's turns, for conflicts, failures and comments together. */
+  maxRounds?: number;
+  /** Credits that these turns may cost together. Fails with `INVALID_MESSAGE` if the agent has no price. */
+  maxCost?: CreditAmount;
+  /** Answer to those requests for permission that the session's mode and rules leave open during a repair. `ask` waits for a person. */
+  permissions?: "ask" | "allow";
+  /** Only for a pull request: if true, it stays open once its checks have passed. */
+  stopBeforeMerge?: boolean;
+  /** Only for a pull request: if true, it is merged even if no check appears. That requires a test command. */
+  allowNoChecks?: boolean;
+  /** Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access. */
+  bots?: ReviewerName[];
+  /** Message of the commits. By default that of the session's last commit if all files are committed, else the name of the session. */
+  commitMessage?: string;
+  /** Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit. */
+  title?: GithubTitle;
+  /** Only for a pull request: its description in Markdown. */
+  body?: GithubText;
+  /** If true, no hook runs. */
+  skipHooks?: boolean;
+  /** If true, the gateway creates no signature and accepts unsigned commits, although the user's git has `commit.gpgSign`. */
+  skipSigning?: boolean;
 }
 
 /** Request body for adding a member. */
@@ -9482,6 +9667,8 @@ export interface Session {
   failure?: FailedTurn;
   /** State of the review that is running for the session. Absent if none is running. */
   reviewState?: ReviewState;
+  /** The latest landing of the session. Absent if it has none. */
+  landing?: LandingStatus;
 }
 
 /**
@@ -9876,7 +10063,7 @@ export interface SessionState {
 export type SessionStatus = "inactive" | "activating" | "ready" | "running" | "waiting" | "deactivating" | "error";
 
 /** An event of a session's stream. */
-export type SessionStreamEvent = StateSnapshot | SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | FileSaved | SessionRewound | ConversationStarted | CheckpointCreated | CheckpointFailed | FilesLost | FilesUnstored | FilesStored | ChangesDiscarded | ChangesRestored | CommitCreated | CommitDelivered | BranchUpdated | PullRequestUpdated | ComparisonUpdated | ReviewUpdated | ProcessStarted | ProcessOutput | ProcessExited | SessionSynced | TurnQueued | SessionDeleted | ServerShutdown | Error;
+export type SessionStreamEvent = StateSnapshot | SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | FileSaved | SessionRewound | ConversationStarted | CheckpointCreated | CheckpointFailed | FilesLost | FilesUnstored | FilesStored | ChangesDiscarded | ChangesRestored | CommitCreated | CommitDelivered | BranchUpdated | PullRequestUpdated | ComparisonUpdated | ReviewUpdated | TestsUpdated | LandingUpdated | ProcessStarted | ProcessOutput | ProcessExited | SessionSynced | TurnQueued | SessionDeleted | ServerShutdown | Error;
 
 /** The replay is complete. Events after `seq` are live. */
 export interface SessionSynced {
@@ -9884,6 +10071,29 @@ export interface SessionSynced {
   sessionId: SessionId;
   /** `seq` of the last event covered by the replay; 0 if the log is empty. */
   seq: Count;
+}
+
+/** A run of the repository's test command on a fresh copy of a session's files. */
+export interface SessionTestRun {
+  id: TestRunId;
+  status: TestRunStatus;
+  /** Exit code of the command. Absent if it did not exit by itself. */
+  exitCode?: number;
+  /** Duration of the command in milliseconds. */
+  durationMs?: Count;
+  /** Reason why the run has no result. */
+  message?: ErrorMessage;
+  /** True if the command wrote more than `output` contains. Absent otherwise. */
+  outputTruncated?: boolean;
+  /** The test command. */
+  command: string;
+  /** Output of the command. Empty until it has ended. */
+  output: string;
+  /** Tree of the tested files, like `to` of the changes. */
+  tree: GitObjectId;
+  /** Whether the session's files have changed since. */
+  isOutdated: boolean;
+  createdAt: Instant;
 }
 
 /** A session was unarchived. */
@@ -10849,6 +11059,16 @@ export type TestRunStatus = "pending" | "running" | "passed" | "failed" | "incom
 
 /** Time limit of one run of a test command, in milliseconds. */
 export type TestTimeLimit = number;
+
+/** The test run of this session was started or has ended. Read it for its output. */
+export interface TestsUpdated {
+  type: "tests.updated";
+  sessionId: SessionId;
+  seq: Seq;
+  /** Time of the event, in Unix milliseconds. */
+  ts: UnixMillis;
+  status: TestRunStatus;
+}
 
 /** Text returned by a tool. */
 export interface TextBlock {

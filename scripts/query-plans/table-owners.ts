@@ -14,7 +14,7 @@ interface TableUse {
 
 /** The folder of the module that a file belongs to. */
 const MODULE =
-  /^server\/(?:(?:core|features|files|transports|identity\/people|identity|repositories(?=\/(?:comparisons|reviews)\/))\/)?[^/]+\/|^packages\/[^/]+\//;
+  /^server\/(?:(?:core|features|files|transports|identity\/people|identity|repositories(?=\/(?:comparisons|reviews|landings)\/))\/)?[^/]+\/|^packages\/[^/]+\//;
 /** Applies the event log to the tables of all modules, in the writer thread. */
 const EVENT_LOG = "server/core/storage/";
 /** The entries of a tenant, which exist for other modules to follow, and the one row that identifies the database of a session. */

@@ -35,6 +35,7 @@ import { DEVELOPER } from "../identity/people/auth/authenticator.ts";
 import { peopleModule } from "../identity/people/people-module.ts";
 import { comparisonsModule } from "../repositories/comparisons/comparisons-module.ts";
 import type { DraftHooks } from "../repositories/drafts/drafts-operations.ts";
+import { landingsModule } from "../repositories/landings/landings-module.ts";
 import { repositoriesModule } from "../repositories/repositories-module.ts";
 import { reviewsModule } from "../repositories/reviews/reviews-module.ts";
 import { testRunsModule } from "../repositories/test-runs/test-runs-module.ts";
@@ -99,6 +100,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     repositoryLabels: async (tenantId, id) => (await repositories.registry.store.read(tenantId, id))?.workerLabels ?? [],
     onTitle: (title, session, tenantId) => void sessions.sessions.takeTitle(title, session, tenantId),
     switchAgent: (...request) => void sessions.pauses.switchAgent(...request),
+    onIntervention: (session, cause) => landings.service.interrupt(session, cause),
     mcpToken: (...request) => sessions.mcpConnections.token(...request),
     readConfig: (...request) => readForAgent(settings.configStore, ...request),
     describeReviews: (call) => reviews.service.describe(call),
@@ -151,6 +153,7 @@ export async function createModules(core: Core, port: number, connections: () =>
   const comparisons = comparisonsModule(contextOf("comparisons"), { sessions, files, people, settings, repositories, testRuns });
   const turnCalls = turnCallsModule(contextOf("turnCalls"), { sessions, people });
   const reviews = reviewsModule(contextOf("reviews"), { sessions, people, repositories, testRuns, turnCalls });
+  const landings = landingsModule(contextOf("landings"), { sessions, people, repositories, testRuns });
   const automations = automationsModule(contextOf("automations"), { sessions, people, settings, repositories, reviews });
   const rooms = roomsModule(contextOf("rooms"), {
     sessions,
@@ -195,6 +198,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     turnCalls,
     webhooks: webhooksModule(contextOf("webhooks")),
     reviews,
+    landings,
     rooms,
     retention: retentionModule(contextOf("retention"), { sessions, people, settings }),
     // The last one that sweeps, because moving files to a bucket can take long.

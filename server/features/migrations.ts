@@ -8,6 +8,7 @@ import { UPLOAD_TABLES } from "../files/uploads/uploads-migration.ts";
 import { DIRECTORY_TABLES } from "../identity/people/directory/directory-migration.ts";
 import { UNVERIFIED_EMAIL_COLUMN } from "../identity/people/members/members-migration.ts";
 import { COMPARISON_TABLES } from "../repositories/comparisons/comparisons-migration.ts";
+import { LANDING_TABLES } from "../repositories/landings/landings-migration.ts";
 import { PERMISSION_RULE_TABLE } from "../repositories/permission-rules/permission-rules-migration.ts";
 import { SESSION_PUSHES_TABLE } from "../repositories/remotes/session-pushes-migration.ts";
 import {
@@ -55,6 +56,7 @@ export const MIGRATIONS = orderMigrations([
   NAME_INDEX_TABLES,
   NOTIFICATION_TABLES,
   PERMISSION_RULE_TABLE,
+  LANDING_TABLES,
   PERSONAL_CREDENTIAL_TABLES,
   QUOTA_TABLES,
   REPOSITORY_SETUP_COLUMNS,

@@ -66,7 +66,8 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
   const remoteParts = createRemoteParts(context, parts, github, credentials, pushes);
   const { store, folders, remotes, names, gitAccess, mirrors, removal } = remoteParts;
   const basics = { ...context, ...parts, ...git, ...remoteParts, layout: storage.layout, devMode, github, credentials };
-  const changes = createChanges(context, git, baseRemotes(remotes, mirrors, devMode ? unpushedCommits : null));
+  const bases = baseRemotes(remotes, mirrors, devMode ? unpushedCommits : null);
+  const changes = createChanges(context, git, bases);
   const conventions = new GitConventions(basics);
   const registration = new Registration(folders, networks);
   const hostGrants = new HostGrantStore(context);
@@ -77,7 +78,8 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
   const questions = new SideQuestions({ ...context, ...parts });
   const permissionRules = new PermissionRules(context);
 
-  const pullRequests = new PullRequests({ ...services, pusher: new Pusher(services), reader: new FeedbackReader(git.checkpoints) });
+  const [pusher, branch, ways] = [new Pusher(services), new BranchOperations(services), new DeliveryWaysOperations(services)];
+  const pullRequests = new PullRequests({ ...services, pusher, reader: new FeedbackReader(git.checkpoints) });
   const watching: WatchOptions = {
     ...basics,
     read: (...args) => pullRequests.read(...args),
@@ -102,6 +104,11 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     registry: { store, registration },
     diffs: changes.diffs,
     pullRequests,
+    /** The services that bring work into its base. */
+    delivery: {
+      ...{ repositories: store, remotes, gitAccess, mirrors, diffs: changes.diffs, hooksPath: bases.hooksPath },
+      ...{ ways, commits, conventions, branch, pusher, pullRequests },
+    },
     proposals: unattendedProposals({ ...services, commits, pullRequests, members: needs.people.members }),
     operations: {
       repositories: new RepositoriesOperations(services),
@@ -114,11 +121,11 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
       sessionCommits: commits,
       sessionDiscards: new DiscardsOperations(storage, git),
       sessionDrafts: new DraftsOperations({ ...services, questions, hooks: needs.hooks }),
-      sessionBranch: new BranchOperations(services),
+      sessionBranch: branch,
       sessionBranchNames: names,
       sessionPullRequests: new PullRequestsOperations(pullRequests),
       checkouts: new CheckoutsOperations(pullRequests, storage),
-      sessionDeliveryWays: new DeliveryWaysOperations(services),
+      sessionDeliveryWays: ways,
     },
     jobs: [watchJob(watching), searchJob(watching)],
     auditNames: [{ prefix: "repositories/", table: "repositories", id: "id", name: "name" }],
@@ -147,6 +154,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     preparedClones: PreparedClones;
     diffs: Diffs;
     pullRequests: PullRequests;
+    delivery: object;
     proposals: UnattendedProposals;
   };
 }

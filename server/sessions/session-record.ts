@@ -4,6 +4,7 @@ import type {
   ChangeTotals,
   Cost,
   FailedTurn,
+  LandingStatus,
   ReviewState,
   Session,
   SessionPullRequest,
@@ -58,6 +59,8 @@ export interface SessionRecord {
   pullRequest: SessionPullRequest | null;
   /** State of the review that is running; null if none is. */
   reviewState: ReviewState | null;
+  /** Status of the latest landing; null if there is none. */
+  landing: LandingStatus | null;
   /** See `failureAfter`. */
   failure: FailedTurn | null;
   readonly createdBy: string;
@@ -95,7 +98,7 @@ export type NewSession = Pick<SessionRecord, "agentType" | "name" | "projectId" 
   Partial<Pick<SessionRecord, "id" | "source" | "inPlaceFolder" | "instructions" | "restrictions" | keyof AccessState | keyof ScopeState>>;
 
 /** Properties of a session that follow from the state of its repository. */
-export type GitFields = Partial<Pick<SessionRecord, "source" | "changes" | "pullRequest" | "reviewState">>;
+export type GitFields = Partial<Pick<SessionRecord, "source" | "changes" | "pullRequest" | "reviewState" | "landing">>;
 
 /** Creates the record of a new session. */
 export function newRecord(id: string, session: NewSession, now: number): SessionRecord {
@@ -108,6 +111,7 @@ export function newRecord(id: string, session: NewSession, now: number): Session
     changes: null,
     pullRequest: null,
     reviewState: null,
+    landing: null,
     failure: null,
     credentialScope: "shared",
     authorship: "others",
@@ -133,7 +137,7 @@ export function newRecord(id: string, session: NewSession, now: number): Session
 
 /** Converts a record to the representation sent to clients. */
 export function toSession(record: SessionRecord): Session {
-  const { attemptOf, instructions, restrictions, cwd, source, changes, pullRequest, failure, reviewState } = record;
+  const { attemptOf, instructions, restrictions, cwd, source, changes, pullRequest, failure, reviewState, landing } = record;
   return {
     id: record.id,
     name: record.name,
@@ -148,7 +152,8 @@ export function toSession(record: SessionRecord): Session {
     createdBy: record.createdBy,
     usage: { inputTokens: record.inputTokens, outputTokens: record.outputTokens, cost: record.cost },
     ...accessFields(record),
-    ...omitNull({ attemptOf, instructions, restrictions, cwd, ...toSourceFields(source), changes, pullRequest, failure, reviewState }),
+    ...omitNull({ attemptOf, instructions, restrictions, cwd, ...toSourceFields(source), changes, pullRequest, failure }),
+    ...omitNull({ reviewState, landing }),
     ...(record.inPlaceFolder === null ? {} : { inPlace: true }),
     ...(record.credentialScope === "personal" ? { isPersonal: true } : {}),
     ...(record.hasUnstoredFiles ? { hasUnstoredFiles: true } : {}),

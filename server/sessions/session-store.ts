@@ -51,6 +51,7 @@ const RECORD: Columns<Omit<SessionRecord, "isProjectDenied" | "hasUnstoredFiles"
   changes: json("changes"),
   pullRequest: json("pull_request"),
   reviewState: "review_state",
+  landing: json("landing"),
   failure: json("failure"),
   createdBy: "created_by",
   attemptOf: "attempt_of",

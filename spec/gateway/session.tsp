@@ -291,4 +291,7 @@ model Session {
 
   /** State of the review that is running for the session. Absent if none is running. */
   reviewState?: ReviewState;
+
+  /** The latest landing of the session. Absent if it has none. */
+  landing?: LandingStatus;
 }

@@ -733,6 +733,8 @@ union DurableEvent {
   PullRequestUpdated,
   ComparisonUpdated,
   ReviewUpdated,
+  TestsUpdated,
+  LandingUpdated,
   ProcessStarted,
   ProcessOutput,
   ProcessExited,

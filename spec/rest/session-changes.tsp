@@ -216,6 +216,9 @@ model NewDelivery {
   /** For `branch`: the commit of the folder's branch that may be replaced although `commit` does not contain it. */
   replaces?: GitObjectId;
 
+  /** For `merge`: the commit at which the folder's branch must be, for example the tested one. Otherwise the delivery fails with `CONFLICT`. */
+  expectedBase?: GitObjectId;
+
   ...SkippedSteps;
 }
 

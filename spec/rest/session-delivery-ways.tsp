@@ -14,6 +14,12 @@ model DeliveryWays {
 
   /** Present if a pull request needs the user's own login: the URL to set as `ownLogin` of the repository once they have agreed. */
   ownLogin?: string;
+
+  /** The ways in which the work can land, with the default first. Absent if there is none. All but `pull_request` need `testCommand`. */
+  landingWays?: LandingWay[];
+
+  /** The test command of the repository. Absent if it has none. */
+  testCommand?: string;
 }
 
 @route("/api/v1/sessions/{sessionId}/delivery-ways")

@@ -3,7 +3,7 @@
   "x-tagGroups",
   #[
     #{ name: "Talk to an agent", tags: #["Sessions", "Session files", "Files", "Projects", "Search"] },
-    #{ name: "Review and deliver code", tags: #["Repositories", "Changes", "Reviews", "Comparisons", "GitHub"] },
+    #{ name: "Review and deliver code", tags: #["Repositories", "Changes", "Reviews", "Landings", "Comparisons", "GitHub"] },
     #{ name: "Set up agents", tags: #["Agents", "Credentials", "MCP servers", "Skills"] },
     #{ name: "Build an app", tags: #["AG-UI", "MCP", "Rooms", "Me", "Users"] },
     #{ name: "Automate work", tags: #["Automations", "Webhooks", "Incoming hooks", "Integrations", "Notifications", "Answer links"] },

@@ -9,6 +9,7 @@ import { COUNTER_TABLES } from "./tables/counters.ts";
 import { BUCKET_COLUMN } from "./tables/file-store.ts";
 import { firstStatistics } from "./tables/first-statistics.ts";
 import { KEY_FILE_TABLE } from "./tables/key-files.ts";
+import { LANDING_TABLES } from "./tables/landings.ts";
 import { MIRROR_TABLES } from "./tables/mirrors.ts";
 import { NAME_INDEX_TABLES } from "./tables/name-index.ts";
 import { PERMISSION_RULE_TABLE } from "./tables/permission-rules.ts";
@@ -55,6 +56,7 @@ export const MIGRATIONS: readonly string[] = [
   ),
   TRUST_COLUMNS,
   STATUS_TABLES,
+  LANDING_TABLES,
 ];
 
 /** SQL for the key of the advisory lock that gateways take while they migrate. Each schema has its own. */

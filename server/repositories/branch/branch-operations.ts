@@ -18,7 +18,7 @@ import { authorOf } from "../deliveries/commits-operations.ts";
 import type { GitConventions } from "../deliveries/git-conventions.ts";
 import { lackingCommits } from "../pull-requests/push/rebased-commits.ts";
 import type { RepositoryTrust } from "../trust/repository-trust.ts";
-import { BranchTips, type BranchTipsOptions, type Side, type Tips } from "./branch-tips.ts";
+import { BranchTips, type BranchTipsOptions, type Side, type Tip, type Tips } from "./branch-tips.ts";
 import { BranchUpdate, type UpdateSituation } from "./branch-update.ts";
 import { findUnfinished } from "./unfinished.ts";
 import { actionError, UpdateWorkspace, type UpdateWorkspaceOptions } from "./update-workspace.ts";
@@ -78,7 +78,8 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
     });
   }
 
-  async update({ body }: rest.SessionBranchUpdateInput, call: SessionCall) {
+  /** @param base the commit of the base to update from, which the store has; by default the newest one is fetched */
+  async update({ body }: rest.SessionBranchUpdateInput, call: SessionCall, base?: Tip) {
     for (const field of (body.action ?? "start") === "start" ? [] : (["from", "method"] as const)) {
       if (body[field] !== undefined) throw invalidField(`/${field}`, "is only allowed for the action start");
     }
@@ -91,13 +92,18 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
     // The commits can bring settings that a running agent would load.
     const isRestricted = await this.#options.trust.restrictedFiles(call.membership.tenantId, session.record);
     await session.betweenTurns(isRestricted !== null, async () => {
-      receipt = await reportingGitErrors(() => this.#update(body, call, isRestricted));
+      receipt = await reportingGitErrors(() => this.#update(body, call, isRestricted, base));
     });
     await session.log.whenPersisted();
     return { status: 200, body: receipt } as const;
   }
 
-  async #update(request: NewBranchUpdate, call: SessionCall, isRestricted: UpdateSituation["isRestricted"]): Promise<BranchUpdateReceipt> {
+  async #update(
+    request: NewBranchUpdate,
+    call: SessionCall,
+    isRestricted: UpdateSituation["isRestricted"],
+    base: Tip | undefined,
+  ): Promise<BranchUpdateReceipt> {
     const { session, membership } = call;
     const isStart = (request.action ?? "start") === "start";
     const workspace = new UpdateWorkspace(this.#options, call);
@@ -106,7 +112,7 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
       throw actionError(isStart ? "An earlier operation of git is unfinished. Continue or abort it first." : "No operation is unfinished.");
     }
     if (isStart) reportStep("Fetching");
-    const { tips } = await this.#tipsOf(call, checkpoint, isStart);
+    const { tips } = await this.#tipsOf(call, checkpoint, isStart && base === undefined);
     reportStep("Updating the branch");
     const update = new BranchUpdate({
       record: session.record,
@@ -119,7 +125,7 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
       conventions: await this.#options.conventions.of(membership.tenantId, session, request),
     });
     const { event, warning, ...result } = await (unfinished === null
-      ? update.start(tips, request.from ?? "base", request.method ?? tips.method)
+      ? update.start({ ...tips, base: base ?? tips.base }, request.from ?? "base", request.method ?? tips.method)
       : update.end(unfinished, request));
     const isOutdated = isStart && (tips.isFetching || tips.failure !== undefined);
     const outdated = isOutdated ? ["The update has used what was last fetched.", tips.failure] : [];

@@ -77,7 +77,8 @@ async function unmergedPaths({ git }: CheckpointStore, { conflicts }: Checkpoint
   return [...new Set(entries.map((entry) => entry.slice("1/".length)))].sort();
 }
 
-async function markedPaths({ git }: CheckpointStore, tree: string, paths: readonly string[]): Promise<string[]> {
+/** Returns those of some paths that have conflict markers in a tree. */
+export async function markedPaths({ git }: CheckpointStore, tree: string, paths: readonly string[]): Promise<string[]> {
   const marked: string[] = [];
   for (let at = 0; at < paths.length; at += MAX_NAMED_PATHS) {
     const some = paths.slice(at, at + MAX_NAMED_PATHS);

@@ -13,12 +13,12 @@ import type { Author } from "../folders/user-git.ts";
 import type { BranchNames } from "../remotes/branch-names.ts";
 import { deliverApply } from "./deliver-apply.ts";
 import { deliverBranch } from "./deliver-branch.ts";
-import { deliverMerge } from "./deliver-merge.ts";
+import { deliverMerge, type MergeTarget } from "./deliver-merge.ts";
 import type { SessionConventions } from "./git-conventions.ts";
 import { type Staging, withStaging } from "./staging.ts";
 
 /** The folder that gets the work of a session. */
-export interface Destination {
+export interface Destination extends Pick<MergeTarget, "branch"> {
   readonly folder: string;
   /** Author of a merge commit. */
   readonly author: Author;
@@ -48,7 +48,7 @@ export class CommitDelivery {
 
   /** Appends `commit.delivered`. @throws GatewayError NOT_FOUND, CONFLICT, INVALID_STATE; GitError */
   async deliver(request: NewDelivery, destination: Destination, call: SessionCall): Promise<DeliveryReceipt> {
-    const { how = "branch", replaces } = request;
+    const { how = "branch", replaces, expectedBase } = request;
     let { commit } = request;
     const { folder, author, conventions } = destination;
     const { session } = call;
@@ -59,7 +59,11 @@ export class CommitDelivery {
       if (how !== "apply") throw new GatewayError("INVALID_STATE", "A checkpoint can only be applied. Commit the files first.");
     }
     const run = async (staging: Staging): Promise<Omit<DeliveryReceipt, "how"> & { isChanged: boolean }> => {
-      if (how === "merge") return deliverMerge(staging, await this.#names.follow(tenantId, session), commit, conventions);
+      if (how === "merge")
+        return deliverMerge(staging, await this.#names.follow(tenantId, session), commit, conventions, {
+          branch: destination.branch,
+          expectedBase,
+        });
       if (how === "apply")
         return { isChanged: await deliverApply(staging, { bases: await this.#basesOf(session, store), target: commit }) };
       const write = async (branch: string) => ({ branch, commit, isChanged: await deliverBranch(staging, branch, commit, replaces) });
@@ -70,8 +74,7 @@ export class CommitDelivery {
     return this.#queue.run(folder, async () => {
       commit = (await conventions?.signWork(commit)) ?? commit;
       const { isChanged, ...place } = await withStaging({ folder, workspace, scratch, store: store.path, author }, run);
-      const warning = how === "merge" && isChanged ? await conventions?.finishMerge() : undefined;
-      const receipt = { how, ...place, ...(isChanged ? {} : { unchanged: true }), ...(warning !== undefined && { warning }) };
+      const receipt = { how, ...place, ...(isChanged ? {} : { unchanged: true }) };
       if (session.deletion !== null) return receipt;
       session.append([
         { type: "commit.delivered", commit, how, ...(receipt.branch === undefined ? {} : { branch: receipt.branch }), userId },

@@ -60,7 +60,9 @@ export class CommitsOperations implements rest.SessionCommitsOperations<SessionC
     return { status: 200, body: receipt } as const;
   }
 
-  async deliver({ body }: rest.SessionCommitsDeliverInput, call: SessionCall) {
+  /** @param branch see `MergeTarget` */
+  async deliver({ body }: rest.SessionCommitsDeliverInput, call: SessionCall, branch?: string) {
+    if (body.expectedBase !== undefined && body.how !== "merge") throw invalidField("/expectedBase", "is only allowed for a merge");
     if (body.replaces !== undefined && (body.how ?? "branch") !== "branch") throw invalidField("/replaces", "is only allowed for a branch");
     const { session } = call;
     const { source, inPlaceFolder } = session.record;
@@ -78,7 +80,7 @@ export class CommitsOperations implements rest.SessionCommitsOperations<SessionC
       const used = (body.how ?? "branch") === "branch" ? /^hook\./ : /^(?!alias\.|core\.hookspath$)/;
       await expectAccepted(remote, (key) => used.test(key));
       const conventions = body.how === "apply" ? null : await this.#conventions.of(call.membership.tenantId, session, body);
-      return this.#delivery.deliver(body, { folder, author: await this.#authorOf(call, folder), conventions }, call);
+      return this.#delivery.deliver(body, { folder, branch, author: await this.#authorOf(call, folder), conventions }, call);
     });
     await session.log.whenPersisted();
     return { status: 200, body: receipt } as const;

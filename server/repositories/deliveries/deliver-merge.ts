@@ -1,12 +1,14 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import { changedPaths, type TreeChange } from "../../sessions/changes/tree-diff.ts";
 import { mergeTree } from "../../sessions/changes/trees.ts";
 import { EMPTY_TREE } from "../../sessions/git/checkpoint.ts";
 import { configVariables, decodePath, splitBytes } from "../../sessions/git/git.ts";
 import { mergeBase, resolveRevisions } from "../../sessions/git/store-queries.ts";
 import { NO_PROGRAMS, OPERATIONS } from "../git-commands.ts";
+import { deliverBranch } from "./deliver-branch.ts";
 import { FolderFiles } from "./folder-files.ts";
 import type { SessionConventions } from "./git-conventions.ts";
 import { copyLfsContent } from "./lfs-objects.ts";
@@ -19,6 +21,14 @@ interface Merged {
   readonly branch: string;
   readonly commit: string;
   readonly isChanged: boolean;
+  /** See `SessionConventions.finishMerge`. */
+  readonly warning?: string;
+}
+
+export interface MergeTarget {
+  /** By default the branch that is checked out. Another one can only be fast-forwarded. */
+  readonly branch?: string | undefined;
+  readonly expectedBase?: string | undefined;
 }
 
 /**
@@ -32,10 +42,20 @@ export async function deliverMerge(
   source: string,
   commit: string,
   conventions: SessionConventions | null,
+  { branch: wanted, expectedBase }: MergeTarget = {},
 ): Promise<Merged> {
   const { git, bare } = staging;
-  const branch = await currentBranch(staging);
-  const [head = null] = await resolveRevisions(git, ["HEAD"]);
+  const isElsewhere = wanted !== undefined && wanted !== (await git.text(["branch", "--show-current"]));
+  const branch = isElsewhere ? wanted : await currentBranch(staging);
+  const [head = null] = await resolveRevisions(git, [`refs/heads/${branch}`]);
+  if ((expectedBase ?? head) !== head) {
+    const details = [{ path: "/expectedBase", message: `must be ${head ?? "omitted"}` }];
+    throw new GatewayError("CONFLICT", `The branch ${branch} is not at the expected commit. Nothing was changed.`, { details });
+  }
+  // The members of a team may only merge into the branch that the operator has checked out.
+  if (isElsewhere && conventions === null)
+    throw new GatewayError("INVALID_STATE", `The branch ${branch} is not checked out in the folder.`);
+  if (isElsewhere) return { branch, commit, isChanged: await deliverBranch(staging, branch, commit, undefined) };
   const merged = head === null ? commit : await merge(staging, { branch, head, source, commit }, conventions);
   if (merged === head) return { branch, commit: merged, isChanged: false };
   const before = head ?? EMPTY_TREE;
@@ -54,7 +74,7 @@ export async function deliverMerge(
     // Git writes the index before the branch, which may be locked.
     revert: () => git.bytes(["read-tree", "-i", "-m", merged, before]),
   });
-  return { branch, commit: merged, isChanged: true };
+  return { branch, commit: merged, isChanged: true, ...omitUndefined({ warning: await conventions?.finishMerge() }) };
 }
 
 async function currentBranch({ git, gitDir }: Staging): Promise<string> {

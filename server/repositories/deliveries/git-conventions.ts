@@ -261,6 +261,13 @@ export class SessionConventions {
     return (await this.#situation.signer?.sign(repository, commit)) ?? commit;
   }
 
+  /** Copies a commit of the store into the workspace, where `pre-push` may read it. @param known an ancestor that the workspace has */
+  async showToHooks(commit: string, known: string): Promise<void> {
+    const [{ store, runsHooks }, signal] = [this.#situation, AbortSignal.timeout(LIMITS.checkpointTimeout)];
+    if (runsHooks)
+      await this.#inWorkspace(async (to) => void (await copyAs("pack", { from: store.git, to, revisions: [commit, `^${known}`], signal })));
+  }
+
   /** Runs `post-merge` in the folder, unless consent is missing or the work comes from a sandbox. Returns a warning if it has failed or was left out. */
   async finishMerge(): Promise<string | undefined> {
     const { folder, runsHooks, isIsolated, hasLostSandbox, withheld } = this.#situation;

@@ -11,7 +11,7 @@ const MAX_JOB_ATTEMPTS = 3;
 const RESTART_MS = 1000;
 const WAIT_MS = 5000;
 
-/** Returns the failure to show in a comparison or review. @throws the error instead, if the job should run again */
+/** Returns the failure to show in a comparison, review or landing. @throws the error instead, if the job should run again */
 export function lastingFailure(
   error: unknown,
   { job, tenantId, signal }: JobContext,

@@ -1,4 +1,4 @@
-const STEP = { removeWhenDone: true, cancelHint: "The job is a step of a comparison or a review. Stop that instead." } as const;
+const STEP = { removeWhenDone: true, cancelHint: "The job is a step of a comparison, a review or a landing. Stop that instead." } as const;
 
 /** Options of a job that waits for a turn. An agent can wait for a person for days. After the time limit, the job begins to wait again. */
 export const TURN_JOB = { timeLimit: 21 * 86_400_000, waitsFor: "agents", ...STEP } as const;

@@ -8,7 +8,12 @@ test("the ways of a folder follow its remote, which only development mode uses",
   const address = "https://git.example.com/acme/shop";
   const read = async (devMode: boolean, fields: object = {}) => {
     const remotes = stub({ ofSession: async () => ({ kind: "folder", location, ...fields }) });
-    const operations = new DeliveryWaysOperations({ remotes, hosts: { ofRemote: async () => null }, devMode });
+    const operations = new DeliveryWaysOperations({
+      store: { read: async () => null },
+      remotes,
+      hosts: { ofRemote: async () => null },
+      devMode,
+    });
     const call = { membership: {}, session: { record: { inPlaceFolder: null, source: { ref: "main" } } } };
     return (await operations.read(stub({}), stub(call))).body;
   };

@@ -1,10 +1,16 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
-import type { DeliveryWays } from "../../../generated/gateway/types.ts";
+import type { DeliveryWays, LandingWay } from "../../../generated/gateway/types.ts";
+import { omitNull } from "../../core/util/objects.ts";
+import { isRegistered } from "../../sessions/clone-source.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
+import { isReviewer } from "../../sessions/session-kinds.ts";
+import type { SessionRecord } from "../../sessions/session-record.ts";
 import { nullIfUnusable } from "../failures.ts";
 import { pushServer } from "../folders/folder-servers.ts";
 import type { Remote } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
+import type { RepositoryStore } from "../remotes/repository-store.ts";
+import { readTestSettings } from "../test-runs/test-settings.ts";
 import type { CodeHosts } from "./host-access/code-hosts.ts";
 import { webAddress } from "./host-access/own-login.ts";
 
@@ -17,6 +23,7 @@ const OTHER_SERVICES = /(^|\.)(bitbucket\.org|azure\.com|visualstudio\.com|sr\.h
 interface DeliveryWaysOptions {
   readonly remotes: Pick<Remotes, "ofSession">;
   readonly hosts: Pick<CodeHosts, "ofRemote">;
+  readonly store: Pick<RepositoryStore, "read">;
   readonly devMode: boolean;
 }
 
@@ -29,7 +36,14 @@ export class DeliveryWaysOperations implements rest.SessionDeliveryWaysOperation
   }
 
   async read(_input: rest.SessionDeliveryWaysReadInput, call: SessionCall) {
-    return { status: 200, body: await this.#waysOf(call) } as const;
+    return { status: 200, body: await this.of(call) } as const;
+  }
+
+  async of(call: SessionCall): Promise<DeliveryWays> {
+    const [ways, { record }] = [await this.#waysOf(call), call.session];
+    const { command: testCommand } = await readTestSettings(this.#options.store, call.membership.tenantId, record.source?.repositoryId);
+    const landingWays = landingWaysOf(record, ways);
+    return { ...ways, ...(landingWays.length > 0 && { landingWays }), ...omitNull({ testCommand }) };
   }
 
   async #waysOf({ membership, session: { record } }: SessionCall): Promise<DeliveryWays> {
@@ -52,4 +66,14 @@ export class DeliveryWaysOperations implements rest.SessionDeliveryWaysOperation
     const { hosts } = this.#options;
     return ownLogin?.remote !== address && ((await hosts.ofRemote(tenantId, url)) ?? (await hosts.ofRemote(tenantId, address))) === null;
   }
+}
+
+/** The token of a host with pull requests could bypass its rules, so it never pushes to the base. Pure. */
+function landingWaysOf(record: SessionRecord, { ways, ownLogin }: DeliveryWays): LandingWay[] {
+  const { source } = record;
+  if (!isRegistered(source) || source.pullRequest !== undefined || isReviewer(record)) return [];
+  const proposed = ways.filter((way) => way === "pull_request");
+  const folder = ways.includes("merge") ? (["folder"] as const) : [];
+  const remote = ways.includes("push") && (source.kind === "folder" || proposed.length === 0) ? (["remote"] as const) : [];
+  return ownLogin === undefined ? [...proposed, ...folder, ...remote] : [...folder, ...proposed, ...remote];
 }

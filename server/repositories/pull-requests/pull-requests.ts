@@ -294,6 +294,16 @@ export class PullRequests {
     });
   }
 
+  /** Records that the agent has received feedback in a turn of a job. The next read of the pull request updates the counts. */
+  markSent(tenantId: string, session: SessionRuntime, ids: readonly string[]): Promise<void> {
+    return this.#alone(session, async () => {
+      const known = session.record.pullRequest;
+      if (known === null || ids.length === 0) return;
+      const { feedback = { comments: 0, checks: 0, version: known.commit, sent: [] } } = known;
+      await this.#store(tenantId, session, { ...known, feedback: { ...feedback, sent: [...new Set([...feedback.sent, ...ids])] } });
+    });
+  }
+
   /** Changes the session's pull request at its host, and returns its new state. */
   change(call: SessionCall, work: (change: Change) => Promise<void>, { allowArchived = false } = {}): Promise<SessionPullRequest> {
     const { session, membership, actor } = call;
@@ -314,7 +324,7 @@ export class PullRequests {
     const known = session.record.pullRequest;
     if (known?.state !== "open" || known.head !== branch) return;
     // A push needs no access to the host's API.
-    const isEnabled = await this.#hostFor(tenantId, session.record)
+    const isEnabled = await this.hostFor(tenantId, session.record)
       .then((host) => host.hasAutoMerge(known.number))
       .catch(orElse(known.merge?.autoMerge === "enabled"));
     if (!isEnabled) return;
@@ -368,19 +378,19 @@ export class PullRequests {
   async #reread(tenantId: string, session: SessionRuntime, known: SessionPullRequest): Promise<SessionPullRequest> {
     this.#details.delete(session.record.id);
     const { canDeleteBranch: _outdated, ...read } = await this.read(tenantId, session.record, known);
-    const readTip = async () => (await this.#hostFor(tenantId, session.record)).branchCommit(read.head);
+    const readTip = async () => (await this.hostFor(tenantId, session.record)).branchCommit(read.head);
     const tip = read.state === "merged" && (await this.#ownsBranch(tenantId, session, read)) ? await readTip().catch(orElse(null)) : null;
     const current = { ...read, ...(tip === read.commit && { canDeleteBranch: true }) };
     await this.#store(tenantId, session, current);
     return current;
   }
 
-  async #hostFor(tenantId: string, record: SessionRecord): Promise<CodeHost> {
+  async hostFor(tenantId: string, record: SessionRecord): Promise<CodeHost> {
     return (await this.#hostOf(await this.#remoteOf(tenantId, record), record)).host;
   }
 
   async #current(tenantId: string, record: SessionRecord, known: SessionPullRequest) {
-    const host = await this.#hostFor(tenantId, record);
+    const host = await this.hostFor(tenantId, record);
     const replaced = this.#replaced.use(record.id);
     const outdated = replaced !== undefined && replaced.until > this.#options.now() ? replaced.commit : undefined;
     const { revision, author, ...current } = await readCurrentState(host, known, outdated);

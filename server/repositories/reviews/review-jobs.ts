@@ -10,6 +10,7 @@ import { stopTurns } from "../../sessions/runtime/stop-turns.ts";
 import { lastingFailure } from "../jobs/job-failure.ts";
 import { COMMAND_JOB, SHORT_JOB, TURN_JOB } from "../jobs/job-kinds.ts";
 import { abortUnless } from "../jobs/job-parts.ts";
+import { hasEnded } from "../landings/stored-landing.ts";
 import { onTestWorker } from "../test-runs/test-worker.ts";
 import { ANNOUNCE_JOB, ASK_JOB, FIX_JOB, type StepInput, TEST_JOB } from "./review-store.ts";
 import { fixPrompt } from "./review-texts.ts";
@@ -194,6 +195,9 @@ async function checkAutomaticFix(
   // The findings would become a prompt in the name of the author's creator, whose accounts it may have.
   if (review.isDirectedByOthers && !review.requester.isAutomatic) {
     throw new GatewayError("INVALID_STATE", "The findings were not sent, because somebody else has directed the reviewer.");
+  }
+  if (author.record.landing !== null && !hasEnded(author.record.landing.state)) {
+    throw new GatewayError("INVALID_STATE", "The findings were not sent, because the work is approved and landing.");
   }
   if (review.allowance.cost !== undefined) (await sessions.catalogues.of(tenantId)).checkPrice(author.record.agentType, "/maxCost");
   if (author.isBusy || (await checkpoints.hasChangedSince(author, (review.fix ?? review.work).checkpoint))) {

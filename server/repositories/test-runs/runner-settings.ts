@@ -4,11 +4,12 @@ import { parsedJson } from "../../core/util/json.ts";
 import { isRecord } from "../../core/util/objects.ts";
 
 const RUNNER_FILE =
-  /^((jest|vitest|playwright|cypress|ava|karma)\.(conf|config|workspace|setup)\..+|\.mocharc\..+|\.?pytest\.(ini|toml)|\.rspec|phpunit\.xml(\.dist)?|nextest\.toml)$/;
+  /^((jest|vitest|playwright|cypress|ava|karma)\.(conf|config|workspace|setup)\..+|\.mocharc\..+|\.?pytest\.(ini|toml)|\.rspec|\.(tap|nyc|c8|coverage)rc(\..+)?|phpunit\.xml(\.dist)?|nextest\.toml)$/;
 const TEST_SCRIPT = /^(pre|post)?test($|[:_-])/;
 const RUNNER_FIELDS = ["jest", "mocha", "ava", "tap"];
 const PYTEST_SECTION = /^\[(tool[.:])?pytest[\].]/;
-const BUILD_FILE = /^((GNUm|M|m)akefile|[Jj]ustfile|Rakefile|CMakeLists\.txt|pom\.xml|build\.gradle(\.kts)?|vite\.config\..+|\.npmrc)$/;
+const BUILD_FILE =
+  /^((GNUm|M|m)akefile|[Jj]ustfile|Rakefile|CMakeLists\.txt|pom\.xml|build\.gradle(\.kts)?|vite\.config\..+|\.npmrc|bunfig\.toml|noxfile\.py)$/;
 
 /** Returns the text of `code` with the runner's settings of `tests`. */
 type Merge = (code: string, tests: string, command: string) => string;

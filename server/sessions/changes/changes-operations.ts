@@ -215,7 +215,7 @@ function invalidCursor(): GatewayError {
  *
  * @param hooksPath `core.hooksPath` of the repository's folder, relative to it; null if there is none
  */
-function isHook(path: string, hooksPath: string | null): boolean {
+export function isHook(path: string, hooksPath: string | null): boolean {
   if (HOOK_FOLDER.test(path) || HOOK_CONFIG.test(path)) return true;
   return hooksPath !== null && `${path}/`.toLowerCase().startsWith(`${hooksPath.toLowerCase()}/`);
 }

@@ -23,6 +23,8 @@ export const MERGER = Object.fromEntries(
 export const SIGNED_REFS = "refs/signed/";
 /** Prefix of the refs by which a store keeps the commits of bases that the session was updated from. */
 export const BASE_REFS = "refs/bases/";
+/** Prefix of the refs by which a store keeps the merge commits that landings have made for the base. */
+export const LANDING_REFS = "refs/landings/";
 
 /** Returns the object that each revision names; null for one that does not exist. */
 export async function resolveRevisions(git: Git, revisions: readonly string[], signal?: AbortSignal): Promise<(string | null)[]> {
@@ -89,7 +91,7 @@ export async function isAncestor(git: Git, ancestor: string, commit: string): Pr
   return (await mergeBase(git, ancestor, commit)) === ancestor;
 }
 
-/** Whether a commit was HEAD in a checkpoint of the store, is a signed copy, or is an ancestor of these. False for checkpoints. */
+/** Whether a commit was HEAD in a checkpoint, is a signed copy or the merge of a landing, or is their ancestor. False for checkpoints. */
 export async function isSessionCommit({ git }: CheckpointStore, commit: string): Promise<boolean> {
   const [found] = await resolveRevisions(git, [`${commit}^{commit}`]);
   if (found !== commit) return false;
@@ -98,7 +100,10 @@ export async function isSessionCommit({ git }: CheckpointStore, commit: string):
   const heads = new Set(checkpoints.split("\n").flatMap((parents) => parents.split(" ").slice(1, 2)));
   if (heads.has(commit)) return true;
   const input = [commit, ...[...heads].map((head) => `^${head}`), ""].join("\n");
-  return (await git.text(["rev-list", "--max-count=1", "--stdin", "--not", `--glob=${SIGNED_REFS}*`], { input })) === "";
+  return (
+    (await git.text(["rev-list", "--max-count=1", "--stdin", "--not", `--glob=${SIGNED_REFS}*`, `--glob=${LANDING_REFS}*`], { input })) ===
+    ""
+  );
 }
 
 /** Returns the newest commits that `head` contains and neither `base` nor `others` do. */

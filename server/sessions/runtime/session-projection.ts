@@ -6,12 +6,19 @@ import { addCost, failureAfter, isUpdate } from "../../core/storage/projections/
 import type { Appended } from "../log/session-log.ts";
 import type { SessionRecord } from "../session-record.ts";
 
+/** A change of a session that can end its landing. */
+export type Intervention =
+  | Extract<DurableEventBody, { type: "turn_started" | "steered" | "session_rewound" }>
+  | { readonly type: "archived" };
+
 /** Applies the events of a session to its record. */
 export class SessionProjection {
   readonly #record: SessionRecord;
   readonly #requests = new Map<string, PendingRequest>();
+  readonly #onIntervention: (event: Intervention) => void;
 
-  constructor(record: SessionRecord) {
+  constructor(record: SessionRecord, onIntervention: (event: Intervention) => void = () => undefined) {
+    this.#onIntervention = onIntervention;
     this.#record = record;
   }
 
@@ -47,6 +54,11 @@ export class SessionProjection {
     const failure = failureAfter(event);
     if (failure !== undefined) record.failure = failure;
     switch (event.type) {
+      case "turn_started":
+      case "steered":
+      case "session_rewound":
+        this.#onIntervention(event);
+        break;
       case "session_state":
         record.status = event.status;
         break;

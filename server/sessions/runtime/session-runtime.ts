@@ -43,7 +43,7 @@ import { PauseWatch } from "./pause-watch.ts";
 import { RemoteDriver } from "./remote-driver.ts";
 import { type Activity, activityOf } from "./session-activity.ts";
 import { SessionLoop } from "./session-loop.ts";
-import { SessionProjection } from "./session-projection.ts";
+import { type Intervention, SessionProjection } from "./session-projection.ts";
 import { SessionTelemetry } from "./session-telemetry.ts";
 import { SessionWorkspace } from "./session-workspace.ts";
 import { type ApprovalHooks, TurnControl } from "./turn-control.ts";
@@ -59,6 +59,7 @@ export interface RuntimeHooks extends ApprovalHooks {
   readonly onTitle: (title: string, session: SessionRuntime, tenantId: string) => void;
   /** Lets another agent take over a paused session, as a user has chosen. */
   readonly switchAgent: (session: SessionRuntime, agentType: string, userId: string) => void;
+  readonly onIntervention: (session: SessionRuntime, cause: Intervention) => void;
   /** Starts a command that an agent runs in the background. */
   readonly startInBackground: (session: SessionRuntime, processId: string, command: string) => Promise<BackgroundResult>;
   /** See `ReadConfig`. */
@@ -137,7 +138,7 @@ export class SessionRuntime {
     const checkpoints = new CheckpointFiles(storage.layout, sessionId);
     this.#files = new FileVersions(storage, sessionId, { isNew, hasRunTurns, project: record, checkpoints });
     this.#telemetry = new SessionTelemetry(services, tenantId, record);
-    this.#projection = new SessionProjection(record);
+    this.#projection = new SessionProjection(record, (event) => hooks.onIntervention(this, event));
     this.lastSettings = new LastSettings({ storage, sessionId, isNew, logger });
     this.naming = new SessionNaming(record, hadTurns);
     this.scope = new CredentialScopeGuard(record, (state) =>
@@ -519,6 +520,7 @@ export class SessionRuntime {
 
   /** Closes the session: ends its turn and shuts down its agent. Resolves when the agent has exited. */
   async close(reason: ClosingReason): Promise<void> {
+    if (reason === "archived") this.#services.hooks.onIntervention(this, { type: reason });
     while (this.#change !== null && reason !== "rewound") await this.#change;
     // Reject turns at once. One that arrived during the flush would be accepted and then lost.
     if (this.isSettled && (reason === "archived" || reason === "deleted")) this.#loop.dispatch({ kind: "close", reason });

@@ -32,6 +32,7 @@ export const NO_HOOKS: SessionHooks = {
   onLoaded: async () => undefined,
   onTitle: () => undefined,
   switchAgent: () => undefined,
+  onIntervention: () => undefined,
   standingApprovals: () => ({ keep: async () => undefined, allows: async () => false, audit: async () => undefined }),
   onProcesses: () => undefined,
   onCommitted: () => undefined,

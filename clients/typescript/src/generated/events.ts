@@ -38,6 +38,7 @@ import type {
   History,
   InboxChanged,
   InboxItem,
+  LandingUpdated,
   McpServerFailed,
   MemberList,
   MemberUpdated,
@@ -81,6 +82,7 @@ import type {
   SubagentText,
   TerminalComplete,
   TerminalStream,
+  TestsUpdated,
   TextDelta,
   ThinkingComplete,
   ThinkingProgress,
@@ -200,6 +202,8 @@ export interface EventMap {
   room_deleted: RoomDeleted;
   "comparison.updated": ComparisonUpdated;
   "review.updated": ReviewUpdated;
+  "tests.updated": TestsUpdated;
+  "landing.updated": LandingUpdated;
   flags_changed: FlagsChanged;
 }
 
@@ -271,4 +275,6 @@ export type DurableEventMap = Pick<
   | "mcp_server.failed"
   | "comparison.updated"
   | "review.updated"
+  | "tests.updated"
+  | "landing.updated"
 >;

@@ -148,6 +148,10 @@ import type {
   JournalPage,
   JournalPosition,
   KeyRotation,
+  Landing,
+  LandingApproval,
+  LandingId,
+  LandingPage,
   LedgerEntry,
   LedgerEntryKind,
   LedgerPage,
@@ -192,6 +196,7 @@ import type {
   NewIntegration,
   NewInvitation,
   NewKeyRotation,
+  NewLanding,
   NewMember,
   NewProject,
   NewPush,
@@ -297,6 +302,7 @@ import type {
   SessionProcess,
   SessionProcessList,
   SessionPullRequest,
+  SessionTestRun,
   SessionVisibility,
   Settings,
   SettingsPatch,
@@ -1376,6 +1382,70 @@ export interface ReviewsRetestParams {
 export interface ReviewsStopParams {
   readonly sessionId: SessionId;
   readonly reviewId: ReviewId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+}
+
+export interface SessionTestsRunParams {
+  readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+}
+
+export interface SessionTestsReadParams {
+  readonly sessionId: SessionId;
+}
+
+export interface LandingsCreateParams {
+  readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: NewLanding;
+}
+
+export interface LandingsListParams {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+  /** Lists only the landings of this session. */
+  readonly sessionId?: SessionId;
+  /** If true, lists only landings that have not ended, including held ones. */
+  readonly open?: boolean;
+}
+
+export interface LandingsReadParams {
+  readonly sessionId: SessionId;
+  readonly landingId: LandingId;
+}
+
+export interface LandingsApproveParams {
+  readonly sessionId: SessionId;
+  readonly landingId: LandingId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: LandingApproval;
+}
+
+export interface LandingsStopParams {
+  readonly sessionId: SessionId;
+  readonly landingId: LandingId;
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
@@ -4515,6 +4585,93 @@ export class ReviewsRest {
   }
 }
 
+export class SessionTestsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Runs the tests of a session. Responds when the run is accepted. It replaces the previous run, unless that is still testing the same files.
+   * Fails with `INVALID_STATE` if the session has no repository with a test command.
+   *
+   * Requires `session:write` and `session:read`. `POST /api/v1/sessions/{sessionId}/tests`.
+   */
+  run(input: SessionTestsRunParams, options?: RequestOptions): Promise<Answer<SessionTestRun>> {
+    return this.#rest.request<SessionTestRun>({"method":"POST","path":"/api/v1/sessions/{sessionId}/tests","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+  }
+
+  /**
+   * Returns the latest test run. Fails with `NOT_FOUND` if the session has none.
+   *
+   * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/tests`.
+   */
+  read(input: SessionTestsReadParams, options?: RequestOptions): Promise<Answer<SessionTestRun>> {
+    return this.#rest.request<SessionTestRun>({"method":"GET","path":"/api/v1/sessions/{sessionId}/tests","body":"json"}, input, options);
+  }
+}
+
+export class LandingsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Lands the work of a session. Commits its files, except personal ones, and records them as approved. The gateway then merges them with
+   * the base, tests the result, lets the agent repair it, writes the base, and archives the session. Another prompt or a rewind stops it.
+   *
+   * Writing the base at a server also requires `credential:manage`, which is checked again at the merge. Fails with `CONFLICT` if the files
+   * differ from `tree`. Fails with `INVALID_STATE` if the session has an open landing, no changes or no way to land, or if the way needs
+   * a test command that the repository lacks.
+   *
+   * Requires `session:write` and `session:read`. `POST /api/v1/sessions/{sessionId}/landings`.
+   */
+  create(input: LandingsCreateParams, options?: RequestOptions): Promise<Answer<Landing>> {
+    return this.#rest.request<Landing>({"method":"POST","path":"/api/v1/sessions/{sessionId}/landings","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"},"statuses":[201]}, input, options);
+  }
+
+  /**
+   * Lists landings, newest first.
+   *
+   * Requires `session:read`. `GET /api/v1/landings`.
+   */
+  list(input: LandingsListParams = {}, options?: RequestOptions): RestPages<LandingPage, Landing> {
+    return this.#rest.pages<LandingPage, Landing>({"method":"GET","path":"/api/v1/landings","body":"json","query":["limit","cursor","sessionId","open"]}, input, options);
+  }
+
+  /**
+   * Returns a landing.
+   *
+   * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/landings/{landingId}`.
+   */
+  read(input: LandingsReadParams, options?: RequestOptions): Promise<Answer<Landing>> {
+    return this.#rest.request<Landing>({"method":"GET","path":"/api/v1/sessions/{sessionId}/landings/{landingId}","body":"json"}, input, options);
+  }
+
+  /**
+   * Continues a held landing. The present files and their tests become the approved ones, and the limits of rounds and cost begin again.
+   * It requires the same permissions as a new landing. Fails with `INVALID_STATE` unless the landing is held.
+   *
+   * Requires `session:write` and `session:read`. `POST /api/v1/sessions/{sessionId}/landings/{landingId}/approve`.
+   */
+  approve(input: LandingsApproveParams, options?: RequestOptions): Promise<Answer<Landing>> {
+    return this.#rest.request<Landing>({"method":"POST","path":"/api/v1/sessions/{sessionId}/landings/{landingId}/approve","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"}}, input, options);
+  }
+
+  /**
+   * Stops a landing. Ends its tests and its repair. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`
+   * until the gateway knows the result, and then becomes `landed` or `stopped`.
+   *
+   * Requires `session:write` and `session:read`. `POST /api/v1/sessions/{sessionId}/landings/{landingId}/stop`.
+   */
+  stop(input: LandingsStopParams, options?: RequestOptions): Promise<Answer<Landing>> {
+    return this.#rest.request<Landing>({"method":"POST","path":"/api/v1/sessions/{sessionId}/landings/{landingId}/stop","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+  }
+}
+
 export class FilesRest {
   readonly #rest: RestCaller;
 
@@ -7068,6 +7225,8 @@ export class RestResources {
   readonly sessionBranchNames: SessionBranchNamesRest;
   readonly comparisons: ComparisonsRest;
   readonly reviews: ReviewsRest;
+  readonly sessionTests: SessionTestsRest;
+  readonly landings: LandingsRest;
   readonly files: FilesRest;
   readonly fileLinks: FileLinksRest;
   readonly uploads: UploadsRest;
@@ -7156,6 +7315,8 @@ export class RestResources {
     this.sessionBranchNames = new SessionBranchNamesRest(rest);
     this.comparisons = new ComparisonsRest(rest);
     this.reviews = new ReviewsRest(rest);
+    this.sessionTests = new SessionTestsRest(rest);
+    this.landings = new LandingsRest(rest);
     this.files = new FilesRest(rest);
     this.fileLinks = new FileLinksRest(rest);
     this.uploads = new UploadsRest(rest);

@@ -43,6 +43,8 @@ type EventWithoutItems = Extract<
       | "pull_request.updated"
       | "comparison.updated"
       | "review.updated"
+      | "tests.updated"
+      | "landing.updated"
       | `process.${string}`
       | "conversation.started"
       | "session_rewound";

@@ -45,7 +45,7 @@ export interface PushRequest extends Omit<NewPush, "pushBack"> {
   readonly remote: Remote;
   /** The branch to use in place of the session's own one, if the session may push to it. */
   readonly preferred: string | null;
-  /** For a folder: the URL and the branch, in place of the remote that its settings choose and the session's own branch. */
+  /** Replaces the session's own branch and, for a folder, the remote that its settings choose. */
   readonly to?: { readonly url: string; readonly branch: string };
   /** Set if git in the session pushes. The gateway signs nothing for it. */
   readonly isOfProgram?: true;
@@ -56,7 +56,7 @@ export interface PushRequest extends Omit<NewPush, "pushBack"> {
   /** For a folder: the URL of the remote that has `base`, if the push goes to a fork of that. */
   readonly baseUrl?: string | undefined;
   /** Called before an existing branch gets another commit. A rejection prevents the push. */
-  readonly beforeUpdate?: (branch: string) => Promise<void>;
+  readonly beforeUpdate?: (branch: string, previous: string | undefined) => Promise<void>;
   readonly signal: AbortSignal;
 }
 
@@ -201,7 +201,7 @@ export class Pusher {
     const previous = attempt.branches.get(branch);
     if (previous === commit) return { branch, previous };
     await this.#prepare(attempt, branch);
-    await attempt.beforeUpdate?.(branch);
+    await attempt.beforeUpdate?.(branch, previous);
     const mayReplace = previous !== undefined && (replaces === previous || (isOwn && (await isRebasedIn(attempt.store, previous, commit))));
     const lease = mayReplace ? { lease: previous } : {};
     if (await pushBranch(access, { commit, branch, ...lease }, signal)) return { branch, previous };

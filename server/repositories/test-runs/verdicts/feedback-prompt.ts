@@ -10,7 +10,7 @@ export interface FeedbackFailure {
 }
 
 /** Limits for each failure, in characters. */
-const MAX_OUTPUT_LENGTH = 6000;
+export const MAX_OUTPUT_LENGTH = 6000;
 const MAX_SOURCE_LENGTH = 12_000;
 const MAX_FILES = 6;
 
@@ -40,7 +40,7 @@ function section({ author, output, files }: FeedbackFailure): string[] {
 }
 
 /** Keeps mostly the end, where runners list failures and authors add tests. */
-function withoutMiddle(text: string, maxLength: number): string {
+export function withoutMiddle(text: string, maxLength: number): string {
   if (text.length <= maxLength) return text;
   const quarter = Math.floor(maxLength / 4);
   return `${text.slice(0, quarter)}\n[${text.length - 4 * quarter} characters omitted]\n${text.slice(-3 * quarter)}`.toWellFormed();

@@ -22,12 +22,12 @@ interface JobTurnParts extends Pick<SupervisorParts, "storage">, MemberCallParts
   readonly sessions: Omit<SupervisorParts, "storage">;
 }
 
-/** A turn that a comparison or a review runs for a member. */
+/** A turn that a comparison, a review or a landing runs for a member. */
 export interface JobTurn {
   readonly call: SessionCall;
   /** Origin of `call`. Its access is checked again before each answer to a request of the agent. */
   readonly requester: Requester;
-  /** ID of the comparison or review, followed by `.NUMBER` at least once. It is the prefix of the `clientTurnId`. */
+  /** ID of the comparison, review or landing, followed by `.NUMBER` at least once. It is the prefix of the `clientTurnId`. */
   readonly id: string;
   /** Called only if the turn has not been accepted yet. @param isRepeated whether a restart has ended an earlier start */
   readonly prompt: (isRepeated: boolean) => Promise<Pick<NewTurn, "text" | "attachments" | "writtenBy">>;

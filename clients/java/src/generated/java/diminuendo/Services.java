@@ -41,6 +41,7 @@ public abstract class Services {
   public InvitationsService invitations() { return new InvitationsService(caller); }
   public JobsService jobs() { return new JobsService(caller); }
   public JournalService journal() { return new JournalService(caller); }
+  public LandingsService landings() { return new LandingsService(caller); }
   public LimitChoicesService limitChoices() { return new LimitChoicesService(caller); }
   public McpService mcp() { return new McpService(caller); }
   public McpConnectionsService mcpConnections() { return new McpConnectionsService(caller); }
@@ -85,6 +86,7 @@ public abstract class Services {
   public SessionQueueService sessionQueue() { return new SessionQueueService(caller); }
   public SessionRewindsService sessionRewinds() { return new SessionRewindsService(caller); }
   public SessionSettingsService sessionSettings() { return new SessionSettingsService(caller); }
+  public SessionTestsService sessionTests() { return new SessionTestsService(caller); }
   public SessionsService sessions() { return new SessionsService(caller); }
   public SignInProvidersService signInProviders() { return new SignInProvidersService(caller); }
   public SignedInAgentsService signedInAgents() { return new SignedInAgentsService(caller); }

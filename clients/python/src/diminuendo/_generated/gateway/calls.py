@@ -41,6 +41,7 @@ from .types import (
     History,
     InboxChanged,
     InboxItem,
+    LandingUpdated,
     McpServerFailed,
     MemberList,
     MemberUpdated,
@@ -84,6 +85,7 @@ from .types import (
     SubagentText,
     TerminalComplete,
     TerminalStream,
+    TestsUpdated,
     TextDelta,
     ThinkingComplete,
     ThinkingProgress,
@@ -244,6 +246,8 @@ EventType: TypeAlias = Literal[
     "room_deleted",
     "comparison.updated",
     "review.updated",
+    "tests.updated",
+    "landing.updated",
     "flags_changed",
 ]
 """The `type` of an event."""
@@ -308,6 +312,8 @@ DurableEventType: TypeAlias = Literal[
     "mcp_server.failed",
     "comparison.updated",
     "review.updated",
+    "tests.updated",
+    "landing.updated",
 ]
 """The `type` of a durable event."""
 
@@ -409,6 +415,8 @@ ServerEvent: TypeAlias = Union[
     RoomDeleted,
     ComparisonUpdated,
     ReviewUpdated,
+    TestsUpdated,
+    LandingUpdated,
     FlagsChanged,
 ]
 """Any event sent by the gateway."""

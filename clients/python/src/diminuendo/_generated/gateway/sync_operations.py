@@ -207,6 +207,10 @@ from .types import (
     JournalPosition,
     JournalStreamEvent,
     KeyRotation,
+    Landing,
+    LandingId,
+    LandingPage,
+    LandingWay,
     LedgerEntry,
     LedgerEntryKind,
     LedgerPage,
@@ -337,6 +341,7 @@ from .types import (
     SessionProcessList,
     SessionPullRequest,
     SessionStreamEvent,
+    SessionTestRun,
     SessionVisibility,
     SettingValues,
     Settings,
@@ -4179,6 +4184,7 @@ class SyncSessionCommitsOperations:
         idempotency_key: Optional[str] = None,
         how: Optional[DeliveryKind] = None,
         replaces: Optional[GitObjectId] = None,
+        expected_base: Optional[GitObjectId] = None,
         skip_hooks: Optional[bool] = None,
         skip_signing: Optional[bool] = None,
     ) -> DeliveryReceipt:
@@ -4198,6 +4204,7 @@ class SyncSessionCommitsOperations:
         - commit: A commit of the session. For `apply` it can also be a checkpoint.
         - how: Way of the delivery.
         - replaces: For `branch`: the commit of the folder's branch that may be replaced although `commit` does not contain it.
+        - expected_base: For `merge`: the commit at which the folder's branch must be, for example the tested one. Otherwise the delivery fails with `CONFLICT`.
         - skip_hooks: If true, no hook runs.
         - skip_signing: If true, the gateway creates no signature and accepts unsigned commits, although the user's git has `commit.gpgSign`.
         """
@@ -4222,6 +4229,7 @@ class SyncSessionCommitsOperations:
                 {
                     "how": how,
                     "replaces": replaces,
+                    "expectedBase": expected_base,
                     "skipHooks": skip_hooks,
                     "skipSigning": skip_signing,
                 },
@@ -5822,6 +5830,317 @@ class SyncReviewsOperations:
         )
         answer = self._requester.request(request)
         body: Review = answer.body
+        return body
+
+
+class SyncSessionTestsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def run(
+        self,
+        *,
+        session_id: SessionId,
+        idempotency_key: Optional[str] = None,
+    ) -> SessionTestRun:
+        """Runs the tests of a session. Responds when the run is accepted. It replaces the previous run, unless that is still testing the same files.
+        Fails with `INVALID_STATE` if the session has no repository with a test command.
+
+        `POST /api/v1/sessions/{sessionId}/tests`. Requires `session:write` and `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/tests",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+        )
+        answer = self._requester.request(request)
+        body: SessionTestRun = answer.body
+        return body
+
+    def read(
+        self,
+        *,
+        session_id: SessionId,
+    ) -> SessionTestRun:
+        """Returns the latest test run. Fails with `NOT_FOUND` if the session has none.
+
+        `GET /api/v1/sessions/{sessionId}/tests`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/tests",
+            path_parameters={
+                "sessionId": session_id,
+            },
+        )
+        answer = self._requester.request(request)
+        body: SessionTestRun = answer.body
+        return body
+
+
+class SyncLandingsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def create(
+        self,
+        *,
+        session_id: SessionId,
+        idempotency_key: Optional[str] = None,
+        tree: Optional[GitObjectId] = None,
+        way: Optional[LandingWay] = None,
+        max_rounds: Optional[int] = None,
+        max_cost: Optional[CreditAmount] = None,
+        permissions: Optional[Literal["ask", "allow"]] = None,
+        stop_before_merge: Optional[bool] = None,
+        allow_no_checks: Optional[bool] = None,
+        bots: Optional[Sequence[ReviewerName]] = None,
+        commit_message: Optional[str] = None,
+        title: Optional[GithubTitle] = None,
+        body: Optional[GithubText] = None,
+        skip_hooks: Optional[bool] = None,
+        skip_signing: Optional[bool] = None,
+    ) -> Versioned[Landing]:
+        """Lands the work of a session. Commits its files, except personal ones, and records them as approved. The gateway then merges them with
+        the base, tests the result, lets the agent repair it, writes the base, and archives the session. Another prompt or a rewind stops it.
+
+        Writing the base at a server also requires `credential:manage`, which is checked again at the merge. Fails with `CONFLICT` if the files
+        differ from `tree`. Fails with `INVALID_STATE` if the session has an open landing, no changes or no way to land, or if the way needs
+        a test command that the repository lacks.
+
+        `POST /api/v1/sessions/{sessionId}/landings`. Requires `session:write` and `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - tree: Tree of the working files that was reviewed: `to` of the changes. By default the present files are approved.
+        - way: One of `landingWays` of the session's ways to deliver; by default the first.
+        - max_rounds: Maximum number of the agent's turns, for conflicts, failures and comments together.
+        - max_cost: Credits that these turns may cost together. Fails with `INVALID_MESSAGE` if the agent has no price.
+        - permissions: Answer to those requests for permission that the session's mode and rules leave open during a repair. `ask` waits for a person.
+        - stop_before_merge: Only for a pull request: if true, it stays open once its checks have passed.
+        - allow_no_checks: Only for a pull request: if true, it is merged even if no check appears. That requires a test command.
+        - bots: Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access.
+        - commit_message: Message of the commits. By default that of the session's last commit if all files are committed, else the name of the session.
+        - title: Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit.
+        - body: Only for a pull request: its description in Markdown.
+        - skip_hooks: If true, no hook runs.
+        - skip_signing: If true, the gateway creates no signature and accepts unsigned commits, although the user's git has `commit.gpgSign`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/landings",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[201],
+            takes_key=True,
+            is_slow=True,
+            body=gathered(
+                {},
+                {
+                    "tree": tree,
+                    "way": way,
+                    "maxRounds": max_rounds,
+                    "maxCost": max_cost,
+                    "permissions": permissions,
+                    "stopBeforeMerge": stop_before_merge,
+                    "allowNoChecks": allow_no_checks,
+                    "bots": bots,
+                    "commitMessage": commit_message,
+                    "title": title,
+                    "body": body,
+                    "skipHooks": skip_hooks,
+                    "skipSigning": skip_signing,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        session_id: Optional[SessionId] = None,
+        open: Optional[bool] = None,
+    ) -> LandingPage:
+        """Lists landings, newest first.
+
+        `GET /api/v1/landings`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - session_id: Lists only the landings of this session.
+        - open: If true, lists only landings that have not ended, including held ones.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/landings",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "sessionId": session_id,
+                    "open": open,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: LandingPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+        session_id: Optional[SessionId] = None,
+        open: Optional[bool] = None,
+    ) -> Generator[Landing, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/landings",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "sessionId": session_id,
+                    "open": open,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def read(
+        self,
+        *,
+        session_id: SessionId,
+        landing_id: LandingId,
+    ) -> Versioned[Landing]:
+        """Returns a landing.
+
+        `GET /api/v1/sessions/{sessionId}/landings/{landingId}`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/landings/{landingId}",
+            path_parameters={
+                "sessionId": session_id,
+                "landingId": landing_id,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def approve(
+        self,
+        *,
+        session_id: SessionId,
+        landing_id: LandingId,
+        idempotency_key: Optional[str] = None,
+        tree: Optional[GitObjectId] = None,
+    ) -> Landing:
+        """Continues a held landing. The present files and their tests become the approved ones, and the limits of rounds and cost begin again.
+        It requires the same permissions as a new landing. Fails with `INVALID_STATE` unless the landing is held.
+
+        `POST /api/v1/sessions/{sessionId}/landings/{landingId}/approve`. Requires `session:write` and `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - tree: Tree of the working files that was reviewed: `to` of the changes. By default the present files are approved.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/landings/{landingId}/approve",
+            path_parameters={
+                "sessionId": session_id,
+                "landingId": landing_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            is_slow=True,
+            body=gathered(
+                {},
+                {
+                    "tree": tree,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: Landing = answer.body
+        return body
+
+    def stop(
+        self,
+        *,
+        session_id: SessionId,
+        landing_id: LandingId,
+        idempotency_key: Optional[str] = None,
+    ) -> Landing:
+        """Stops a landing. Ends its tests and its repair. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`
+        until the gateway knows the result, and then becomes `landed` or `stopped`.
+
+        `POST /api/v1/sessions/{sessionId}/landings/{landingId}/stop`. Requires `session:write` and `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/landings/{landingId}/stop",
+            path_parameters={
+                "sessionId": session_id,
+                "landingId": landing_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+        )
+        answer = self._requester.request(request)
+        body: Landing = answer.body
         return body
 
 
@@ -14569,6 +14888,8 @@ class SyncGatewayOperations:
         self.session_branch_names = SyncSessionBranchNamesOperations(requester)
         self.comparisons = SyncComparisonsOperations(requester)
         self.reviews = SyncReviewsOperations(requester)
+        self.session_tests = SyncSessionTestsOperations(requester)
+        self.landings = SyncLandingsOperations(requester)
         self.files = SyncFilesOperations(requester)
         self.file_links = SyncFileLinksOperations(requester)
         self.uploads = SyncUploadsOperations(requester)

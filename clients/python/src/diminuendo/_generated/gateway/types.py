@@ -617,6 +617,68 @@ ReviewState: TypeAlias = Literal[
 - `failed`: it has no findings, and `message` has the reason.
 """
 
+LandingId: TypeAlias = str
+"""ID of a landing, assigned by the gateway."""
+
+LandingState: TypeAlias = Literal[
+    "queued",
+    "testing",
+    "repairing",
+    "checking",
+    "merging",
+    "held",
+    "landed",
+    "ready",
+    "stopped",
+]
+"""State of a landing. The last three are final.
+- `queued`: it waits for older landings of the same repository and base.
+- `testing`: the gateway merges the work with the base, and tests the result.
+- `repairing`: the session's agent resolves conflicts, or works on failures and comments.
+- `checking`: the work is being pushed, or its pull request waits for checks and reviews.
+- `merging`: the gateway writes the base, or the server's merge queue has the pull request.
+- `held`: a person has to approve or stop it.
+- `landed`: the base has the work.
+- `ready`: the checks of the pull request have passed, and `stopBeforeMerge` leaves it open.
+- `stopped`: it has ended without a merge.
+"""
+
+HoldReason: TypeAlias = Literal[
+    "tests_changed",
+    "protected_files",
+    "repair_failed",
+    "changed",
+    "base_fails",
+    "limit",
+    "checks",
+    "blocked",
+]
+"""Reason why a landing is held.
+- `tests_changed`: a repair has removed or skipped tests, passes only without the approved tests, or has changed tests that cannot be run.
+- `protected_files`: a repair has changed hooks, CI files, or files that select the tests.
+- `repair_failed`: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
+- `changed`: code has changed for a comment, or somebody else has pushed or edited files.
+- `base_fails`: the base fails without the work.
+- `limit`: the rounds or credits are used up.
+- `checks`: checks are missing, cancelled, or do not end.
+- `blocked`: something else prevents the next step, such as a permission or a rule of the server.
+"""
+
+
+class LandingStatus(TypedDict):
+    """The progress of a landing."""
+
+    id: LandingId
+    state: LandingState
+    reason: NotRequired[HoldReason]
+    """Present while it is held."""
+    message: NotRequired[ErrorMessage]
+    """Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning."""
+    round: Count
+    """Number of the repairs that have begun since the last approval."""
+    maxRounds: Count
+    """Maximum of `round`."""
+
 
 class Session(TypedDict):
     """A conversation with one agent in one workspace."""
@@ -686,6 +748,8 @@ class Session(TypedDict):
     """
     reviewState: NotRequired[ReviewState]
     """State of the review that is running for the session. Absent if none is running."""
+    landing: NotRequired[LandingStatus]
+    """The latest landing of the session. Absent if it has none."""
 
 
 class RunningTurn(TypedDict):
@@ -2497,6 +2561,48 @@ class ReviewUpdated(TypedDict):
     state: ReviewState
 
 
+TestRunStatus: TypeAlias = Literal[
+    "pending",
+    "running",
+    "passed",
+    "failed",
+    "incompatible",
+    "timed_out",
+    "error",
+    "cancelled",
+]
+"""Status of a test run.
+- `pending`, `running`: it has not ended.
+- `passed`, `failed`: the result of the test command.
+- `incompatible`: the tests fail only because they use names that this code does not have. This is not a verdict on the code.
+- `timed_out`: the command exceeded the repository's `testTimeLimitMs`.
+- `error`: the command could not run, for example because the set-up failed, or its failure did not repeat.
+- `cancelled`: it was stopped, or one of its attempts did not complete.
+"""
+
+
+class TestsUpdated(TypedDict):
+    """The test run of this session was started or has ended. Read it for its output."""
+
+    type: Literal["tests.updated"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    status: TestRunStatus
+
+
+class LandingUpdated(TypedDict):
+    """A landing of this session was started or has changed."""
+
+    type: Literal["landing.updated"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    landing: LandingStatus
+
+
 ProcessId: TypeAlias = str
 """ID of a process that the gateway runs for a session."""
 
@@ -2601,6 +2707,8 @@ DurableEvent: TypeAlias = Union[
     PullRequestUpdated,
     ComparisonUpdated,
     ReviewUpdated,
+    TestsUpdated,
+    LandingUpdated,
     ProcessStarted,
     ProcessOutput,
     ProcessExited,
@@ -3635,25 +3743,6 @@ TestRunId: TypeAlias = str
 
 ComparisonSide: TypeAlias = str
 """Files in a comparison: `base` for those before the task, or the session ID of an attempt."""
-
-TestRunStatus: TypeAlias = Literal[
-    "pending",
-    "running",
-    "passed",
-    "failed",
-    "incompatible",
-    "timed_out",
-    "error",
-    "cancelled",
-]
-"""Status of a test run.
-- `pending`, `running`: it has not ended.
-- `passed`, `failed`: the result of the test command.
-- `incompatible`: the tests fail only because they use names that this code does not have. This is not a verdict on the code.
-- `timed_out`: the command exceeded the repository's `testTimeLimitMs`.
-- `error`: the command could not run, for example because the set-up failed, or its failure did not repeat.
-- `cancelled`: it was stopped, or one of its attempts did not complete.
-"""
 
 
 class TestRun(TypedDict):
@@ -5311,6 +5400,18 @@ class DeliveryReceipt(TypedDict):
     """Reason why the hook `post-merge` of the folder did not run, or has failed. The merge is complete."""
 
 
+LandingWay: TypeAlias = Literal[
+    "folder",
+    "remote",
+    "pull_request",
+]
+"""Way in which a landing reaches its base.
+- `folder`: the gateway merges into the branch of the repository's folder.
+- `remote`: it pushes the merge to the branch at the git server.
+- `pull_request`: it opens or updates a pull request, and merges that.
+"""
+
+
 class DeliveryWays(TypedDict):
     """The ways in which the work of a session can leave its workspace."""
 
@@ -5320,6 +5421,10 @@ class DeliveryWays(TypedDict):
     """
     ownLogin: NotRequired[str]
     """Present if a pull request needs the user's own login: the URL to set as `ownLogin` of the repository once they have agreed."""
+    landingWays: NotRequired[list[LandingWay]]
+    """The ways in which the work can land, with the default first. Absent if there is none. All but `pull_request` need `testCommand`."""
+    testCommand: NotRequired[str]
+    """The test command of the repository. Absent if it has none."""
 
 
 class DependencyCheck(TypedDict):
@@ -6995,6 +7100,72 @@ class KeyRotation(TypedDict):
     """Up to 100 of the unreadable secrets."""
 
 
+class LandingStep(TypedDict):
+    """An entry in the history of a landing."""
+
+    at: Instant
+    kind: Literal["approved", "passed", "failed", "flaky", "repair", "pushed", "rerun", "held", "ended"]
+    """Kind of the step. `flaky` is a failure that did not repeat."""
+    text: ErrorMessage
+    """Description for people."""
+    output: NotRequired[str]
+    """Excerpt of the output of a failed test run. Lists of landings omit it."""
+
+
+class Landing(TypedDict):
+    """Approved work on its way into the base."""
+
+    id: LandingId
+    state: LandingState
+    reason: NotRequired[HoldReason]
+    """Present while it is held."""
+    message: NotRequired[ErrorMessage]
+    """Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning."""
+    round: Count
+    """Number of the repairs that have begun since the last approval."""
+    maxRounds: Count
+    """Maximum of `round`."""
+    sessionId: SessionId
+    repositoryId: RepositoryId
+    subject: str
+    """First line of the message of its commits."""
+    way: LandingWay
+    base: str
+    """Branch that gets the work."""
+    approvedCheckpoint: GitObjectId
+    """Checkpoint of the last approval. The scope `since` of the session's changes shows what has changed since then."""
+    commit: NotRequired[GitObjectId]
+    """Commit of the base that has the tested files. Present once it has landed, unless others have merged the work."""
+    pullRequestUrl: NotRequired[str]
+    """Page of its pull request."""
+    repairs: Count
+    """Number of all its repairs."""
+    usage: NotRequired[TurnUsage]
+    """Tokens and cost of all its repairs. Absent if the agent has reported none."""
+    steps: list[LandingStep]
+    """Its last 100 steps, oldest first."""
+    approvedBy: UserId
+    """User who has approved it last, and for whom the gateway merges."""
+    createdAt: Instant
+    updatedAt: Instant
+
+
+class LandingApproval(TypedDict):
+    """Request body for approving the files of a session."""
+
+    tree: NotRequired[GitObjectId]
+    """Tree of the working files that was reviewed: `to` of the changes. By default the present files are approved."""
+
+
+class LandingPage(TypedDict):
+    """A page of landings."""
+
+    items: list[Landing]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
+
+
 class LeaveRoom(TypedDict):
     """Leaves a room. Has no effect if the connection has not joined it."""
 
@@ -7532,6 +7703,8 @@ class NewDelivery(TypedDict):
     """Way of the delivery."""
     replaces: NotRequired[GitObjectId]
     """For `branch`: the commit of the folder's branch that may be replaced although `commit` does not contain it."""
+    expectedBase: NotRequired[GitObjectId]
+    """For `merge`: the commit at which the folder's branch must be, for example the tested one. Otherwise the delivery fails with `CONFLICT`."""
     skipHooks: NotRequired[bool]
     """If true, no hook runs."""
     skipSigning: NotRequired[bool]
@@ -7707,6 +7880,41 @@ class NewKeyRotation(TypedDict):
 
     allTenants: NotRequired[bool]
     """Whether to rotate the key for all tenants of the gateway. Only operators can do this."""
+
+
+ReviewerName: TypeAlias = str
+"""Name of an account at the server of a repository, or `ORGANIZATION/TEAM`."""
+
+
+class NewLanding(TypedDict):
+    """Request body for starting a landing."""
+
+    tree: NotRequired[GitObjectId]
+    """Tree of the working files that was reviewed: `to` of the changes. By default the present files are approved."""
+    way: NotRequired[LandingWay]
+    """One of `landingWays` of the session's ways to deliver; by default the first."""
+    maxRounds: NotRequired[int]
+    """Maximum number of the agent's turns, for conflicts, failures and comments together."""
+    maxCost: NotRequired[CreditAmount]
+    """Credits that these turns may cost together. Fails with `INVALID_MESSAGE` if the agent has no price."""
+    permissions: NotRequired[Literal["ask", "allow"]]
+    """Answer to those requests for permission that the session's mode and rules leave open during a repair. `ask` waits for a person."""
+    stopBeforeMerge: NotRequired[bool]
+    """Only for a pull request: if true, it stays open once its checks have passed."""
+    allowNoChecks: NotRequired[bool]
+    """Only for a pull request: if true, it is merged even if no check appears. That requires a test command."""
+    bots: NotRequired[list[ReviewerName]]
+    """Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access."""
+    commitMessage: NotRequired[str]
+    """Message of the commits. By default that of the session's last commit if all files are committed, else the name of the session."""
+    title: NotRequired[GithubTitle]
+    """Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit."""
+    body: NotRequired[GithubText]
+    """Only for a pull request: its description in Markdown."""
+    skipHooks: NotRequired[bool]
+    """If true, no hook runs."""
+    skipSigning: NotRequired[bool]
+    """If true, the gateway creates no signature and accepts unsigned commits, although the user's git has `commit.gpgSign`."""
 
 
 class NewMember(TypedDict):
@@ -9102,10 +9310,6 @@ class ReviewPage(TypedDict):
     """Pass it as `cursor` to get the next page. Null on the last page."""
 
 
-ReviewerName: TypeAlias = str
-"""Name of an account at the server of a repository, or `ORGANIZATION/TEAM`."""
-
-
 class ReviewerSelection(TypedDict):
     """Request body for requesting a review."""
 
@@ -9818,6 +10022,8 @@ SessionStreamEvent: TypeAlias = Union[
     PullRequestUpdated,
     ComparisonUpdated,
     ReviewUpdated,
+    TestsUpdated,
+    LandingUpdated,
     ProcessStarted,
     ProcessOutput,
     ProcessExited,
@@ -9828,6 +10034,30 @@ SessionStreamEvent: TypeAlias = Union[
     Error,
 ]
 """An event of a session's stream."""
+
+
+class SessionTestRun(TypedDict):
+    """A run of the repository's test command on a fresh copy of a session's files."""
+
+    id: TestRunId
+    status: TestRunStatus
+    exitCode: NotRequired[int]
+    """Exit code of the command. Absent if it did not exit by itself."""
+    durationMs: NotRequired[Count]
+    """Duration of the command in milliseconds."""
+    message: NotRequired[ErrorMessage]
+    """Reason why the run has no result."""
+    outputTruncated: NotRequired[bool]
+    """True if the command wrote more than `output` contains. Absent otherwise."""
+    command: str
+    """The test command."""
+    output: str
+    """Output of the command. Empty until it has ended."""
+    tree: GitObjectId
+    """Tree of the tested files, like `to` of the changes."""
+    isOutdated: bool
+    """Whether the session's files have changed since."""
+    createdAt: Instant
 
 
 class SetMode(TypedDict):

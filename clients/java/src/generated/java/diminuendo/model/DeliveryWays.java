@@ -10,7 +10,11 @@ import java.util.List;
  * repository, works in place, or can no longer use its repository.
  * <p>Values: {@code pull_request}, {@code push}, {@code merge}, {@code branch}, {@code apply}.
  * @param ownLogin Present if a pull request needs the user's own login: the URL to set as {@code ownLogin} of the repository once they have agreed. Optional.
+ * @param landingWays The ways in which the work can land, with the default first. Absent if there is none. All but {@code pull_request} need {@code testCommand}. Optional.
+ * @param testCommand The test command of the repository. Absent if it has none. Optional.
  */
 public record DeliveryWays(
     List<String> ways,
-    String ownLogin) {}
+    String ownLogin,
+    List<String> landingWays,
+    String testCommand) {}

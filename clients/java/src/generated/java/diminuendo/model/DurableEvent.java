@@ -61,10 +61,12 @@ import diminuendo.Variant;
 @Variant(type = PullRequestUpdated.class, field = "type", value = "pull_request.updated")
 @Variant(type = ComparisonUpdated.class, field = "type", value = "comparison.updated")
 @Variant(type = ReviewUpdated.class, field = "type", value = "review.updated")
+@Variant(type = TestsUpdated.class, field = "type", value = "tests.updated")
+@Variant(type = LandingUpdated.class, field = "type", value = "landing.updated")
 @Variant(type = ProcessStarted.class, field = "type", value = "process.started")
 @Variant(type = ProcessOutput.class, field = "type", value = "process.output")
 @Variant(type = ProcessExited.class, field = "type", value = "process.exited")
-public sealed interface DurableEvent permits SessionState, TurnStarted, TextDelta, TurnComplete, TurnStopped, TurnError, Steered, ThinkingStart, ThinkingProgress, ThinkingComplete, ToolCallStart, ToolCallDelta, ToolCall, ToolCallUpdate, ToolResult, ToolError, QuestionRequested, PermissionRequested, QuestionAnswered, ApprovalResolved, TerminalStream, TerminalComplete, SandboxProvisioning, SandboxInit, SandboxRemoved, SandboxLimitExceeded, PlanUpdated, CommandsUpdated, SettingsUpdated, UsageUpdated, FileChanged, AgentStarting, AgentRetrying, QueueUpdated, FilesSkipped, SubagentText, AgentNotice, ContextRestored, McpServerFailed, FileRestored, FileSaved, SessionRewound, ConversationStarted, CheckpointCreated, CheckpointFailed, FilesLost, FilesUnstored, FilesStored, ChangesDiscarded, ChangesRestored, CommitCreated, CommitDelivered, BranchUpdated, PullRequestUpdated, ComparisonUpdated, ReviewUpdated, ProcessStarted, ProcessOutput, ProcessExited, Unknown {
+public sealed interface DurableEvent permits SessionState, TurnStarted, TextDelta, TurnComplete, TurnStopped, TurnError, Steered, ThinkingStart, ThinkingProgress, ThinkingComplete, ToolCallStart, ToolCallDelta, ToolCall, ToolCallUpdate, ToolResult, ToolError, QuestionRequested, PermissionRequested, QuestionAnswered, ApprovalResolved, TerminalStream, TerminalComplete, SandboxProvisioning, SandboxInit, SandboxRemoved, SandboxLimitExceeded, PlanUpdated, CommandsUpdated, SettingsUpdated, UsageUpdated, FileChanged, AgentStarting, AgentRetrying, QueueUpdated, FilesSkipped, SubagentText, AgentNotice, ContextRestored, McpServerFailed, FileRestored, FileSaved, SessionRewound, ConversationStarted, CheckpointCreated, CheckpointFailed, FilesLost, FilesUnstored, FilesStored, ChangesDiscarded, ChangesRestored, CommitCreated, CommitDelivered, BranchUpdated, PullRequestUpdated, ComparisonUpdated, ReviewUpdated, TestsUpdated, LandingUpdated, ProcessStarted, ProcessOutput, ProcessExited, Unknown {
   /** Name of the variant in JSON. */
   String type();
 

@@ -44,6 +44,7 @@ import java.util.Map;
  * @param failure Failure of the latest turn, until the next one starts or the session is rewound; absent otherwise. It outlasts restarts of the gateway.
  * A fork or an import begins without one. Optional.
  * @param reviewState State of the review that is running for the session. Absent if none is running. See {@link ReviewState}. Optional.
+ * @param landing The latest landing of the session. Absent if it has none. Optional.
  */
 public record Session(
     String id,
@@ -73,4 +74,5 @@ public record Session(
     Boolean isPersonal,
     Boolean hasUnstoredFiles,
     FailedTurn failure,
-    String reviewState) {}
+    String reviewState,
+    LandingStatus landing) {}

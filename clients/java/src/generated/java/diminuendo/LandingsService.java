@@ -1,0 +1,76 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo;
+
+import diminuendo.model.*;
+
+/** The endpoints of {@link Services#landings}. */
+public final class LandingsService {
+  private final Caller caller;
+
+  LandingsService(Caller caller) { this.caller = caller; }
+
+  /**
+   * Lands the work of a session. Commits its files, except personal ones, and records them as approved. The gateway then merges them with
+   * the base, tests the result, lets the agent repair it, writes the base, and archives the session. Another prompt or a rewind stops it.
+   * <p>Writing the base at a server also requires {@code credential:manage}, which is checked again at the merge. Fails with {@code CONFLICT} if the files
+   * differ from {@code tree}. Fails with {@code INVALID_STATE} if the session has an open landing, no changes or no way to land, or if the way needs
+   * a test command that the repository lacks.
+   * <p><code>POST /api/v1/sessions/{sessionId}/landings</code>. Requires {@code session:write} and {@code session:read}.
+   */
+  public Landing create(String sessionId, NewLanding body, CallOption... options) {
+    return caller.fetch(Landing.class, new Call("POST", "/api/v1/sessions/{sessionId}/landings", Call.Mode.SLOW, options, 201).path("sessionId", sessionId).json(body));
+  }
+
+  /**
+   * Lists landings, newest first.
+   * <p>{@code GET /api/v1/landings}. Requires {@code session:read}.
+   */
+  public LandingPage list(LandingsListParams params, CallOption... options) {
+    return caller.fetch(LandingPage.class, new Call("GET", "/api/v1/landings", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("sessionId", params.sessionId()).query("open", params.open()));
+  }
+
+  /**
+   * Lists landings, newest first.
+   * <p>{@code GET /api/v1/landings}. Requires {@code session:read}.
+   */
+  public LandingPage list(CallOption... options) {
+    return caller.fetch(LandingPage.class, new Call("GET", "/api/v1/landings", Call.Mode.PLAIN, options, 200));
+  }
+
+  /** Iterates over the items of all pages of {@code GET /api/v1/landings}, and loads the pages on demand. */
+  public Items<Landing> listAll(LandingsListParams params, CallOption... options) {
+    return new Items<>(caller, Landing.class, () -> new Call("GET", "/api/v1/landings", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("sessionId", params.sessionId()).query("open", params.open()));
+  }
+
+  /** Iterates over the items of all pages of {@code GET /api/v1/landings}, and loads the pages on demand. */
+  public Items<Landing> listAll(CallOption... options) {
+    return new Items<>(caller, Landing.class, () -> new Call("GET", "/api/v1/landings", Call.Mode.PLAIN, options, 200));
+  }
+
+  /**
+   * Returns a landing.
+   * <p><code>GET /api/v1/sessions/{sessionId}/landings/{landingId}</code>. Requires {@code session:read}.
+   */
+  public Landing read(String sessionId, String landingId, CallOption... options) {
+    return caller.fetch(Landing.class, new Call("GET", "/api/v1/sessions/{sessionId}/landings/{landingId}", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).path("landingId", landingId));
+  }
+
+  /**
+   * Continues a held landing. The present files and their tests become the approved ones, and the limits of rounds and cost begin again.
+   * It requires the same permissions as a new landing. Fails with {@code INVALID_STATE} unless the landing is held.
+   * <p><code>POST /api/v1/sessions/{sessionId}/landings/{landingId}/approve</code>. Requires {@code session:write} and {@code session:read}.
+   */
+  public Landing approve(String sessionId, String landingId, LandingApproval body, CallOption... options) {
+    return caller.fetch(Landing.class, new Call("POST", "/api/v1/sessions/{sessionId}/landings/{landingId}/approve", Call.Mode.SLOW, options, 200).path("sessionId", sessionId).path("landingId", landingId).json(body));
+  }
+
+  /**
+   * Stops a landing. Ends its tests and its repair. Changes nothing if it has ended. If the merge was sent already, the state stays {@code merging}
+   * until the gateway knows the result, and then becomes {@code landed} or {@code stopped}.
+   * <p><code>POST /api/v1/sessions/{sessionId}/landings/{landingId}/stop</code>. Requires {@code session:write} and {@code session:read}.
+   */
+  public Landing stop(String sessionId, String landingId, CallOption... options) {
+    return caller.fetch(Landing.class, new Call("POST", "/api/v1/sessions/{sessionId}/landings/{landingId}/stop", Call.Mode.KEYED, options, 200).path("sessionId", sessionId).path("landingId", landingId));
+  }
+}

@@ -1,0 +1,29 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+/**
+ * Reason why a landing is held.
+ * <ul>
+ * <li>{@code tests_changed}: a repair has removed or skipped tests, passes only without the approved tests, or has changed tests that cannot be run.
+ * <li>{@code protected_files}: a repair has changed hooks, CI files, or files that select the tests.
+ * <li>{@code repair_failed}: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
+ * <li>{@code changed}: code has changed for a comment, or somebody else has pushed or edited files.
+ * <li>{@code base_fails}: the base fails without the work.
+ * <li>{@code limit}: the rounds or credits are used up.
+ * <li>{@code checks}: checks are missing, cancelled, or do not end.
+ * <li>{@code blocked}: something else prevents the next step, such as a permission or a rule of the server.
+ * </ul>
+ */
+public final class HoldReason {
+  public static final String TESTS_CHANGED = "tests_changed";
+  public static final String PROTECTED_FILES = "protected_files";
+  public static final String REPAIR_FAILED = "repair_failed";
+  public static final String CHANGED = "changed";
+  public static final String BASE_FAILS = "base_fails";
+  public static final String LIMIT = "limit";
+  public static final String CHECKS = "checks";
+  public static final String BLOCKED = "blocked";
+
+  private HoldReason() {}
+}

@@ -1,0 +1,67 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Approved work on its way into the base.
+ * @param id ID of a landing, assigned by the gateway.
+ * @param state State of a landing. The last three are final.
+ * <ul>
+ * <li>{@code queued}: it waits for older landings of the same repository and base.
+ * <li>{@code testing}: the gateway merges the work with the base, and tests the result.
+ * <li>{@code repairing}: the session's agent resolves conflicts, or works on failures and comments.
+ * <li>{@code checking}: the work is being pushed, or its pull request waits for checks and reviews.
+ * <li>{@code merging}: the gateway writes the base, or the server's merge queue has the pull request.
+ * <li>{@code held}: a person has to approve or stop it.
+ * <li>{@code landed}: the base has the work.
+ * <li>{@code ready}: the checks of the pull request have passed, and {@code stopBeforeMerge} leaves it open.
+ * <li>{@code stopped}: it has ended without a merge.
+ * </ul> See {@link LandingState}.
+ * @param reason Present while it is held. See {@link HoldReason}. Optional.
+ * @param message Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. Optional.
+ * @param round Number of the repairs that have begun since the last approval.
+ * @param maxRounds Maximum of {@code round}.
+ * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+ * @param repositoryId ID of a registered repository, assigned by the gateway.
+ * @param subject First line of the message of its commits.
+ * @param way Way in which a landing reaches its base.
+ * <ul>
+ * <li>{@code folder}: the gateway merges into the branch of the repository's folder.
+ * <li>{@code remote}: it pushes the merge to the branch at the git server.
+ * <li>{@code pull_request}: it opens or updates a pull request, and merges that.
+ * </ul> See {@link LandingWay}.
+ * @param base Branch that gets the work.
+ * @param approvedCheckpoint Checkpoint of the last approval. The scope {@code since} of the session's changes shows what has changed since then.
+ * @param commit Commit of the base that has the tested files. Present once it has landed, unless others have merged the work. Optional.
+ * @param pullRequestUrl Page of its pull request. Optional.
+ * @param repairs Number of all its repairs.
+ * @param usage Tokens and cost of all its repairs. Absent if the agent has reported none. Optional.
+ * @param steps Its last 100 steps, oldest first.
+ * @param approvedBy User who has approved it last, and for whom the gateway merges.
+ * @param createdAt ISO 8601 timestamp in UTC with milliseconds, for example {@code 2026-01-31T12:00:00.000Z}.
+ * @param updatedAt ISO 8601 timestamp in UTC with milliseconds, for example {@code 2026-01-31T12:00:00.000Z}.
+ */
+public record Landing(
+    String id,
+    String state,
+    String reason,
+    String message,
+    long round,
+    long maxRounds,
+    String sessionId,
+    String repositoryId,
+    String subject,
+    String way,
+    String base,
+    String approvedCheckpoint,
+    String commit,
+    String pullRequestUrl,
+    long repairs,
+    TurnUsage usage,
+    List<LandingStep> steps,
+    String approvedBy,
+    Instant createdAt,
+    Instant updatedAt) {}

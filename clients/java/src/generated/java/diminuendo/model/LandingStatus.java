@@ -1,0 +1,31 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+/**
+ * The progress of a landing.
+ * @param id ID of a landing, assigned by the gateway.
+ * @param state State of a landing. The last three are final.
+ * <ul>
+ * <li>{@code queued}: it waits for older landings of the same repository and base.
+ * <li>{@code testing}: the gateway merges the work with the base, and tests the result.
+ * <li>{@code repairing}: the session's agent resolves conflicts, or works on failures and comments.
+ * <li>{@code checking}: the work is being pushed, or its pull request waits for checks and reviews.
+ * <li>{@code merging}: the gateway writes the base, or the server's merge queue has the pull request.
+ * <li>{@code held}: a person has to approve or stop it.
+ * <li>{@code landed}: the base has the work.
+ * <li>{@code ready}: the checks of the pull request have passed, and {@code stopBeforeMerge} leaves it open.
+ * <li>{@code stopped}: it has ended without a merge.
+ * </ul> See {@link LandingState}.
+ * @param reason Present while it is held. See {@link HoldReason}. Optional.
+ * @param message Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. Optional.
+ * @param round Number of the repairs that have begun since the last approval.
+ * @param maxRounds Maximum of {@code round}.
+ */
+public record LandingStatus(
+    String id,
+    String state,
+    String reason,
+    String message,
+    long round,
+    long maxRounds) {}

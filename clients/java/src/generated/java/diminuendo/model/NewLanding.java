@@ -1,0 +1,85 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import java.util.List;
+
+/**
+ * Request body for starting a landing.
+ * @param tree Tree of the working files that was reviewed: {@code to} of the changes. By default the present files are approved. Optional.
+ * @param way One of {@code landingWays} of the session's ways to deliver; by default the first. See {@link LandingWay}. Optional.
+ * @param maxRounds Maximum number of the agent's turns, for conflicts, failures and comments together. Default: {@code 3}. Optional.
+ * @param maxCost Credits that these turns may cost together. Fails with {@code INVALID_MESSAGE} if the agent has no price. Optional.
+ * @param permissions Answer to those requests for permission that the session's mode and rules leave open during a repair. {@code ask} waits for a person. Values: {@code ask}, {@code allow}. Default: {@code "ask"}. Optional.
+ * @param stopBeforeMerge Only for a pull request: if true, it stays open once its checks have passed. Default: {@code false}. Optional.
+ * @param allowNoChecks Only for a pull request: if true, it is merged even if no check appears. That requires a test command. Default: {@code false}. Optional.
+ * @param bots Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access. Optional.
+ * @param commitMessage Message of the commits. By default that of the session's last commit if all files are committed, else the name of the session. Optional.
+ * @param title Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit. Optional.
+ * @param body Only for a pull request: its description in Markdown. Optional.
+ * @param skipHooks If true, no hook runs. Optional.
+ * @param skipSigning If true, the gateway creates no signature and accepts unsigned commits, although the user's git has {@code commit.gpgSign}. Optional.
+ */
+public record NewLanding(
+    String tree,
+    String way,
+    Long maxRounds,
+    String maxCost,
+    String permissions,
+    Boolean stopBeforeMerge,
+    Boolean allowNoChecks,
+    List<String> bots,
+    String commitMessage,
+    String title,
+    String body,
+    Boolean skipHooks,
+    Boolean skipSigning) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String tree;
+    private String way;
+    private Long maxRounds;
+    private String maxCost;
+    private String permissions;
+    private Boolean stopBeforeMerge;
+    private Boolean allowNoChecks;
+    private List<String> bots;
+    private String commitMessage;
+    private String title;
+    private String body;
+    private Boolean skipHooks;
+    private Boolean skipSigning;
+
+    private Builder() {}
+
+    /** Tree of the working files that was reviewed: {@code to} of the changes. By default the present files are approved. Optional. */
+    public Builder tree(String value) { this.tree = value; return this; }
+    /** One of {@code landingWays} of the session's ways to deliver; by default the first. See {@link LandingWay}. Optional. */
+    public Builder way(String value) { this.way = value; return this; }
+    /** Maximum number of the agent's turns, for conflicts, failures and comments together. Default: {@code 3}. Optional. */
+    public Builder maxRounds(long value) { this.maxRounds = value; return this; }
+    /** Credits that these turns may cost together. Fails with {@code INVALID_MESSAGE} if the agent has no price. Optional. */
+    public Builder maxCost(String value) { this.maxCost = value; return this; }
+    /** Answer to those requests for permission that the session's mode and rules leave open during a repair. {@code ask} waits for a person. Values: {@code ask}, {@code allow}. Default: {@code "ask"}. Optional. */
+    public Builder permissions(String value) { this.permissions = value; return this; }
+    /** Only for a pull request: if true, it stays open once its checks have passed. Default: {@code false}. Optional. */
+    public Builder stopBeforeMerge(boolean value) { this.stopBeforeMerge = value; return this; }
+    /** Only for a pull request: if true, it is merged even if no check appears. That requires a test command. Default: {@code false}. Optional. */
+    public Builder allowNoChecks(boolean value) { this.allowNoChecks = value; return this; }
+    /** Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access. Optional. */
+    public Builder bots(List<String> value) { this.bots = value; return this; }
+    /** Message of the commits. By default that of the session's last commit if all files are committed, else the name of the session. Optional. */
+    public Builder commitMessage(String value) { this.commitMessage = value; return this; }
+    /** Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit. Optional. */
+    public Builder title(String value) { this.title = value; return this; }
+    /** Only for a pull request: its description in Markdown. Optional. */
+    public Builder body(String value) { this.body = value; return this; }
+    /** If true, no hook runs. Optional. */
+    public Builder skipHooks(boolean value) { this.skipHooks = value; return this; }
+    /** If true, the gateway creates no signature and accepts unsigned commits, although the user's git has {@code commit.gpgSign}. Optional. */
+    public Builder skipSigning(boolean value) { this.skipSigning = value; return this; }
+
+    public NewLanding build() { return new NewLanding(tree, way, maxRounds, maxCost, permissions, stopBeforeMerge, allowNoChecks, bots, commitMessage, title, body, skipHooks, skipSigning); }
+  }
+}

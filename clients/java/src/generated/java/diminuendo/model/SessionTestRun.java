@@ -1,0 +1,40 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import java.time.Instant;
+
+/**
+ * A run of the repository's test command on a fresh copy of a session's files.
+ * @param id ID of a test run, unique within its comparison.
+ * @param status Status of a test run.
+ * <ul>
+ * <li>{@code pending}, {@code running}: it has not ended.
+ * <li>{@code passed}, {@code failed}: the result of the test command.
+ * <li>{@code incompatible}: the tests fail only because they use names that this code does not have. This is not a verdict on the code.
+ * <li>{@code timed_out}: the command exceeded the repository's {@code testTimeLimitMs}.
+ * <li>{@code error}: the command could not run, for example because the set-up failed, or its failure did not repeat.
+ * <li>{@code cancelled}: it was stopped, or one of its attempts did not complete.
+ * </ul> See {@link TestRunStatus}.
+ * @param exitCode Exit code of the command. Absent if it did not exit by itself. Optional.
+ * @param durationMs Duration of the command in milliseconds. Optional.
+ * @param message Reason why the run has no result. Optional.
+ * @param outputTruncated True if the command wrote more than {@code output} contains. Absent otherwise. Optional.
+ * @param command The test command.
+ * @param output Output of the command. Empty until it has ended.
+ * @param tree Tree of the tested files, like {@code to} of the changes.
+ * @param isOutdated Whether the session's files have changed since.
+ * @param createdAt ISO 8601 timestamp in UTC with milliseconds, for example {@code 2026-01-31T12:00:00.000Z}.
+ */
+public record SessionTestRun(
+    String id,
+    String status,
+    Long exitCode,
+    Long durationMs,
+    String message,
+    Boolean outputTruncated,
+    String command,
+    String output,
+    String tree,
+    boolean isOutdated,
+    Instant createdAt) {}

@@ -1,0 +1,59 @@
+import type { NewCommit } from "../../../generated/gateway/types.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { safeMessage } from "../../core/security/error-message.ts";
+import type { Diffs } from "../../sessions/changes/diffs.ts";
+import { changedPaths } from "../../sessions/changes/tree-diff.ts";
+import { treeOf } from "../../sessions/git/store-queries.ts";
+import type { SessionCall } from "../../sessions/session-call.ts";
+import { abbreviatedPaths } from "../git-commands.ts";
+import type { CommitsOperations } from "./commits-operations.ts";
+
+export interface CommitWorkParts {
+  readonly diffs: Pick<Diffs, "ofBranch" | "personalFiles">;
+  readonly commits: Pick<CommitsOperations, "create">;
+}
+
+export type SkippedSteps = Pick<NewCommit, "skipHooks" | "skipSigning">;
+
+interface WorkCommit extends SkippedSteps {
+  readonly message: string;
+  /** Tree of the working files, if a person has reviewed them. */
+  readonly reviewed?: string | undefined;
+  /** Whether the commit is going to be pushed. */
+  readonly isPublished: boolean;
+}
+
+export function needsReview(cause: string): GatewayError {
+  return new GatewayError("INVALID_STATE", safeMessage(`${cause} Review the changes of the session, and deliver them yourself.`));
+}
+
+/**
+ * Commits what the agent has not, without personal files. Returns the latest commit; null if the session has changed no files.
+ *
+ * @throws GatewayError INVALID_STATE if a user's own work would be delivered without a review; GitError
+ */
+export async function commitWork({ diffs, commits }: CommitWorkParts, call: SessionCall, request: WorkCommit): Promise<string | null> {
+  const { reviewed, isPublished, ...fields } = request;
+  const { session, membership } = call;
+  const diff = await diffs.ofBranch(membership.tenantId, session);
+  const { store, from, checkpoint, unpushed } = diff;
+  const { tree, head } = checkpoint;
+  const headTree = await treeOf(store.git, head);
+  if (tree === from) return null;
+  const { uncommitted, committed } = await diffs.personalFiles(session, diff);
+  const edited = [...uncommitted.keys()].filter((path) => uncommitted.get(path) === "edited");
+  const mixed = reviewed === undefined ? [...committed.keys(), ...edited] : edited;
+  if (mixed.length > 0) throw needsReview(`The work contains uncommitted changes of the folder: ${abbreviatedPaths(mixed)}.`);
+  const isCommitted = (await changedPaths(store.git, headTree, tree)).every(({ path }) => uncommitted.has(path));
+  if (isCommitted && headTree === from) return null;
+  if (isPublished && unpushed !== undefined && reviewed === undefined)
+    throw needsReview("The work builds on commits of the folder that are not pushed.");
+  if (isCommitted) return head;
+  const body = { ...fields, tree: reviewed ?? tree, omitPersonal: true };
+  const { commit, expectedTree } = (await commits.create({ sessionId: session.record.id, body }, call)).body;
+  // The next owner may have to deliver it.
+  await session.workspace.storeFolder();
+  if (reviewed !== undefined && expectedTree !== undefined)
+    throw new GatewayError("CONFLICT", "A hook has changed the commit. Review the files again.");
+  return commit;
+}

@@ -1,0 +1,119 @@
+import type { ErrorCode, LandingStatus } from "../../../generated/gateway/types.ts";
+import { addJob } from "../../core/jobs/add-job.ts";
+import { type JobContext, type JobDefinition, LaterError } from "../../core/jobs/job.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { nullIfDeleted } from "../../sessions/api/background/background-sessions.ts";
+import { lacksFiles } from "../../sessions/errors.ts";
+import { lastingFailure } from "../jobs/job-failure.ts";
+import { COMMAND_JOB, SHORT_JOB, TURN_JOB } from "../jobs/job-kinds.ts";
+import { abortUnless } from "../jobs/job-parts.ts";
+import { onTestWorker } from "../test-runs/test-worker.ts";
+import type { LandingEvent } from "./landing-machine.ts";
+import type { LandingParts } from "./landing-parts.ts";
+import { ADMIT_JOB, ANNOUNCE_JOB, admitNext, STEP_JOB, type StepInput, TEST_JOB } from "./landing-store.ts";
+import type { Landings } from "./landings.ts";
+import { SETTLE_MS } from "./pull-request-rules.ts";
+import { hasEnded, type StoredLanding } from "./stored-landing.ts";
+
+type StepKey = StepInput & { readonly tenantId: string };
+/** Does the work of a step. Returns null if the landing has left it, or has ended. */
+type StepWork = (key: StepKey, signal: AbortSignal) => Promise<LandingEvent | null>;
+
+/** Errors whose cause ends by itself. */
+const TEMPORARY: readonly ErrorCode[] = ["INTEGRATION_UNAVAILABLE", "TURN_IN_PROGRESS", "OWNER_UNAVAILABLE"];
+/** Bounds of the time between two attempts of a step that waits, in ms. */
+const MIN_DELAY_MS = 2000;
+const MAX_DELAY_MS = 300_000;
+
+export function stepJob(parts: LandingParts): JobDefinition<StepInput> {
+  const work = parts.sessions.owners.define<StepInput, LandingEvent | null>(STEP_JOB, async (session, key, signal) =>
+    (await import("./steps/run-phase.ts")).runPhase(parts, session, key, signal),
+  );
+  return { ...TURN_JOB, type: STEP_JOB, ...stepHandlers(parts, work) };
+}
+
+export function testJob(parts: LandingParts): JobDefinition<StepInput> {
+  const test = onTestWorker(parts, TEST_JOB, async (key: StepKey, signal) => {
+    const landing = await parts.store.read(key);
+    return landing && (await import("./steps/test-candidate.ts")).testCandidate(parts, key.tenantId, landing, signal);
+  });
+  const work: StepWork = async (key, signal) => {
+    const left = abortUnless(parts, key.tenantId, () => parts.store.isAt(key));
+    try {
+      return await test(key, AbortSignal.any([signal, left.signal]));
+    } finally {
+      left.close();
+    }
+  };
+  return { ...COMMAND_JOB, type: TEST_JOB, ...stepHandlers(parts, work) };
+}
+
+export function admitJob({ store }: LandingParts): JobDefinition<{ queue: string }> {
+  return {
+    ...SHORT_JOB,
+    type: ADMIT_JOB,
+    async run({ queue }, { tenantId }) {
+      const landingId = await store.nextIn(tenantId, queue);
+      const isDeleted = landingId !== undefined && (await store.apply({ tenantId, landingId }, { type: "admitted" })) === null;
+      return isDeleted ? admitNext(queue) : [];
+    },
+  };
+}
+
+export function announceJob({ sessions }: LandingParts, landings: Landings): JobDefinition<{ sessionId: string; landing: LandingStatus }> {
+  const append = sessions.owners.define<{ landing: LandingStatus }, null>(ANNOUNCE_JOB, async (session, { landing }) => {
+    await landings.updateRecord(session);
+    if (session.deletion !== null) return null;
+    session.append([{ type: "landing.updated", landing }]);
+    await session.log.whenPersisted();
+    return null;
+  });
+  return {
+    ...SHORT_JOB,
+    type: ANNOUNCE_JOB,
+    run: async (input, { tenantId, signal }) => void (await append({ ...input, tenantId }, signal).catch(nullIfDeleted)),
+  };
+}
+
+/** Returns the handlers of a job that repeats its work until the landing has left the step. */
+function stepHandlers(parts: LandingParts, work: StepWork): Pick<JobDefinition<StepInput>, "run" | "givenUp"> {
+  const { store, now } = parts;
+  return {
+    async run(input, context) {
+      const key = { ...input, tenantId: context.tenantId };
+      let retryAfterMs = 0;
+      const event = input.isGivenUp
+        ? ({ type: "held", reason: "blocked", message: "A step has failed repeatedly. The gateway's log has the reason." } as const)
+        : await work(key, context.signal).catch(async (error: unknown) => {
+            if (error instanceof GatewayError) retryAfterMs = error.data.retryAfterMs ?? 0;
+            return (await store.isAt(key)) ? eventFor(error, context, parts) : null;
+          });
+      const landing = event && (await store.apply(key, event));
+      // The landing may have been deleted with its session, while it had the lane.
+      if (landing === null) return admitNext(input.queue);
+      if (landing.step !== input.step || hasEnded(landing.phase)) return [];
+      throw new LaterError(now() + Math.max(retryAfterMs, retryDelay(landing, now())), landing.message);
+    },
+    givenUp: (input) => (input.isGivenUp ? [] : addJob({ type: STEP_JOB, input: { ...input, isGivenUp: true } })),
+  };
+}
+
+/** The delay grows with the time for which nothing has changed. */
+function retryDelay({ phase, waiting, pushed }: StoredLanding, now: number): number {
+  const least = phase === "watch" || pushed?.usesQueue ? SETTLE_MS : MIN_DELAY_MS;
+  return Math.round(Math.min(Math.max((now - (waiting?.since ?? now)) / 10, least), MAX_DELAY_MS));
+}
+
+/** @throws the error, if the job has to run again */
+function eventFor(error: unknown, context: JobContext, parts: LandingParts): LandingEvent {
+  context.signal.throwIfAborted();
+  const known = error instanceof GatewayError ? error : null;
+  const details = known?.data.details ?? [];
+  if (known && (TEMPORARY.includes(known.code) || lacksFiles(known) || details.some(({ path }) => path === "/connection"))) {
+    return { type: "waiting", message: known.message };
+  }
+  // These details have the files that are in the way, and the output of a hook.
+  const lines = details.filter(({ path }) => path === "/how" || path === "").map(({ message }) => message);
+  const reason = known?.code === "INSUFFICIENT_CREDITS" || known?.code === "BUDGET_EXCEEDED" ? "limit" : "blocked";
+  return { type: "held", reason, message: [lastingFailure(error, context, parts), ...lines.slice(-5)].join("\n") };
+}

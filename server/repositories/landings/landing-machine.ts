@@ -1,0 +1,297 @@
+/* Decides the steps of a landing. Pure. */
+import type { HoldReason, LandingStep, TurnUsage } from "../../../generated/gateway/types.ts";
+import { toMicros } from "../../billing/credits.ts";
+import { safeMessage } from "../../core/security/error-message.ts";
+import { isoTime } from "../../core/util/text.ts";
+import { costOf } from "../../sessions/api/background/turn-outcome.ts";
+import { abbreviatedPaths } from "../git-commands.ts";
+import {
+  type Approval,
+  type Candidate,
+  candidateOf,
+  hasEnded,
+  type Phase,
+  type Repair,
+  type StoredLanding,
+  type Work,
+} from "./stored-landing.ts";
+
+export type Note = Omit<LandingStep, "at">;
+
+/** The result of a step, or the request of a person. */
+export type LandingEvent = { readonly notes?: readonly Note[] } & (
+  | { readonly type: "approved"; readonly approval: Approval }
+  | { readonly type: "admitted" }
+  | { readonly type: "prepared"; readonly candidate: Candidate; readonly conflicts: readonly string[] }
+  | { readonly type: "tests_passed" }
+  | { readonly type: "needs_repair"; readonly repair: Repair }
+  | { readonly type: "repair_paused"; readonly message: string | undefined }
+  | { readonly type: "spent"; readonly usage: TurnUsage | undefined }
+  | { readonly type: "repaired"; readonly work: Work; readonly tree: string }
+  | { readonly type: "pushed"; readonly work: Work; readonly url: string }
+  | { readonly type: "checks_restarted"; readonly names: readonly string[] }
+  | { readonly type: "checks_passed"; readonly usesQueue: boolean }
+  | { readonly type: "checks_changed" }
+  | { readonly type: "base_moved"; readonly needsPush?: boolean }
+  | { readonly type: "sending" }
+  | { readonly type: "merged"; readonly commit?: string | undefined; readonly message?: string | undefined }
+  | { readonly type: "waiting"; readonly message: string; readonly key?: string; readonly limit?: WaitLimit }
+  | { readonly type: "held"; readonly reason: HoldReason; readonly message: string }
+  | { readonly type: "stop_requested"; readonly message: string; readonly stopsTurn: boolean }
+  | { readonly type: "abandoned"; readonly message: string }
+);
+
+/** The time after which an unchanged wait becomes a hold. */
+export interface WaitLimit {
+  readonly ms: number;
+  readonly reason: HoldReason;
+}
+
+const WORKING: readonly Phase[] = ["prepare", "test", "repair", "push", "watch", "merge"];
+
+/** The phases in which an event has an effect. Those that are not listed apply in all of `WORKING`. */
+const PHASES: Partial<Record<LandingEvent["type"], readonly Phase[]>> = {
+  approved: ["held"],
+  admitted: ["queue"],
+  prepared: ["prepare"],
+  tests_passed: ["test"],
+  needs_repair: ["test", "watch"],
+  repair_paused: ["repair"],
+  spent: ["repair", "stopped"],
+  repaired: ["repair"],
+  pushed: ["push"],
+  checks_restarted: ["watch"],
+  checks_passed: ["watch"],
+  checks_changed: ["merge"],
+  base_moved: ["watch", "merge"],
+  sending: ["merge"],
+  stop_requested: [...WORKING, "queue", "held"],
+};
+
+export const DEFAULT_WAIT: WaitLimit = { ms: 6 * 3_600_000, reason: "blocked" };
+/** Time for which a waiting landing keeps the lane, in ms. A host needs some seconds after each merge to check the next pull request. */
+const LANE_WAIT_MS = 20_000;
+const MAX_STEPS = 100;
+
+type NewLanding = Pick<StoredLanding, "id" | "sessionId" | "repositoryId" | "way" | "base" | "options" | "approval">;
+
+export function beginLanding(fields: NewLanding, now: number): StoredLanding {
+  const { approval } = fields;
+  const empty = {
+    step: 0,
+    hasLane: false,
+    isSent: false,
+    round: 0,
+    repairs: 0,
+    earlierCost: 0,
+    failedChecks: [],
+    sentComments: [],
+    steps: [],
+  };
+  return advance(
+    { ...fields, ...empty, work: approval, phase: "held", createdAt: now, updatedAt: now },
+    { type: "approved", approval },
+    now,
+  );
+}
+
+/** Returns a landing after an event. An event that does not fit its phase changes nothing. */
+export function advance(before: StoredLanding, event: LandingEvent, now: number): StoredLanding {
+  if (!(PHASES[event.type] ?? WORKING).includes(before.phase)) return before;
+  const landing = { ...structuredClone(before), updatedAt: now };
+  for (const each of event.notes ?? []) note(landing, each);
+  apply(landing, event);
+  return landing;
+}
+
+/** Returns the millionths of a credit that all repairs may cost together. */
+export function costLimit({ options: { maxCost }, earlierCost }: StoredLanding): number {
+  return maxCost === undefined ? Number.POSITIVE_INFINITY : earlierCost + toMicros(maxCost);
+}
+
+function apply(landing: StoredLanding, event: LandingEvent): void {
+  switch (event.type) {
+    case "approved":
+      approve(landing, event.approval);
+      break;
+    case "admitted":
+      landing.hasLane = true;
+      enter(landing, "prepare");
+      break;
+    case "prepared":
+      landing.candidate = event.candidate;
+      if (event.conflicts.length === 0) proceed(landing);
+      else
+        beginRepair(landing, { summary: `The work conflicts with ${landing.base} in ${abbreviatedPaths(event.conflicts)}.`, prompt: "" });
+      break;
+    case "tests_passed":
+      landing.testedTree = candidateOf(landing).tree;
+      proceed(landing);
+      break;
+    case "needs_repair":
+      beginRepair(landing, event.repair);
+      break;
+    case "repair_paused":
+      landing.message = safeMessage(event.message ?? landing.repair?.summary ?? "");
+      break;
+    case "spent":
+      landing.usage = event.usage;
+      break;
+    case "repaired":
+      endRepair(landing, event.work, event.tree);
+      break;
+    case "pushed":
+      watchCommit(landing, event.work, event.url);
+      break;
+    case "checks_restarted":
+      changePushed(landing, { reruns: [...(landing.pushed?.reruns ?? []), ...event.names] });
+      enter(landing, "watch");
+      break;
+    case "checks_passed":
+      acceptChecks(landing, event.usesQueue);
+      break;
+    case "checks_changed":
+      changePushed(landing, { result: undefined });
+      enter(landing, "watch");
+      break;
+    case "base_moved":
+      if (event.needsPush) changePushed(landing, { result: "outdated" });
+      restart(landing);
+      break;
+    case "sending":
+      if (landing.stop === undefined && (landing.hasLane || !needsLane(landing))) landing.isSent = true;
+      else restart(landing);
+      break;
+    case "merged":
+      landing.commit = event.commit;
+      enter(landing, "landed", event.message);
+      break;
+    case "waiting":
+      wait(landing, event);
+      break;
+    case "held":
+      hold(landing, event.reason, event.message);
+      break;
+    case "stop_requested":
+      landing.stop ??= { message: event.message, stopsTurn: event.stopsTurn };
+      if (landing.isSent) landing.message = "The merge was sent already. The landing stops unless it has succeeded.";
+      else enter(landing, "stopped", event.message);
+      break;
+    case "abandoned":
+      enter(landing, "stopped", event.message);
+  }
+}
+
+function approve(landing: StoredLanding, approval: Approval): void {
+  const { head, checkpoint, files } = approval;
+  Object.assign(landing, { approval, work: { head, checkpoint, files }, round: 0, earlierCost: costOf(landing.usage), failedChecks: [] });
+  landing.testedTree = undefined;
+  landing.candidate = undefined;
+  changePushed(landing, { result: "outdated" });
+  note(landing, { kind: "approved", text: `Commit ${head.slice(0, 10)} is approved.` });
+  restart(landing);
+}
+
+/** A pull request takes the lane only after its checks, and never if the host has a merge queue. */
+function needsLane({ way, pushed, work }: StoredLanding): boolean {
+  return way !== "pull_request" || (pushed?.commit === work.head && pushed.result === "passed" && !pushed.usesQueue);
+}
+
+/** Continues with the newest commit of the base. */
+function restart(landing: StoredLanding): void {
+  enter(landing, needsLane(landing) && !landing.hasLane ? "queue" : "prepare");
+}
+
+/** Begins the first phase that the candidate still needs. */
+function proceed(landing: StoredLanding): void {
+  const { way, pushed, work, approval, testedTree } = landing;
+  const { tree } = candidateOf(landing);
+  const isPushed = pushed?.commit === work.head && pushed.result !== "outdated";
+  if (approval.tests.command !== null && testedTree !== tree) enter(landing, "test");
+  else if (way !== "pull_request") enter(landing, "merge");
+  // Without a test command, only the checks can test a new merge.
+  else if (!isPushed || (testedTree !== tree && pushed.tree !== tree)) enter(landing, "push");
+  else enter(landing, pushed.result === "passed" ? "merge" : "watch");
+}
+
+function beginRepair(landing: StoredLanding, repair: Repair): void {
+  const { round, options, usage } = landing;
+  if (round >= options.maxRounds) hold(landing, "limit", `No repair is left (${round} of ${options.maxRounds} used). ${repair.summary}`);
+  else if (costOf(usage) >= costLimit(landing)) hold(landing, "limit", `The cost limit is reached. ${repair.summary}`);
+  else {
+    landing.round++;
+    landing.repairs++;
+    landing.failedChecks = [...new Set([...landing.failedChecks, ...(repair.checks ?? [])])];
+    note(landing, { kind: "repair", text: repair.summary });
+    enter(landing, "repair", repair.summary);
+    landing.repair = { ...repair, usageBefore: usage };
+  }
+}
+
+function endRepair(landing: StoredLanding, work: Work, tree: string): void {
+  const { comments = [], checks = [], summary } = landing.repair ?? {};
+  const isChanged = tree !== candidateOf(landing).tree;
+  landing.work = work;
+  landing.sentComments = [...landing.sentComments, ...comments];
+  if (isChanged && comments.length > 0) hold(landing, "changed", "The agent has changed code for a comment on the pull request.");
+  else if (isChanged || (comments.length > 0 && checks.length === 0)) restart(landing);
+  else hold(landing, "repair_failed", `The repair has changed nothing. ${summary}`);
+}
+
+function watchCommit(landing: StoredLanding, work: Work, url: string): void {
+  const { tree, base } = candidateOf(landing);
+  landing.work = work;
+  landing.pullRequestUrl = url;
+  landing.pushed = { commit: work.head, tree, base: base.commit, reruns: [] };
+  note(landing, { kind: "pushed", text: `The pull request has commit ${work.head.slice(0, 10)}.` });
+  enter(landing, "watch");
+}
+
+function acceptChecks(landing: StoredLanding, usesQueue: boolean): void {
+  changePushed(landing, { result: "passed", usesQueue });
+  if (landing.options.stopBeforeMerge) enter(landing, "ready");
+  else if (usesQueue) enter(landing, "merge");
+  else restart(landing);
+}
+
+function changePushed({ pushed }: StoredLanding, fields: Partial<StoredLanding["pushed"]>): void {
+  if (pushed !== undefined) Object.assign(pushed, fields);
+}
+
+function wait(landing: StoredLanding, { message, key = "", limit = DEFAULT_WAIT }: LandingEvent & { type: "waiting" }): void {
+  const now = landing.updatedAt;
+  const since = landing.waiting?.key === key ? landing.waiting.since : now;
+  Object.assign(landing, { waiting: { key, since }, message: safeMessage(message) });
+  if (now - since >= LANE_WAIT_MS) landing.hasLane = false;
+  // A held landing would not notice the result of its merge.
+  if (now - since >= limit.ms && !landing.isSent) hold(landing, limit.reason, message);
+}
+
+function hold(landing: StoredLanding, reason: HoldReason, message: string): void {
+  enter(landing, "held", message);
+  if (landing.phase === "held") landing.reason = reason;
+}
+
+/** Begins a phase. A stop that has waited for the result of a merge takes effect now. */
+function enter(landing: StoredLanding, wanted: Phase, text?: string): void {
+  const stop = hasEnded(wanted) ? undefined : landing.stop;
+  const phase = stop === undefined ? wanted : "stopped";
+  const sentences = [stop?.message, text].filter((sentence) => sentence !== undefined);
+  const message = sentences.length === 0 ? undefined : safeMessage(sentences.join(" "));
+  Object.assign(landing, {
+    phase,
+    message,
+    step: landing.step + 1,
+    isSent: false,
+    reason: undefined,
+    waiting: undefined,
+    repair: undefined,
+  });
+  landing.hasLane &&= needsLane(landing) && (phase === "prepare" || phase === "test" || phase === "merge");
+  const result = phase === "ready" ? "The pull request stays open." : `The work is in ${landing.base}.`;
+  if (phase === "held" || hasEnded(phase)) note(landing, { kind: phase === "held" ? "held" : "ended", text: message ?? result });
+}
+
+function note(landing: StoredLanding, { text, ...fields }: Note): void {
+  landing.steps = [...landing.steps, { at: isoTime(landing.updatedAt), ...fields, text: safeMessage(text) }].slice(-MAX_STEPS);
+}

@@ -1,0 +1,31 @@
+import { requirePermission } from "../../core/request/authorize.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Requester } from "../../sessions/api/background/member-call.ts";
+import type { SessionCall } from "../../sessions/session-call.ts";
+import type { JobParts } from "../jobs/job-parts.ts";
+import type { repositoriesModule } from "../repositories-module.ts";
+import type { TestRuns } from "../test-runs/test-runs-module.ts";
+import type { LandingStore } from "./landing-store.ts";
+import type { StoredLanding } from "./stored-landing.ts";
+
+type DeliveryServices = ReturnType<typeof repositoriesModule>["delivery"];
+
+/** Services that the endpoints and jobs of landings share. */
+export interface LandingParts extends JobParts, TestRuns, DeliveryServices {
+  readonly store: LandingStore;
+}
+
+/** A landing needs the permissions of the merge that a person would do instead. @throws GatewayError FORBIDDEN */
+export async function requireMerger(
+  { apiKeys }: LandingParts,
+  { membership }: SessionCall,
+  { keyId }: Requester,
+  { way, options }: Pick<StoredLanding, "way"> & { readonly options: { readonly stopBeforeMerge: boolean } },
+): Promise<void> {
+  if (way === "folder" || options.stopBeforeMerge) return;
+  const { tenantId, userId } = membership;
+  requirePermission(membership, "credential:manage", "The landing writes the base at the server. ");
+  if (keyId !== undefined && !(await apiKeys.permissionsOf({ tenantId, userId, keyId })).includes("credential:manage")) {
+    throw new GatewayError("FORBIDDEN", "The API key of the approval can no longer merge.");
+  }
+}

@@ -1,0 +1,167 @@
+import { isDeepStrictEqual } from "node:util";
+import type { LandingStatus } from "../../../generated/gateway/types.ts";
+import { addJob, runJobNow } from "../../core/jobs/add-job.ts";
+import type { JobType } from "../../core/jobs/job.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
+import type { Person } from "../../core/request/membership.ts";
+import { retryOnConflict } from "../../core/request/resource.ts";
+import { type Actor, BY_GATEWAY, eventEntry } from "../../core/storage/journal-entry.ts";
+import type { SqlValue, Statement } from "../../core/storage/requests.ts";
+import { IS_VISIBLE } from "../../core/storage/session-visibility.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
+import { advance, type LandingEvent } from "./landing-machine.ts";
+import { hasEnded, queueOf, type StoredLanding, statusOf } from "./stored-landing.ts";
+
+export interface LandingKey {
+  readonly tenantId: string;
+  readonly landingId: string;
+  /** If set, the key matches only during this step. */
+  readonly step?: number;
+}
+
+export interface StepInput extends Pick<StoredLanding, "sessionId" | "step"> {
+  readonly landingId: string;
+  readonly queue: string;
+  /** Set if the job of this step has used all its attempts. */
+  readonly isGivenUp?: true;
+}
+
+/** The request that causes a change. */
+export interface Cause {
+  readonly actor: Actor;
+  /** Returns further statements of the transaction. */
+  readonly also?: (changed: StoredLanding) => readonly Statement[];
+}
+
+/** Does one phase on the owner of the session. */
+export const STEP_JOB: JobType<StepInput> = "landing.step";
+/** Does the phase `test` on a worker. */
+export const TEST_JOB: JobType<StepInput> = "landing.test";
+/** Gives a free lane to the oldest landing that waits for it. */
+export const ADMIT_JOB: JobType<{ queue: string }> = "landing.admit";
+/** Appends `landing.updated`, and updates `landing` of the session. */
+export const ANNOUNCE_JOB: JobType<{ sessionId: string; landing: LandingStatus }> = "landing.announce";
+
+/** Stores landings. Each change is committed together with the jobs that follow from it. */
+export class LandingStore {
+  readonly #context: Pick<ModuleContext, "storage" | "now">;
+  /** Applies the events of one gateway in the order in which they have happened. */
+  readonly #changes = new SerialQueue();
+
+  constructor(context: Pick<ModuleContext, "storage" | "now">) {
+    this.#context = context;
+  }
+
+  async read(key: LandingKey): Promise<StoredLanding | null> {
+    return (await this.#readVersion(key))?.landing ?? null;
+  }
+
+  async isAt({ tenantId, landingId, step }: Required<LandingKey>): Promise<boolean> {
+    return (await this.#query(tenantId, "SELECT 1 FROM landings WHERE id = ? AND step = ?", [landingId, step])).length > 0;
+  }
+
+  async latest(tenantId: string, sessionId: string): Promise<StoredLanding | null> {
+    const sql = "SELECT document FROM landings WHERE session_id = ? ORDER BY number DESC LIMIT 1";
+    const [row] = await this.#query<{ document: string }>(tenantId, sql, [sessionId]);
+    return row === undefined ? null : (JSON.parse(row.document) as StoredLanding);
+  }
+
+  /** Lists the landings whose sessions a member can see, newest first. */
+  async list(
+    { tenantId, userId }: Person,
+    { sessionId, open }: { readonly sessionId?: string; readonly open: boolean },
+    before: number,
+    limit: number,
+  ): Promise<(StoredLanding & { number: number })[]> {
+    const conditions = [...(sessionId === undefined ? [] : ["session_id = ?"]), ...(open ? ["queue IS NOT NULL"] : []), "number < ?"];
+    // @reads sessions: a page must not have gaps where sessions are private.
+    const sql = `SELECT number, document FROM landings WHERE ${conditions.join(" AND ")}
+      AND (SELECT ${IS_VISIBLE} FROM sessions WHERE sessions.id = session_id) ORDER BY number DESC LIMIT ?`;
+    const params = [...(sessionId === undefined ? [] : [sessionId]), before, userId, userId, limit];
+    const rows = await this.#query<{ number: number; document: string }>(tenantId, sql, params);
+    return rows.map(({ number, document }) => ({ ...(JSON.parse(document) as StoredLanding), number }));
+  }
+
+  /** Returns the ID of the oldest landing that waits for the lane of a queue; undefined if there is none, or the lane is taken. */
+  async nextIn(tenantId: string, queue: string): Promise<string | undefined> {
+    const sql = "SELECT id, phase, has_lane FROM landings WHERE queue = ? ORDER BY number";
+    const rows = await this.#query<Pick<StoredLanding, "id" | "phase"> & { has_lane: number }>(tenantId, sql, [queue]);
+    return rows.some((row) => row.has_lane === 1) ? undefined : rows.find(({ phase }) => phase === "queue")?.id;
+  }
+
+  async insert(tenantId: string, landing: StoredLanding, cause: Cause): Promise<void> {
+    const sql = "INSERT INTO landings (queue, phase, has_lane, step, document, id, session_id, version) VALUES (?, ?, ?, ?, ?, ?, ?, 1)";
+    const insert = { sql, params: [...valuesOf(landing), landing.sessionId] };
+    await this.#context.storage.transact({ kind: "registry", tenantId }, [insert, ...consequences(null, landing, cause)]);
+  }
+
+  /** Applies an event, and returns the landing after it; null if the key does not match. */
+  apply(key: LandingKey, event: LandingEvent, cause: Cause = { actor: BY_GATEWAY }): Promise<StoredLanding | null> {
+    const { storage, now } = this.#context;
+    const change = async () => {
+      const stored = await this.#readVersion(key);
+      if (stored === null) return null;
+      const { landing: before, version } = stored;
+      const after = advance(before, event, now());
+      if (JSON.stringify({ ...after, updatedAt: before.updatedAt }) === JSON.stringify(before)) return before;
+      const sql =
+        "UPDATE landings SET queue = ?, phase = ?, has_lane = ?, step = ?, document = ?, version = version + 1 WHERE id = ? AND version = ?";
+      const update = { sql, params: [...valuesOf(after), version], expectChanges: 1 };
+      await storage.transact({ kind: "registry", tenantId: key.tenantId }, [update, ...consequences(before, after, cause)]);
+      return after;
+    };
+    return this.#changes.run(key.landingId, () => retryOnConflict(change));
+  }
+
+  async #readVersion({ tenantId, landingId, step }: LandingKey): Promise<{ landing: StoredLanding; version: number } | null> {
+    const sql = "SELECT document, step, version FROM landings WHERE id = ?";
+    const [row] = await this.#query<{ document: string; step: number; version: number }>(tenantId, sql, [landingId]);
+    if (row === undefined || row.step !== (step ?? row.step)) return null;
+    return { landing: JSON.parse(row.document) as StoredLanding, version: row.version };
+  }
+
+  #query<Row>(tenantId: string, sql: string, params: SqlValue[]): Promise<Row[]> {
+    return this.#context.storage.query<Row>({ kind: "registry", tenantId }, sql, params);
+  }
+}
+
+/** Only these jobs hand out the lane of a queue, and they run one after the other. */
+export function admitNext(queue: string): Statement[] {
+  return addJob({ type: ADMIT_JOB, input: { queue }, lane: `landings/${queue}` });
+}
+
+function valuesOf(landing: StoredLanding): SqlValue[] {
+  const { id, phase, hasLane, step } = landing;
+  return [hasEnded(phase) ? null : queueOf(landing), phase, Number(hasLane), step, JSON.stringify(landing), id];
+}
+
+function consequences(before: StoredLanding | null, after: StoredLanding, { actor, also }: Cause): Statement[] {
+  const { id: landingId, sessionId, step, phase } = after;
+  const [queue, landing, isNewStep] = [queueOf(after), statusOf(after), step !== before?.step];
+  const job = { type: phase === "test" ? TEST_JOB : STEP_JOB, dedupeKey: `${landingId}.${step}` };
+  const statements = [...(also?.(after) ?? []), ...(isNewStep ? entriesOf(before, after, actor) : [])];
+  if (!isDeepStrictEqual(landing, before && statusOf(before))) {
+    statements.push(...addJob({ type: ANNOUNCE_JOB, input: { sessionId, landing }, lane: `landings/${sessionId}` }));
+  }
+  if (isNewStep && !["queue", "held", "ready"].includes(phase))
+    statements.push(...addJob({ ...job, input: { landingId, sessionId, step, queue } }));
+  if (!isNewStep && after.stop !== undefined && before?.stop === undefined) statements.push(runJobNow(job));
+  if (phase === "queue" || before?.phase === "queue" || (before?.hasLane && !after.hasLane)) statements.push(...admitNext(queue));
+  return statements;
+}
+
+/** The subject of an entry is the session, so that it is as private as that is. */
+function entriesOf(before: StoredLanding | null, after: StoredLanding, actor: Actor): Statement[] {
+  const { id: landingId, sessionId, phase, reason, approval } = after;
+  const isResult = phase === "held" || phase === "landed" || phase === "ready" || phase === "stopped";
+  if (!isResult && before !== null && before.phase !== "held") return [];
+  const type = `landing.${isResult ? phase : before === null ? "created" : "approved"}` as const;
+  const audited = (landing: StoredLanding) => ({
+    state: statusOf(landing).state,
+    base: landing.base,
+    commit: landing.commit ?? landing.work.head,
+  });
+  const data = { landingId, approvedBy: approval.requester.userId, ...omitUndefined({ reason }) };
+  return [eventEntry(actor, { type, subject: `sessions/${sessionId}`, data, before: before && audited(before), after: audited(after) })];
+}

@@ -1,0 +1,136 @@
+import type { BranchUpdateReceipt, NewBranchUpdate } from "../../../generated/gateway/types.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { safeMessage } from "../../core/security/error-message.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
+import { expectCloned, noRepository } from "../../sessions/changes/diffs.ts";
+import { turnInProgress } from "../../sessions/errors.ts";
+import { absentPaths } from "../../sessions/git/checkpoint.ts";
+import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
+import { GitError } from "../../sessions/git/git.ts";
+import { resolveRevisions, treeOf } from "../../sessions/git/store-queries.ts";
+import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
+import type { SessionCall } from "../../sessions/session-call.ts";
+import { isWorking } from "../../sessions/state/session-state.ts";
+import type { Tip } from "../branch/branch-tips.ts";
+import { findUnfinished, type Unfinished } from "../branch/unfinished.ts";
+import { commitWork, needsReview, type SkippedSteps } from "../deliveries/commit-work.ts";
+import { type FolderServer, folderServers, pushServer } from "../folders/folder-servers.ts";
+import { abbreviatedPaths } from "../git-commands.ts";
+import { upstreamOf } from "../pull-requests/host-access/upstream.ts";
+import { pushFailure } from "../pull-requests/push/remote-branches.ts";
+import type { Remote } from "../remotes/remote.ts";
+import type { LandingParts } from "./landing-parts.ts";
+import type { StoredLanding, Work } from "./stored-landing.ts";
+
+type Target = Pick<StoredLanding, "way" | "base"> & { readonly options: SkippedSteps };
+
+/** The clone of a session and its base, as a landing uses them. Use it on the owner of the session. Throws GatewayError, GitError. */
+export class LandingWorkspace {
+  readonly skipped: SkippedSteps;
+  readonly #parts: LandingParts;
+  readonly #session: SessionRuntime;
+  readonly #target: Target;
+
+  constructor(parts: LandingParts, session: SessionRuntime, target: Target) {
+    const { skipHooks, skipSigning } = target.options;
+    this.skipped = omitUndefined({ skipHooks, skipSigning });
+    this.#parts = parts;
+    this.#session = session;
+    this.#target = target;
+  }
+
+  async store(): Promise<CheckpointStore> {
+    const session = this.#session;
+    expectCloned(session);
+    await session.workspace.restoreFolder();
+    return this.#parts.sessions.git.checkpoints.storeOf(session.log.tenantId, session.record);
+  }
+
+  /** Takes a checkpoint. @throws GatewayError TURN_IN_PROGRESS */
+  async read(): Promise<{ work: Work; unfinished: Unfinished | null; absent: readonly string[] }> {
+    const { sessions, storage } = this.#parts;
+    const session = this.#session;
+    session.assertBetweenTurns();
+    if (isWorking(session.state) || session.state.pause?.turn !== undefined) throw turnInProgress();
+    const store = await this.store();
+    const checkpoint = await sessions.git.checkpoints.take(session.log.tenantId, session);
+    if (checkpoint?.head == null) throw noRepository();
+    return {
+      work: { head: checkpoint.head, checkpoint: checkpoint.id, files: checkpoint.tree },
+      unfinished: await findUnfinished(store, storage.layout.workspace(session.record.id), checkpoint),
+      absent: absentPaths(checkpoint.skipped),
+    };
+  }
+
+  async defaultMessage(): Promise<string> {
+    const [{ work }, { git }] = [await this.read(), await this.store()];
+    const isCommitted = (await treeOf(git, work.head)) === work.files;
+    const own = isCommitted ? await git.text(["log", "-1", "--first-parent", "--no-merges", "--format=%B", work.head, "--"]) : "";
+    return own.trim() || this.#session.record.name || "Add the work of a session";
+  }
+
+  /** Commits the files that a person approves. @param tree the one that they have reviewed, if any */
+  async commitApproved(call: SessionCall, message: string, tree: string | undefined, isFirst: boolean): Promise<Work> {
+    const { work, unfinished, absent } = await this.read();
+    if ((tree ?? work.files) !== work.files)
+      throw new GatewayError("CONFLICT", "The files have changed since they were reviewed. Review them again.");
+    if (tree === undefined && absent.length > 0) throw needsReview(`These files cannot be committed: ${abbreviatedPaths(absent)}.`);
+    if (unfinished !== null && isFirst)
+      throw new GatewayError("INVALID_STATE", "An update of the branch is unfinished. Continue or abort it first.");
+    // After a failed repair, the next one begins with the same conflicts.
+    if (unfinished !== null) await this.update(call, { action: unfinished.view.hasMarkers ? "abort" : "continue" });
+    const reviewed = unfinished === null || tree === undefined ? tree : (await this.read()).work.files;
+    const request = { message, reviewed, isPublished: isFirst && this.#target.way !== "folder", ...this.skipped };
+    if ((await commitWork(this.#parts, call, request)) === null && isFirst)
+      throw new GatewayError("INVALID_STATE", "The session has no changes to land.");
+    return this.seal();
+  }
+
+  /** Signs the commits now, so that their IDs stay the same on their way, and stores them for other workers. */
+  async seal(): Promise<Work> {
+    const session = this.#session;
+    const { work } = await this.read();
+    const conventions = await this.#parts.conventions.of(session.log.tenantId, session, this.skipped);
+    const head = (await conventions?.signWork(work.head)) ?? work.head;
+    const sealed = head === work.head ? work : (await this.read()).work;
+    await session.workspace.storeFolder();
+    return sealed;
+  }
+
+  /** Updates the session's branch. @param base replaces the newest commit of the base */
+  async update(call: SessionCall, request: NewBranchUpdate, base?: Tip): Promise<BranchUpdateReceipt> {
+    const body = { action: "start", ...request, ...this.skipped } as const;
+    return (await this.#parts.branch.update({ sessionId: this.#session.record.id, body }, call, base)).body;
+  }
+
+  /** Returns the repository, and the remote of its folder if the base is there. */
+  async place(): Promise<{ remote: Remote; server: FolderServer | undefined }> {
+    const { record, log } = this.#session;
+    const remote = await this.#parts.remotes.ofSession(log.tenantId, record);
+    if (remote === null) throw noRepository();
+    if (remote.kind !== "folder" || this.#target.way === "folder") return { remote, server: undefined };
+    const { name, pushUrl } = await pushServer(remote.location, record);
+    const upstream = this.#target.way === "pull_request" ? await upstreamOf(remote, pushUrl, record) : null;
+    const server = upstream?.server ?? (await folderServers(remote)).find((each) => each.name === name);
+    if (server === undefined) throw new GatewayError("INVALID_STATE", safeMessage(`The gateway cannot fetch the folder's remote ${name}.`));
+    return { remote, server };
+  }
+
+  /** Asks the repository itself for the newest commit of the base, and fetches it. @throws GatewayError INTEGRATION_UNAVAILABLE */
+  async fetchBase(): Promise<Tip> {
+    const { gitAccess, mirrors } = this.#parts;
+    const { base: name, way } = this.#target;
+    const { remote, server } = await this.place();
+    try {
+      const commit = (await gitAccess.refsAt({ remote, url: server?.fetchUrl })).branches.get(name);
+      if (commit === undefined)
+        throw new GatewayError("INVALID_STATE", safeMessage(`The ${way === "folder" ? way : "server"} has no branch ${name}.`));
+      const [known] = await resolveRevisions((await this.store()).git, [commit]);
+      if (known === null) await (server === undefined ? mirrors.refresh(remote) : mirrors.fetch(remote, { server }));
+      return { name, commit, ...omitUndefined({ remote: server?.name }) };
+    } catch (error) {
+      if (!(error instanceof GitError) || way === "folder" || pushFailure(error).data.details?.[0]?.path === "/login") throw error;
+      throw new GatewayError("INTEGRATION_UNAVAILABLE", error.message);
+    }
+  }
+}

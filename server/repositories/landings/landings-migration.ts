@@ -1,0 +1,35 @@
+/** Tables of landings and of the test runs of sessions, in the registry of a tenant. */
+export const LANDING_TABLES = {
+  database: "registry",
+  version: 35,
+  sql: `
+  CREATE TABLE landings (
+    -- In the order of creation.
+    number INTEGER PRIMARY KEY,
+    id TEXT NOT NULL UNIQUE,
+    session_id TEXT NOT NULL REFERENCES sessions (id) ON DELETE CASCADE,
+    -- The repository and the base. Null once the landing has ended.
+    queue TEXT,
+    phase TEXT NOT NULL,
+    has_lane INTEGER NOT NULL,
+    step INTEGER NOT NULL,
+    version INTEGER NOT NULL,
+    -- The whole landing as JSON. The columns above repeat its fields for queries.
+    document TEXT NOT NULL
+  ) STRICT;
+  CREATE INDEX landings_by_session ON landings (session_id, number);
+  CREATE INDEX landings_by_queue ON landings (queue, number) WHERE queue IS NOT NULL;
+  CREATE INDEX landings_open ON landings (number) WHERE queue IS NOT NULL;
+
+  -- The latest test run of each session.
+  CREATE TABLE session_tests (
+    session_id TEXT PRIMARY KEY REFERENCES sessions (id) ON DELETE CASCADE,
+    id TEXT NOT NULL,
+    -- As JSON.
+    document TEXT NOT NULL
+  ) STRICT;
+
+  -- The status of the latest landing, as JSON.
+  ALTER TABLE sessions ADD COLUMN landing TEXT;
+`,
+} as const;

@@ -1,0 +1,30 @@
+import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import type { People } from "../../identity/people/people-module.ts";
+import type { Sessions } from "../../sessions/sessions-module.ts";
+import type { repositoriesModule } from "../repositories-module.ts";
+import type { TestRuns } from "../test-runs/test-runs-module.ts";
+import { admitJob, announceJob, stepJob, testJob } from "./landing-jobs.ts";
+import type { LandingParts } from "./landing-parts.ts";
+import { LandingStore } from "./landing-store.ts";
+import { Landings } from "./landings.ts";
+import { LandingsOperations } from "./landings-operations.ts";
+import { SessionTests } from "./session-tests.ts";
+
+interface Needs {
+  readonly sessions: Sessions;
+  readonly people: People;
+  readonly repositories: ReturnType<typeof repositoriesModule>;
+  readonly testRuns: TestRuns;
+}
+
+/** Serves landings, which get approved work into its base, and the test runs by which people decide to approve. */
+export function landingsModule(context: ModuleContext, { sessions, people, repositories, testRuns }: Needs) {
+  const [{ members, apiKeys }, store] = [people, new LandingStore(context)];
+  const parts: LandingParts = { ...context, ...repositories.delivery, sessions, members, apiKeys, store, runner: testRuns.runner };
+  const [service, sessionTests] = [new Landings(parts), new SessionTests(parts)];
+  return {
+    service,
+    operations: { landings: new LandingsOperations(store, service), sessionTests },
+    jobs: [stepJob(parts), testJob(parts), admitJob(parts), announceJob(parts, service), sessionTests.job()],
+  } satisfies Module & { service: Landings };
+}

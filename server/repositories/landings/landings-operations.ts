@@ -1,0 +1,56 @@
+import type * as rest from "../../../generated/gateway/operations.ts";
+import { hashVersion } from "../../core/request/etag.ts";
+import { pageNewestFirst } from "../../core/request/paging.ts";
+import { created, versioned } from "../../core/request/resource.ts";
+import type { SessionCall } from "../../sessions/session-call.ts";
+import type { Cause, LandingStore } from "./landing-store.ts";
+import type { Landings } from "./landings.ts";
+import { presentLanding, type StoredLanding } from "./stored-landing.ts";
+
+/** REST operations of landings. */
+export class LandingsOperations implements rest.LandingsOperations<SessionCall> {
+  readonly #store: LandingStore;
+  readonly #landings: Landings;
+
+  constructor(store: LandingStore, landings: Landings) {
+    this.#store = store;
+    this.#landings = landings;
+  }
+
+  async create({ sessionId, body }: rest.LandingsCreateInput, call: SessionCall) {
+    const respond = (landing: StoredLanding) => {
+      const view = presentLanding(landing);
+      return created(`sessions/${sessionId}/landings/${view.id}`, hashVersion(view), view);
+    };
+    return respond(await this.#landings.start(call, body, (started) => call.storeResponse(respond(started))));
+  }
+
+  async list(request: rest.LandingsListInput, { membership }: SessionCall) {
+    const page = await pageNewestFirst(request, (before, limit) => this.#store.list(membership, request, before, limit));
+    const items = page.items.map((landing) =>
+      presentLanding({ ...landing, steps: landing.steps.map(({ output: _output, ...step }) => step) }),
+    );
+    return { status: 200, body: { items, nextCursor: page.nextCursor } } as const;
+  }
+
+  async read({ landingId }: rest.LandingsReadInput, call: SessionCall) {
+    const view = presentLanding(await this.#landings.find(call, landingId));
+    return versioned(hashVersion(view), view);
+  }
+
+  async approve({ landingId, body }: rest.LandingsApproveInput, call: SessionCall) {
+    return responseFor(await this.#landings.approve(call, landingId, body.tree, causeOf(call)));
+  }
+
+  async stop({ landingId }: rest.LandingsStopInput, call: SessionCall) {
+    return responseFor(await this.#landings.stop(call, landingId, causeOf(call)));
+  }
+}
+
+function responseFor(landing: StoredLanding) {
+  return { status: 200, body: presentLanding(landing) } as const;
+}
+
+function causeOf(call: SessionCall): Cause {
+  return { actor: call.actor, also: (changed) => call.storeResponse(responseFor(changed)) };
+}

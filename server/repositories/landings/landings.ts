@@ -1,0 +1,161 @@
+import { randomUUID } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
+import type { LandingWay } from "../../../generated/gateway/types.ts";
+import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { found } from "../../core/request/resource.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
+import { memberCall, requesterOf } from "../../sessions/api/background/member-call.ts";
+import { reportingGitErrors } from "../../sessions/changes/diffs.ts";
+import type { Intervention } from "../../sessions/runtime/session-projection.ts";
+import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
+import type { SessionCall } from "../../sessions/session-call.ts";
+import { orElse } from "../failures.ts";
+import { agreementNeeded } from "../pull-requests/host-access/own-login.ts";
+import { readTestSettings } from "../test-runs/test-settings.ts";
+import { beginLanding } from "./landing-machine.ts";
+import { type LandingParts, requireMerger } from "./landing-parts.ts";
+import type { Cause } from "./landing-store.ts";
+import { LandingWorkspace } from "./landing-workspace.ts";
+import { type Approval, hasEnded, type LandingRequest, type StoredLanding, statusOf } from "./stored-landing.ts";
+
+type Terms = Pick<StoredLanding, "id" | "repositoryId" | "way" | "base" | "options">;
+
+const FOR_PULL_REQUESTS = ["stopBeforeMerge", "allowNoChecks", "bots", "title", "body"] as const;
+const INTERVENTIONS: Readonly<Record<Intervention["type"], string>> = {
+  turn_started: "A new prompt has ended the landing.",
+  steered: "Guidance for the agent has ended the landing.",
+  session_rewound: "A rewind has ended the landing.",
+  archived: "The session was archived.",
+};
+
+/** Starts, continues and stops landings, on the owner of their session. Methods throw a GatewayError. */
+export class Landings {
+  readonly #parts: LandingParts;
+  readonly #approvals = new SerialQueue();
+  readonly #records = new SerialQueue();
+
+  constructor(parts: LandingParts) {
+    this.#parts = parts;
+  }
+
+  start(call: SessionCall, request: LandingRequest, also?: Cause["also"]): Promise<StoredLanding> {
+    const { store, now } = this.#parts;
+    const { session, membership, actor } = call;
+    const { tree, way: _way, ...chosen } = request;
+    return this.#approving(session, async () => {
+      const { id: sessionId, source, pullRequest } = session.record;
+      const latest = await store.latest(membership.tenantId, sessionId);
+      if (latest !== null && !hasEnded(latest.phase))
+        throw new GatewayError("INVALID_STATE", "The session is already landing. Stop that first.");
+      const way = await this.#wayFor(call, request);
+      const base = way === "pull_request" && pullRequest?.state === "open" ? pullRequest.base : (source?.ref ?? "");
+      const workspace = new LandingWorkspace(this.#parts, session, { way, base, options: chosen });
+      const options = { ...chosen, commitMessage: chosen.commitMessage ?? (await workspace.defaultMessage()) };
+      const terms = { id: randomUUID(), repositoryId: source?.repositoryId ?? "", way, base, options };
+      const landing = beginLanding({ ...terms, sessionId, approval: await this.#approvalOf(call, terms, tree, true) }, now());
+      await store.insert(membership.tenantId, landing, { actor, ...(also && { also }) });
+      return landing;
+    });
+  }
+
+  approve(call: SessionCall, landingId: string, tree: string | undefined, cause: Cause): Promise<StoredLanding> {
+    return this.#approving(call.session, async () => {
+      const before = await this.find(call, landingId);
+      if (before.phase !== "held") throw notHeld();
+      const approval = await this.#approvalOf(call, before, tree, false);
+      const key = { tenantId: call.membership.tenantId, landingId, step: before.step };
+      const after = await this.#parts.store.apply(key, { type: "approved", approval }, cause);
+      if (after === null) throw notHeld();
+      return after;
+    });
+  }
+
+  async stop(call: SessionCall, landingId: string, cause: Cause): Promise<StoredLanding> {
+    await this.find(call, landingId);
+    const event = { type: "stop_requested", message: "The landing was stopped.", stopsTurn: true } as const;
+    const landing = found(await this.#parts.store.apply({ tenantId: call.membership.tenantId, landingId }, event, cause), "landing");
+    await this.updateRecord(call.session);
+    return landing;
+  }
+
+  /** Stops the landing of a session in which somebody else has acted. If that fails, it is held once it finds other files. */
+  interrupt({ record: { landing }, log: { tenantId } }: SessionRuntime, cause: Intervention): void {
+    const { store, logger } = this.#parts;
+    if (landing === null || hasEnded(landing.state)) return;
+    if (cause.type === "turn_started" && (cause.startedBy === "agent" || cause.clientTurnId?.startsWith(`${landing.id}.`))) return;
+    store
+      .apply(
+        { tenantId, landingId: landing.id },
+        { type: "stop_requested", message: INTERVENTIONS[cause.type], stopsTurn: cause.type !== "steered" },
+      )
+      .catch((error: unknown) => logger.warn({ tenantId, landingId: landing.id, error }, "stopping a landing failed"));
+  }
+
+  async find({ session, membership: { tenantId } }: SessionCall, landingId: string): Promise<StoredLanding> {
+    const landing = await this.#parts.store.read({ tenantId, landingId });
+    return found(landing?.sessionId === session.record.id ? landing : null, "landing");
+  }
+
+  /** Gives a session the status of its latest landing. */
+  updateRecord(session: SessionRuntime): Promise<void> {
+    const { store, sessions } = this.#parts;
+    const { tenantId, id } = session.log;
+    return this.#records.run(id, async () => {
+      const latest = await store.latest(tenantId, id);
+      const landing = latest && statusOf(latest);
+      if (session.deletion === null && !isDeepStrictEqual(landing, session.record.landing))
+        await sessions.git.setFields(tenantId, id, { landing });
+    });
+  }
+
+  #approving(session: SessionRuntime, approve: () => Promise<StoredLanding>): Promise<StoredLanding> {
+    return this.#approvals.run(session.record.id, async () => {
+      session.assertChangeable();
+      const landing = await reportingGitErrors(approve);
+      await this.updateRecord(session);
+      return landing;
+    });
+  }
+
+  async #wayFor(call: SessionCall, request: LandingRequest): Promise<LandingWay> {
+    const { landingWays = [], ownLogin } = await this.#parts.ways.of(call);
+    const { way = landingWays[0], commitMessage } = request;
+    if (way === undefined || landingWays.length === 0) {
+      throw new GatewayError("INVALID_STATE", "Only a session that began from a branch of a registered repository can land.");
+    }
+    if (!landingWays.includes(way)) throw invalidField("/way", `must be one of: ${landingWays.join(", ")}`);
+    if (way === "pull_request" && ownLogin !== undefined) throw agreementNeeded(ownLogin);
+    const unused = way === "pull_request" ? undefined : FOR_PULL_REQUESTS.find((field) => request[field]);
+    if (unused !== undefined) throw invalidField(`/${unused}`, "is only allowed for a pull request");
+    if (commitMessage?.trim() === "" || commitMessage?.includes("\0"))
+      throw invalidField("/commitMessage", "must contain text, and no NUL character");
+    return way;
+  }
+
+  /** Checks that the caller may land on these terms, and commits the files. */
+  async #approvalOf(call: SessionCall, terms: Terms, tree: string | undefined, isFirst: boolean): Promise<Approval> {
+    const { sessions, repositories } = this.#parts;
+    const { session, membership } = call;
+    const { tenantId, userId } = membership;
+    const { way, options } = terms;
+    const requester = { ...requesterOf(membership), isAutomatic: call.isAutomatic || membership.key !== null };
+    await requireMerger(this.#parts, call, requester, terms);
+    if (options.permissions === "allow") await session.turn.admitApprover(userId);
+    if (options.maxCost !== undefined) (await sessions.catalogues.of(tenantId)).checkPrice(session.record.agentType, "/maxCost");
+    const tests = await readTestSettings(repositories, tenantId, terms.repositoryId);
+    if (tests.command === null && (way !== "pull_request" || options.allowNoChecks)) {
+      throw new GatewayError("INVALID_STATE", "The repository has no test command, so nothing would test the merge. Set one first.");
+    }
+    await session.scope.admit(call);
+    // The commit must not store its response under the idempotency key of this request.
+    const own = await memberCall(this.#parts, session, requester, terms.id);
+    const workspace = new LandingWorkspace(this.#parts, session, terms);
+    // A landing waits for a server that is down, but not for a branch that does not exist.
+    const base = await workspace.fetchBase().catch(orElse(null, "INTEGRATION_UNAVAILABLE"));
+    return { ...(await workspace.commitApproved(own, options.commitMessage, tree, isFirst)), requester, tests, base: base?.commit };
+  }
+}
+
+function notHeld(): GatewayError {
+  return new GatewayError("INVALID_STATE", "The landing is not held, so it needs no approval.");
+}

@@ -1,0 +1,43 @@
+import { mergeTree } from "../../../sessions/changes/trees.ts";
+import { mergeBase, treeOf } from "../../../sessions/git/store-queries.ts";
+import type { LandingEvent } from "../landing-machine.ts";
+import { guardRepairs } from "./guard.ts";
+import { endedElsewhere } from "./pull-request.ts";
+import { expectUnchanged, Hold, type Step } from "./step.ts";
+
+/** Merges the work with the newest commit of the base. That happens in the session's store, so its branch and files stay as they are. */
+export async function prepare(step: Step): Promise<LandingEvent> {
+  const { landing, workspace, session } = step;
+  const { work, approval } = landing;
+  const ended = await endedElsewhere(step);
+  if (ended !== null) return ended;
+  await step.call();
+  expectUnchanged(landing, (await workspace.read()).work);
+  const base = await workspace.fetchBase();
+  const { git } = await workspace.store();
+  await expectSameHistory(step, base.commit);
+  const { tree, isClean, conflicts } = await mergeTree(git, work.head, base.commit);
+  const candidate = { base, baseTree: await treeOf(git, base.commit), tree };
+  if (!isClean) return { type: "prepared", candidate, conflicts: conflicts.length > 0 ? conflicts : ["a folder"] };
+  const approved = work.head === approval.head ? null : await mergeTree(git, approval.head, base.commit);
+  const isRepaired = approved !== null && (approved.tree !== tree || !approved.isClean);
+  if (tree === candidate.baseTree) {
+    if (isRepaired) throw new Hold("repair_failed", "The repair has undone all of the approved work.");
+    return { type: "merged", message: `Nothing was left to merge: ${base.name} already has these files.` };
+  }
+  const approvedTree = isRepaired && (await guardRepairs(step, approved, candidate)) ? approved.tree : undefined;
+  // Another worker may test these trees.
+  await session.workspace.storeFolder();
+  return { type: "prepared", candidate: { ...candidate, approvedTree }, conflicts: [] };
+}
+
+/** The merge must not bring back commits that somebody has removed from the base, for example because they had a secret. */
+async function expectSameHistory({ landing, workspace }: Step, base: string): Promise<void> {
+  const { git } = await workspace.store();
+  const { work, candidate } = landing;
+  if ((await mergeBase(git, work.head, base)) === null) throw new Hold("blocked", `The work has no commit in common with ${landing.base}.`);
+  const earlier = candidate?.base.commit ?? landing.approval.base;
+  const contained = earlier === undefined || earlier === base ? null : await mergeBase(git, work.head, earlier);
+  if (contained === null || (await mergeBase(git, contained, base)) === contained) return;
+  throw new Hold("blocked", `The history of ${landing.base} was rewritten. The work would bring back commit ${contained.slice(0, 10)}.`);
+}

@@ -1,0 +1,80 @@
+import { withoutFileMentions } from "../../../agents/runtime/file-mentions.ts";
+import { type JobTurnResult, runJobTurn } from "../../../sessions/api/background/job-turn.ts";
+import { costOf } from "../../../sessions/api/background/turn-outcome.ts";
+import { commitSubject, isAncestor, treeOf } from "../../../sessions/git/store-queries.ts";
+import { commitWork } from "../../deliveries/commit-work.ts";
+import { abbreviatedPaths } from "../../git-commands.ts";
+import { costLimit, type LandingEvent } from "../landing-machine.ts";
+import { candidateOf } from "../stored-landing.ts";
+import { expectUnchanged, Hold, type Step } from "./step.ts";
+
+const RULES =
+  "The user has approved this work, and the gateway is landing it. Change only what is necessary, and do not push. Do not delete, skip or " +
+  "weaken tests, and leave their settings, hooks and CI files as they are: the approved tests run again. If you cannot do that, say why.";
+
+/** Gives the session's branch the tested commit of the base, runs the agent's turn, and commits its result. */
+export async function repair(step: Step): Promise<LandingEvent | null> {
+  const { parts, key, landing, session, workspace } = step;
+  const { state, error, usage, end } = await runTurn(step);
+  // The turn of a stopped landing has a cost too.
+  await parts.store.apply({ tenantId: key.tenantId, landingId: key.landingId }, { type: "spent", usage });
+  if (!(await parts.store.isAt(key))) return null;
+  if (state !== "completed") {
+    const lacksCredits = end?.type === "turn_error" && ["INSUFFICIENT_CREDITS", "BUDGET_EXCEEDED"].includes(end.code);
+    const reason = lacksCredits || costOf(usage) >= costLimit(landing) ? "limit" : "repair_failed";
+    throw new Hold(reason, `The repair did not complete. ${error ?? "Its turn was stopped."}`);
+  }
+  await parts.pullRequests.markSent(key.tenantId, session, landing.repair?.feedbackIds ?? []);
+  const [{ unfinished }, call] = [await workspace.read(), await step.call()];
+  if (unfinished?.view.hasMarkers)
+    throw new Hold("repair_failed", `The repair has left conflicts in ${abbreviatedPaths(unfinished.marked)}.`);
+  if (unfinished !== null) await workspace.update(call, { action: "continue" });
+  // The subject stays, because a hook may demand its format.
+  const message = `${commitSubject(landing.options.commitMessage)}\n\nRepair ${landing.repairs} of the landing.`;
+  const commit = await commitWork(parts, call, { message, isPublished: false, ...workspace.skipped });
+  if (commit === null) throw new Hold("repair_failed", "The repair has undone all of the approved work.");
+  const [work, { git }] = [await workspace.seal(), await workspace.store()];
+  if (!(await isAncestor(git, candidateOf(landing).base.commit, work.head))) {
+    throw new Hold("repair_failed", `The agent has not completed the merge with ${landing.base}.`);
+  }
+  return { type: "repaired", work, tree: await treeOf(git, work.head) };
+}
+
+async function runTurn(step: Step): Promise<JobTurnResult> {
+  const { parts, key, landing, session, signal } = step;
+  const call = await step.call();
+  const waitReason = (isAsking: boolean) => {
+    if (isAsking) return "The agent waits for an answer in its session.";
+    return session.state.pause === null ? undefined : "The repair waits until the agent's usage limit is reset.";
+  };
+  // The turn can take hours, in which the session must be free to move to another gateway.
+  session.runningRequests--;
+  return runJobTurn(parts, {
+    call,
+    requester: landing.approval.requester,
+    id: `${landing.id}.${key.step}`,
+    prompt: async (isRepeated) => {
+      const paragraphs = [await updateBranch(step, isRepeated), withoutFileMentions(landing.repair?.prompt ?? ""), RULES];
+      return { text: paragraphs.filter(Boolean).join("\n\n"), writtenBy: "gateway" };
+    },
+    permissions: landing.options.permissions,
+    usage: landing.repair?.usageBefore,
+    maxCost: costLimit(landing),
+    isStopped: async () => !(await parts.store.isAt(key)),
+    onWaiting: (isAsking) => parts.store.apply(key, { type: "repair_paused", message: waitReason(isAsking) }),
+    signal,
+  }).finally(() => session.runningRequests++);
+}
+
+/** Returns the prompt for the part of the update that the agent has to do, if there is one. */
+async function updateBranch({ landing, workspace, call }: Step, isRepeated: boolean): Promise<string | undefined> {
+  const { base, tree } = candidateOf(landing);
+  const { work, unfinished } = await workspace.read();
+  if (unfinished !== null) return unfinished.view.prompt;
+  const { git } = await workspace.store();
+  const isUpdated = await isAncestor(git, base.commit, work.head);
+  // An earlier attempt may have updated the branch, or begun the turn.
+  const isContinued = isRepeated || (work.head !== landing.work.head && (await treeOf(git, work.head)) === tree);
+  if (!isContinued) expectUnchanged(landing, work);
+  return isUpdated ? undefined : (await workspace.update(await call(), { method: "merge" }, base)).prompt;
+}

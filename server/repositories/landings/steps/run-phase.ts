@@ -1,0 +1,59 @@
+import { memberCall } from "../../../sessions/api/background/member-call.ts";
+import { reportingGitErrors } from "../../../sessions/changes/diffs.ts";
+import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
+import { stopTurns } from "../../../sessions/runtime/stop-turns.ts";
+import type { LandingEvent } from "../landing-machine.ts";
+import type { LandingParts } from "../landing-parts.ts";
+import { LandingWorkspace } from "../landing-workspace.ts";
+import type { Phase } from "../stored-landing.ts";
+import { mergeDirectly } from "./merge.ts";
+import { mergePullRequest } from "./merge-pull-request.ts";
+import { prepare } from "./prepare.ts";
+import { push, watch } from "./pull-request.ts";
+import { repair } from "./repair.ts";
+import { expectUnchanged, Hold, type Step } from "./step.ts";
+
+const PHASES: Partial<Record<Phase, (step: Step) => Promise<LandingEvent | null>>> = {
+  prepare,
+  repair,
+  push,
+  watch,
+  merge: (step) => (step.landing.way === "pull_request" ? mergePullRequest(step) : mergeDirectly(step)),
+  landed: archive,
+  stopped: stopRepair,
+};
+
+/** Does the present phase of a landing. Returns null if it has left the step, or has ended. @throws GatewayError */
+export async function runPhase(
+  parts: LandingParts,
+  session: SessionRuntime,
+  key: Step["key"],
+  signal: AbortSignal,
+): Promise<LandingEvent | null> {
+  session.runningRequests++;
+  try {
+    const landing = await parts.store.read(key);
+    const run = landing && PHASES[landing.phase];
+    if (!run) return null;
+    const call = () => memberCall(parts, session, landing.approval.requester, landing.id);
+    const workspace = new LandingWorkspace(parts, session, landing);
+    return await reportingGitErrors(() => run({ parts, key, landing, session, workspace, call, signal }));
+  } catch (error) {
+    if (error instanceof Hold) return { type: "held", reason: error.reason, message: error.message };
+    throw error;
+  } finally {
+    session.runningRequests--;
+  }
+}
+
+/** A session in which the work has continued stays open. */
+async function archive({ parts, landing, workspace, call }: Step): Promise<null> {
+  expectUnchanged(landing, (await workspace.read()).work);
+  await parts.sessions.sessions.archiveSession({ type: "archive_session", sessionId: landing.sessionId }, await call());
+  return null;
+}
+
+async function stopRepair({ landing, session }: Step): Promise<null> {
+  if (landing.stop?.stopsTurn) await stopTurns(session, ({ clientTurnId }) => clientTurnId?.startsWith(`${landing.id}.`) === true);
+  return null;
+}

@@ -1,0 +1,38 @@
+import type { HoldReason } from "../../../../generated/gateway/types.ts";
+import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
+import type { SessionCall } from "../../../sessions/session-call.ts";
+import type { LandingParts } from "../landing-parts.ts";
+import type { LandingKey } from "../landing-store.ts";
+import type { LandingWorkspace } from "../landing-workspace.ts";
+import type { StoredLanding, Work } from "../stored-landing.ts";
+
+/** One attempt at a phase, on the owner of the session. The gateway can exit at any point of it, and then makes another attempt. */
+export interface Step {
+  readonly parts: LandingParts;
+  readonly key: Required<LandingKey>;
+  readonly landing: StoredLanding;
+  readonly session: SessionRuntime;
+  readonly workspace: LandingWorkspace;
+  /** Returns a call of the member who has approved. @throws GatewayError if they have lost their access */
+  readonly call: () => Promise<SessionCall>;
+  readonly signal: AbortSignal;
+}
+
+/** Ends a step, and holds its landing. */
+export class Hold extends Error {
+  readonly reason: HoldReason;
+
+  constructor(reason: HoldReason, message: string) {
+    super(message);
+    this.reason = reason;
+  }
+}
+
+export function editedByOthers(): Hold {
+  return new Hold("changed", "The files or commits of the session were changed during the landing.");
+}
+
+/** @throws Hold unless the session has the work that the landing has recorded */
+export function expectUnchanged({ work }: StoredLanding, present: Work): void {
+  if (present.head !== work.head || present.files !== work.files) throw editedByOthers();
+}

@@ -1,0 +1,154 @@
+import type { LandingsCreateInput } from "../../../generated/gateway/operations.ts";
+import type {
+  HoldReason,
+  Landing,
+  LandingState,
+  LandingStatus,
+  LandingStep,
+  LandingWay,
+  TurnUsage,
+} from "../../../generated/gateway/types.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
+import { isoTime } from "../../core/util/text.ts";
+import type { Requester } from "../../sessions/api/background/member-call.ts";
+import { commitSubject } from "../../sessions/git/store-queries.ts";
+import type { Tip } from "../branch/branch-tips.ts";
+import type { TestSettings } from "../test-runs/test-settings.ts";
+
+/** The state that clients see in each phase. */
+const STATES = {
+  queue: "queued",
+  prepare: "testing",
+  test: "testing",
+  repair: "repairing",
+  push: "checking",
+  watch: "checking",
+  merge: "merging",
+  held: "held",
+  landed: "landed",
+  ready: "ready",
+  stopped: "stopped",
+} as const satisfies Record<string, LandingState>;
+
+export type Phase = keyof typeof STATES;
+export type LandingRequest = LandingsCreateInput["body"];
+
+/** The committed work of a session. */
+export interface Work {
+  readonly head: string;
+  readonly checkpoint: string;
+  /** Tree of the working files. Unlike that of `head`, it includes personal files. */
+  readonly files: string;
+}
+
+/** A person's consent to the work, and the test settings that the repository had then. */
+export interface Approval extends Work {
+  readonly requester: Requester;
+  readonly tests: TestSettings;
+  /** The commit that the base had then; undefined if its server was down. */
+  readonly base: string | undefined;
+}
+
+/** The work, merged with one commit of the base. */
+export interface Candidate {
+  readonly base: Tip;
+  readonly baseTree: string;
+  readonly tree: string;
+  /** The approved work, merged with the same commit. Set only if it has other tests than `tree`. */
+  readonly approvedTree?: string | undefined;
+}
+
+/** A task for the session's agent. */
+export interface Repair {
+  /** The cause, for people. */
+  readonly summary: string;
+  /** Empty for conflicts, whose prompt comes from the update of the branch. */
+  readonly prompt: string;
+  /** Names of the failed checks. */
+  readonly checks?: readonly string[];
+  /** Digests of the comments in the prompt. */
+  readonly comments?: readonly string[];
+  readonly feedbackIds?: readonly string[];
+}
+
+/** A commit of the pull request, and what is known of its checks. */
+export interface PushedCommit extends Pick<Candidate, "tree"> {
+  readonly commit: string;
+  /** The commit of the base that it contains. */
+  readonly base: string;
+  /** Names of the checks that the gateway has run again. */
+  reruns: readonly string[];
+  /** `outdated` if the host demands an update from the base. */
+  result?: "passed" | "outdated" | undefined;
+  usesQueue?: boolean;
+}
+
+/** A landing as the registry stores it. Only `advance` changes it. Times are in Unix milliseconds. */
+export interface StoredLanding extends Pick<Landing, "id" | "sessionId" | "repositoryId" | "base"> {
+  readonly way: LandingWay;
+  readonly createdAt: number;
+  options: Omit<LandingRequest, "tree" | "way"> & { readonly commitMessage: string };
+  approval: Approval;
+  work: Work;
+  phase: Phase;
+  /** Increases whenever a phase begins. The job of an earlier step can change nothing. */
+  step: number;
+  /** Whether it is the one landing of its queue that may merge. */
+  hasLane: boolean;
+  reason?: HoldReason | undefined;
+  message?: string | undefined;
+  /** The condition that the phase waits on, and the time since which it has not changed. */
+  waiting?: { readonly key: string; readonly since: number } | undefined;
+  candidate?: Candidate | undefined;
+  /** The tree whose tests have passed last. */
+  testedTree?: string | undefined;
+  repair?: (Repair & { readonly usageBefore: TurnUsage | undefined }) | undefined;
+  pushed?: PushedCommit | undefined;
+  pullRequestUrl?: string;
+  /** Checks that were sent to the agent since the approval. They must pass, so that it cannot make them disappear. */
+  failedChecks: readonly string[];
+  sentComments: readonly string[];
+  /** Whether the merge may have been sent. A stop then has to wait for its result. */
+  isSent: boolean;
+  stop?: { readonly message: string; readonly stopsTurn: boolean };
+  commit?: string | undefined;
+  round: number;
+  repairs: number;
+  usage?: TurnUsage | undefined;
+  /** Millionths of a credit that were spent before the last approval. */
+  earlierCost: number;
+  steps: readonly LandingStep[];
+  updatedAt: number;
+}
+
+export function hasEnded(state: Phase | LandingState): boolean {
+  return state === "landed" || state === "ready" || state === "stopped";
+}
+
+/** Returns the key of the queue. A folder and its server have separate branches of the same name. */
+export function queueOf({ repositoryId, way, base }: StoredLanding): string {
+  return `${repositoryId}/${way === "folder" ? "folder" : "server"}/${base}`;
+}
+
+export function candidateOf({ candidate }: StoredLanding): Candidate {
+  if (candidate === undefined) throw new Error("The landing has not been prepared.");
+  return candidate;
+}
+
+export function statusOf({ id, phase, reason, message, round, options }: StoredLanding): LandingStatus {
+  return { id, state: STATES[phase], ...omitUndefined({ reason, message }), round, maxRounds: options.maxRounds };
+}
+
+export function presentLanding(landing: StoredLanding): Landing {
+  const { sessionId, repositoryId, way, base, approval, commit, pullRequestUrl, repairs, usage } = landing;
+  return {
+    ...statusOf(landing),
+    ...{ sessionId, repositoryId, subject: commitSubject(landing.options.commitMessage), way, base, repairs },
+    ...omitUndefined({ commit, pullRequestUrl, usage }),
+    approvedCheckpoint: approval.checkpoint,
+    approvedBy: approval.requester.userId,
+    steps: [...landing.steps],
+    createdAt: isoTime(landing.createdAt),
+    updatedAt: isoTime(landing.updatedAt),
+  };
+}

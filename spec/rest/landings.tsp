@@ -1,0 +1,310 @@
+using TypeSpec.Http;
+using TypeSpec.OpenAPI;
+using Protocol;
+
+@OpenAPI.tagMetadata("Landings", #{ description: "Approved work, which the gateway tests, repairs and merges into its base." })
+namespace Diminuendo;
+
+/** ID of a landing, assigned by the gateway. */
+scalar LandingId extends Uuid;
+
+/**
+ * Way in which a landing reaches its base.
+ * - `folder`: the gateway merges into the branch of the repository's folder.
+ * - `remote`: it pushes the merge to the branch at the git server.
+ * - `pull_request`: it opens or updates a pull request, and merges that.
+ */
+union LandingWay {
+  "folder",
+  "remote",
+  "pull_request",
+}
+
+/**
+ * State of a landing. The last three are final.
+ * - `queued`: it waits for older landings of the same repository and base.
+ * - `testing`: the gateway merges the work with the base, and tests the result.
+ * - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
+ * - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
+ * - `merging`: the gateway writes the base, or the server's merge queue has the pull request.
+ * - `held`: a person has to approve or stop it.
+ * - `landed`: the base has the work.
+ * - `ready`: the checks of the pull request have passed, and `stopBeforeMerge` leaves it open.
+ * - `stopped`: it has ended without a merge.
+ */
+union LandingState {
+  "queued",
+  "testing",
+  "repairing",
+  "checking",
+  "merging",
+  "held",
+  "landed",
+  "ready",
+  "stopped",
+}
+
+/**
+ * Reason why a landing is held.
+ * - `tests_changed`: a repair has removed or skipped tests, passes only without the approved tests, or has changed tests that cannot be run.
+ * - `protected_files`: a repair has changed hooks, CI files, or files that select the tests.
+ * - `repair_failed`: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
+ * - `changed`: code has changed for a comment, or somebody else has pushed or edited files.
+ * - `base_fails`: the base fails without the work.
+ * - `limit`: the rounds or credits are used up.
+ * - `checks`: checks are missing, cancelled, or do not end.
+ * - `blocked`: something else prevents the next step, such as a permission or a rule of the server.
+ */
+union HoldReason {
+  "tests_changed",
+  "protected_files",
+  "repair_failed",
+  "changed",
+  "base_fails",
+  "limit",
+  "checks",
+  "blocked",
+}
+
+/** The progress of a landing. */
+model LandingStatus {
+  id: LandingId;
+  state: LandingState;
+
+  /** Present while it is held. */
+  reason?: HoldReason;
+
+  /** Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. */
+  message?: ErrorMessage;
+
+  /** Number of the repairs that have begun since the last approval. */
+  round: Count;
+
+  /** Maximum of `round`. */
+  maxRounds: Count;
+}
+
+/** Choices for a landing. */
+model LandingOptions {
+  /** One of `landingWays` of the session's ways to deliver; by default the first. */
+  way?: LandingWay;
+
+  /** Maximum number of the agent's turns, for conflicts, failures and comments together. */
+  @minValue(0)
+  @maxValue(20)
+  maxRounds?: int32 = 3;
+
+  /** Credits that these turns may cost together. Fails with `INVALID_MESSAGE` if the agent has no price. */
+  maxCost?: CreditAmount;
+
+  /** Answer to those requests for permission that the session's mode and rules leave open during a repair. `ask` waits for a person. */
+  permissions?: "ask" | "allow" = "ask";
+
+  /** Only for a pull request: if true, it stays open once its checks have passed. */
+  stopBeforeMerge?: boolean = false;
+
+  /** Only for a pull request: if true, it is merged even if no check appears. That requires a test command. */
+  allowNoChecks?: boolean = false;
+
+  /** Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access. */
+  @maxItems(20)
+  bots?: ReviewerName[];
+}
+
+/** Request body for approving the files of a session. */
+model LandingApproval {
+  /** Tree of the working files that was reviewed: `to` of the changes. By default the present files are approved. */
+  tree?: GitObjectId;
+}
+
+/** Request body for starting a landing. */
+model NewLanding {
+  ...LandingApproval;
+  ...LandingOptions;
+
+  /** Message of the commits. By default that of the session's last commit if all files are committed, else the name of the session. */
+  @minLength(1)
+  @maxLength(65536)
+  commitMessage?: string;
+
+  /** Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit. */
+  title?: GithubTitle;
+
+  /** Only for a pull request: its description in Markdown. */
+  body?: GithubText;
+
+  ...SkippedSteps;
+}
+
+/** An entry in the history of a landing. */
+model LandingStep {
+  at: Instant;
+
+  /** Kind of the step. `flaky` is a failure that did not repeat. */
+  kind: "approved" | "passed" | "failed" | "flaky" | "repair" | "pushed" | "rerun" | "held" | "ended";
+
+  /** Description for people. */
+  text: ErrorMessage;
+
+  /** Excerpt of the output of a failed test run. Lists of landings omit it. */
+  output?: string;
+}
+
+/** Approved work on its way into the base. */
+model Landing {
+  ...LandingStatus;
+  sessionId: SessionId;
+  repositoryId: RepositoryId;
+
+  /** First line of the message of its commits. */
+  subject: string;
+
+  way: LandingWay;
+
+  /** Branch that gets the work. */
+  base: string;
+
+  /** Checkpoint of the last approval. The scope `since` of the session's changes shows what has changed since then. */
+  approvedCheckpoint: GitObjectId;
+
+  /** Commit of the base that has the tested files. Present once it has landed, unless others have merged the work. */
+  commit?: GitObjectId;
+
+  /** Page of its pull request. */
+  pullRequestUrl?: string;
+
+  /** Number of all its repairs. */
+  repairs: Count;
+
+  /** Tokens and cost of all its repairs. Absent if the agent has reported none. */
+  usage?: TurnUsage;
+
+  /** Its last 100 steps, oldest first. */
+  steps: LandingStep[];
+
+  /** User who has approved it last, and for whom the gateway merges. */
+  approvedBy: UserId;
+
+  createdAt: Instant;
+  updatedAt: Instant;
+}
+
+/** A page of landings. */
+model LandingPage is Page<Landing>;
+
+/** A landing of this session was started or has changed. */
+@event
+@durable
+@chapter("Git")
+model LandingUpdated {
+  ...SessionEvent<"landing.updated">;
+  landing: LandingStatus;
+}
+
+/** Data of a journal entry about a landing. */
+model LandingEntry {
+  landingId: LandingId;
+
+  /** User who has approved it last. */
+  approvedBy: UserId;
+
+  /** Present if it is held. */
+  reason?: HoldReason;
+}
+
+/** Entries about landings. Their subject is `sessions/{sessionId}`. */
+@journalEntries
+model LandingEntries {
+  /** A landing was started. */
+  @withoutContent
+  `landing.created`: LandingEntry;
+
+  /** A landing waits for a person. */
+  @withoutContent
+  `landing.held`: LandingEntry;
+
+  /** A held landing was approved again. */
+  @withoutContent
+  `landing.approved`: LandingEntry;
+
+  /** The base has the work of a landing. */
+  @withoutContent
+  `landing.landed`: LandingEntry;
+
+  /** A landing has left a pull request whose checks have passed. */
+  @withoutContent
+  `landing.ready`: LandingEntry;
+
+  /** A landing has ended without a merge. */
+  @withoutContent
+  `landing.stopped`: LandingEntry;
+}
+
+@route("/api/v1")
+@tag("Landings")
+interface Landings {
+  /**
+   * Lands the work of a session. Commits its files, except personal ones, and records them as approved. The gateway then merges them with
+   * the base, tests the result, lets the agent repair it, writes the base, and archives the session. Another prompt or a rewind stops it.
+   *
+   * Writing the base at a server also requires `credential:manage`, which is checked again at the merge. Fails with `CONFLICT` if the files
+   * differ from `tree`. Fails with `INVALID_STATE` if the session has an open landing, no changes or no way to land, or if the way needs
+   * a test command that the repository lacks.
+   */
+  @post
+  @route("/sessions/{sessionId}/landings")
+  @permission(Permission.sessionWrite, Permission.sessionRead)
+  @sessionScoped
+  @raises(
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.INVALID_STATE,
+    ErrorCode.TURN_IN_PROGRESS, ErrorCode.SESSION_ARCHIVED
+  )
+  create(@path sessionId: SessionId, ...SlowRequest, @body body: NewLanding): Created<Landing> | InProgress | Problem;
+
+  /** Lists landings, newest first. */
+  @get
+  @route("/landings")
+  @permission(Permission.sessionRead)
+  list(
+    ...PageRequest,
+
+    /** Lists only the landings of this session. */
+    @query sessionId?: SessionId,
+
+    /** If true, lists only landings that have not ended, including held ones. */
+    @query open?: boolean = false,
+  ): LandingPage | Problem;
+
+  /** Returns a landing. */
+  @get
+  @route("/sessions/{sessionId}/landings/{landingId}")
+  @permission(Permission.sessionRead)
+  @sessionScoped
+  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND)
+  read(@path sessionId: SessionId, @path landingId: LandingId): Versioned<Landing> | NotModified | Problem;
+
+  /**
+   * Continues a held landing. The present files and their tests become the approved ones, and the limits of rounds and cost begin again.
+   * It requires the same permissions as a new landing. Fails with `INVALID_STATE` unless the landing is held.
+   */
+  @post
+  @route("/sessions/{sessionId}/landings/{landingId}/approve")
+  @permission(Permission.sessionWrite, Permission.sessionRead)
+  @sessionScoped
+  @raises(
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT,
+    ErrorCode.INVALID_STATE, ErrorCode.TURN_IN_PROGRESS, ErrorCode.SESSION_ARCHIVED
+  )
+  approve(@path sessionId: SessionId, @path landingId: LandingId, ...SlowRequest, @body body: LandingApproval): Landing | InProgress | Problem;
+
+  /**
+   * Stops a landing. Ends its tests and its repair. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`
+   * until the gateway knows the result, and then becomes `landed` or `stopped`.
+   */
+  @post
+  @route("/sessions/{sessionId}/landings/{landingId}/stop")
+  @permission(Permission.sessionWrite, Permission.sessionRead)
+  @sessionScoped
+  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
+  stop(@path sessionId: SessionId, @path landingId: LandingId, ...IdempotentRequest): Landing | Problem;
+}
