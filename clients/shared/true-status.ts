@@ -1,9 +1,10 @@
 import type { SessionActivity, SessionPause } from "#sdk";
+import { isOpenLanding, landingStep } from "./landing.ts";
 import { resetTime } from "./pause-text.ts";
 
 /** The status of a session for lists. Unlike `Session.status`, it also covers the time between turns. */
 export interface TrueStatus {
-  /** `waiting`: for an answer. `held`: paused until a person acts. `paused`: continues by itself. */
+  /** `waiting`: for an answer. `held`: paused until a person acts. `paused`: continues by itself. `reviewing`: in a review or landing. */
   readonly kind: "waiting" | "held" | "running" | "paused" | "background" | "reviewing" | "failed" | "idle";
   /** A phrase that follows the name of the session. Empty if it is idle. */
   readonly text: string;
@@ -21,12 +22,15 @@ export function trueStatus(activity: SessionActivity, timeZone?: string): TrueSt
   if (pendingCount > 0) {
     return { kind: "waiting", text: pendingRequests[0]?.type === "question_requested" ? "asks a question" : "asks for permission" };
   }
-  if (activeTurn !== null) return { kind: "running", text: "Working" };
+  const { landing } = session;
+  if (activeTurn !== null && landing?.state !== "repairing") return { kind: "running", text: "Working" };
   if (pause?.resumesAt !== undefined) {
     return { kind: "paused", text: `waits until ${resetTime(pause.resumesAt, Date.parse(session.updatedAt), timeZone)}` };
   }
   // A newer gateway may have further reasons.
   if (pause !== undefined) return { kind: "held", text: HELD[pause.reason] ?? "is paused" };
+  if (landing?.state === "held") return { kind: "held", text: "has a held landing" };
+  if (landing !== undefined && isOpenLanding(landing)) return { kind: "reviewing", text: `landing: ${landingStep(landing)}` };
   if (queuedTurns > 0) return { kind: "running", text: "Working" };
   if (background.length > 0) return { kind: "background", text: "works in the background" };
   if (session.reviewState !== undefined)

@@ -1,0 +1,55 @@
+import type { Landing, LandingState, LandingStatus } from "#sdk";
+import { addDecimals } from "#sdk/view/decimals";
+import { usageCost } from "./cost-text.ts";
+import { counted } from "./counted.ts";
+
+/** Whether a landing has not ended. A held one is open. Pure. */
+export function isOpenLanding(status: Pick<LandingStatus, "state"> | undefined): boolean {
+  return status !== undefined && !["landed", "ready", "stopped"].includes(status.state);
+}
+
+/** Words the step of a landing, for example "repair 1 of 3". Pure. */
+export function landingStep({ state, round, maxRounds }: LandingStatus): string {
+  return state === "repairing" ? `repair ${round} of ${maxRounds}` : state;
+}
+
+/** Returns the sentences beside the step: its reason or warning, the repairs, and a flaky test. May be empty. Pure. */
+export function landingDetail({ state, message, repairs, steps }: Landing): string {
+  const last = (wanted: string) => steps.findLast(({ kind }) => kind === wanted)?.text;
+  const cause = message === undefined ? last("repair") : undefined;
+  const repaired = repairs > 0 && state !== "repairing" && `${counted(repairs, "repair")}${cause === undefined ? "." : `: ${cause}`}`;
+  const detail = [message, repaired, last("flaky")].filter(Boolean).join(" ");
+  return (detail || (state === "landed" || state === "ready" ? (last("passed") ?? "") : "")).replace(/\s+/g, " ");
+}
+
+/** Says how many landings have landed, were repaired and wait, and what their repairs have cost. Pure. */
+export function landingSummary(landings: readonly Landing[]): string {
+  const having = (...states: LandingState[]) => landings.filter(({ state }) => states.includes(state));
+  const sentence = ({ length }: readonly Landing[], one: string, many: string) => length > 0 && `${counted(length, one, many)}.`;
+  const repaired = having("landed").filter(({ repairs }) => repairs > 0).length;
+  const cost = costOf(landings);
+  return [
+    `${having("landed").length} of ${landings.length} landed${repaired > 0 ? `, ${repaired} after repairs` : ""}.`,
+    sentence(having("ready"), "is ready to merge", "are ready to merge"),
+    sentence(having("held"), "is held", "are held"),
+    sentence(having("queued", "testing", "repairing", "checking", "merging"), "is in progress", "are in progress"),
+    sentence(having("stopped"), "was stopped", "were stopped"),
+    cost && `Repairs cost ${cost}.`,
+  ]
+    .filter(Boolean)
+    .join(" ");
+}
+
+/** Adds up the costs. Agents differ in whether they are charged and in their currency, so there is one sum for each unit. */
+function costOf(landings: readonly Landing[]): string {
+  const sum = (amounts: (string | undefined)[]) => amounts.reduce<string>((total, amount = "0") => addDecimals(total, amount), "0");
+  const usages = landings.flatMap(({ usage }) => usage ?? []);
+  const reported = usages.flatMap(({ credits, cost }) => (credits === undefined && cost) || []);
+  const byCurrency = [...Map.groupBy(reported, ({ currency }) => currency)];
+  const units = (["credits", "unchargedCredits"] as const).filter((unit) => usages.some((usage) => unit in usage));
+  const totals = [
+    ...byCurrency.map(([currency, costs]) => ({ cost: { currency, amount: sum(costs.map(({ amount }) => amount)) } })),
+    ...units.map((unit) => ({ [unit]: sum(usages.map((usage) => usage[unit])) })),
+  ];
+  return totals.map((total) => usageCost({ inputTokens: 0, outputTokens: 0, ...total })).join(", ");
+}
