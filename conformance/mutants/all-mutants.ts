@@ -15,6 +15,7 @@ import { CONCORDANCE_MUTANTS } from "./definitions/concordance-mutants.ts";
 import { CONNECTION_MUTANTS } from "./definitions/connection-mutants.ts";
 import { JOB_MUTANTS, TRANSFER_MUTANTS } from "./definitions/job-mutants.ts";
 import { JOURNAL_MUTANTS, WEBHOOK_MUTANTS } from "./definitions/journal-mutants.ts";
+import { LANDING_MUTANTS } from "./definitions/landing-mutants.ts";
 import { NETWORK_MUTANTS } from "./definitions/network-mutants.ts";
 import { NOTIFICATION_MUTANTS } from "./definitions/notification-mutants.ts";
 import { GATEWAY_LIST_MUTANTS, TENANT_MUTANTS } from "./definitions/operator-mutants.ts";
@@ -48,6 +49,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...MCP_MUTANTS,
   ...CHANGE_MUTANTS,
   ...COMPARISON_MUTANTS,
+  ...LANDING_MUTANTS,
   ...FILE_VERSION_MUTANTS,
   ...STORAGE_MUTANTS,
   ...CHECKPOINT_MUTANTS,

@@ -308,3 +308,19 @@ interface Landings {
   @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
   stop(@path sessionId: SessionId, @path landingId: LandingId, ...IdempotentRequest): Landing | Problem;
 }
+
+/** Landings. */
+@requirements("rest-v4")
+enum LandingRules {
+  /** Starting a landing in a session without a repository fails with `INVALID_STATE`, and creates no landing. */
+  `REST-LANDING-1`,
+
+  /** If the work makes the tests fail and no repair is left, its landing is held with `limit`, and the base does not get the work. */
+  `REST-LANDING-2`,
+
+  /** Stopping a held landing ends it as `stopped`. Approving it then fails with `INVALID_STATE`. */
+  `REST-LANDING-3`,
+
+  /** Work that passes the tests lands in a folder: `commit` of its landing is the commit of the base that has the work. */
+  `REST-LANDING-4`,
+}

@@ -62,3 +62,10 @@ model SessionTestEntries {
     tree: GitObjectId;
   };
 }
+
+/** Test runs of sessions. */
+@requirements("rest-v4")
+enum SessionTestRules {
+  /** The test run of a session has the result for the session's files, and `isOutdated` once these have changed. */
+  `REST-TESTS-1`,
+}

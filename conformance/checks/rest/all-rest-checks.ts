@@ -1,6 +1,7 @@
 import type { Check } from "../../runner/check.ts";
 import { ACCESS_CHECKS } from "./access.ts";
 import { INTEGER_CHECKS } from "./integers.ts";
+import { LANDING_CHECKS } from "./landings.ts";
 import { PAGE_CHECKS } from "./pages.ts";
 import { PAUSE_CHECKS } from "./pauses.ts";
 import { REPEAT_CHECKS } from "./repeats.ts";
@@ -12,6 +13,7 @@ export const REST_CHECKS: readonly Check[] = [
   ...REPEAT_CHECKS,
   ...PAGE_CHECKS,
   ...REPOSITORY_CHECKS,
+  ...LANDING_CHECKS,
   ...INTEGER_CHECKS,
   ...PAUSE_CHECKS,
 ];

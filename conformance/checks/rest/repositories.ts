@@ -71,7 +71,7 @@ export const REPOSITORY_CHECKS: readonly Check[] = [
 ];
 
 /** Creates a repository that the shared gateway permits, and returns its path. It is removed with the target. @throws MissingPrerequisite */
-async function createFolder({ servers }: CheckContext): Promise<string> {
+export async function createFolder({ servers }: CheckContext): Promise<string> {
   const root = servers.names["repositoryRoot"];
   if (root === undefined) throw new MissingPrerequisite(LACKS.ownServer);
   const path = await realpath(await mkdtemp(`${root}/`));
@@ -109,7 +109,7 @@ async function checkFailures(context: CheckContext, sessionId: string): Promise<
 }
 
 /** Creates a resource, and returns its ID. */
-async function create(context: CheckContext, path: string, body: JsonObject, rule: string): Promise<string> {
+export async function create(context: CheckContext, path: string, body: JsonObject, rule: string): Promise<string> {
   const answer = await context.request({ method: "POST", path: `/api/v1/${path}`, body });
   verifyMatch({ id: { $is: "uuid" } }, answer.body, rule);
   return String((answer.body as JsonObject)["id"]);

@@ -10,7 +10,8 @@ const repository = oncePerTest(async (tenant) =>
   tenant.call("Repositories.create", { body: { kind: "folder", location: await createRepository(), testCommand: "test ! -e a.test.sh" } }),
 );
 
-async function whenDone(tenant: FixtureTenant, type: string): Promise<void> {
+/** Waits until the tenant has no job of a type. */
+export async function whenDone(tenant: FixtureTenant, type: string): Promise<void> {
   await expect.poll(async () => (await tenant.call("Jobs.list", { query: { type } })).items, PATIENT).toEqual([]);
 }
 
