@@ -81,7 +81,7 @@ export class LandingWorkspace {
     if (unfinished !== null) await this.update(call, { action: unfinished.view.hasMarkers ? "abort" : "continue" });
     const reviewed = unfinished === null || tree === undefined ? tree : (await this.read()).work.files;
     const request = { message, reviewed, isPublished: isFirst && this.#target.way !== "folder", ...this.skipped };
-    if ((await commitWork(this.#parts, call, request)) === null && isFirst)
+    if ((await commitWork(this.#parts, call, request)) === null)
       throw new GatewayError("INVALID_STATE", "The session has no changes to land.");
     return this.seal();
   }
