@@ -30,8 +30,9 @@ export function checkNames({ checks }: SessionPullRequest, isSelected: (check: P
 
 /** Returns the event for a pull request that somebody else has ended or given another base; null if nobody has. */
 export function foreignEnd({ work, base, pullRequestUrl }: StoredLanding, pullRequest: SessionPullRequest): LandingEvent | null {
-  const { state, commit, url } = pullRequest;
-  if (state === "closed" || url !== pullRequestUrl) return { type: "abandoned", message: "The pull request was closed." };
+  const { state, commit, number } = pullRequest;
+  // The rest of the URL changes when the repository is renamed.
+  if (state === "closed" || !pullRequestUrl?.endsWith(`/${number}`)) return { type: "abandoned", message: "The pull request was closed." };
   if (pullRequest.base !== base) return { type: "abandoned", message: `The pull request now has the base ${pullRequest.base}.` };
   if (state === "open") return null;
   if (commit === work.head) return { type: "merged", message: "The pull request was merged at its server." };

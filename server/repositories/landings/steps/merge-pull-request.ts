@@ -9,7 +9,7 @@ import { BASE_MOVED, beginWrite, testedCommit } from "./merge.ts";
 import { readFeedback } from "./pull-request.ts";
 import { Hold, type Step } from "./step.ts";
 
-/** Time for which a landing keeps its turn while the host checks the pull request again, in ms. */
+/** Time for which a landing keeps its place in the queue while the host checks the pull request again, in ms. */
 const RECHECK_MS = 15_000;
 
 /** Merges the pull request, or adds it to the host's merge queue and follows it there. */
@@ -22,16 +22,24 @@ export async function mergePullRequest(step: Step): Promise<LandingEvent> {
   const { usesQueue, methods = [] } = pullRequest.merge ?? {};
   if (!usesQueue && (await workspace.fetchBase()).commit !== candidateOf(landing).base.commit) return BASE_MOVED;
   // The other methods can add several commits to the base, of which only the last one is tested.
-  const request = {
-    commit: landing.work.head,
-    ...omitUndefined({ method: methods.find((each) => each === "merge" || each === "squash") }),
-  };
+  const method = methods.find((each) => each === "merge" || each === "squash") ?? methods[0];
+  if (method === "fastForward" && landing.pushed?.base !== candidateOf(landing).base.commit) return { ...BASE_MOVED, needsPush: true };
+  const request = { commit: landing.work.head, ...omitUndefined({ method }) };
   const call = await beginWrite(step);
   const [attempt] = await Promise.allSettled([parts.pullRequests.change(call, (change) => merge(change, request))]);
   const after = attempt.status === "fulfilled" ? attempt.value : await refresh();
   const result = (await hostedResult(step, after, true)) ?? (await findObstacle(step, after));
-  if (result === null && attempt.status === "rejected") throw attempt.reason;
-  return result ?? { type: "checks_changed" };
+  if (result !== null || attempt.status === "fulfilled") return result ?? { type: "checks_changed" };
+  // Hosts reject a merge for a moment after the base has changed, and may show no reason afterwards.
+  const retry = attempt.reason instanceof GatewayError && attempt.reason.code === "INVALID_STATE" ? waitForRecheck(step) : null;
+  if (retry === null) throw attempt.reason;
+  return retry;
+}
+
+/** Returns null once the time for the host's check is over. */
+function waitForRecheck({ parts, landing: { waiting } }: Step): LandingEvent | null {
+  const isOver = waiting?.key === "recheck" && parts.now() - waiting.since >= RECHECK_MS;
+  return isOver ? null : { type: "waiting", key: "recheck", message: "The server is checking the pull request again." };
 }
 
 /** Returns null if the pull request is open, and not in a merge queue. */
@@ -52,6 +60,8 @@ async function hostedResult(step: Step, pullRequest: SessionPullRequest, isSent:
   if (ended !== null) return ended;
   if (status === undefined) return unmetRule(landing, pullRequest);
   if (status.blocker === "queued") {
+    // Somebody else has queued it. A stop has to remove it all the same.
+    if (!isSent) await parts.store.apply(key, { type: "sending" });
     if (landing.stop === undefined) return { type: "waiting", message: "The pull request is in the merge queue of its server." };
     const host = await parts.pullRequests.hostFor(key.tenantId, session.record);
     const failure = await host
@@ -70,7 +80,7 @@ async function hostedResult(step: Step, pullRequest: SessionPullRequest, isSent:
 
 /** Checks, comments and rules can have changed while the landing was in its queue. */
 async function findObstacle(step: Step, pullRequest: SessionPullRequest): Promise<LandingEvent | null> {
-  const { landing, parts } = step;
+  const { landing } = step;
   const { commit, checks, merge: status } = pullRequest;
   const isGreen =
     commit === landing.work.head && unfinishedChecks(landing, pullRequest) === null && checks.every(({ state }) => state !== "failed");
@@ -78,7 +88,6 @@ async function findObstacle(step: Step, pullRequest: SessionPullRequest): Promis
   if (!isGreen || !hasSameRules || (await readFeedback(step, pullRequest)) !== null) return { type: "checks_changed" };
   if (status?.blocker === undefined) return null;
   // Gitea reports a conflict while it checks a pull request against a new base.
-  const isRechecked =
-    ["checking", "conflict"].includes(status.blocker) && parts.now() - (landing.waiting?.since ?? parts.now()) < RECHECK_MS;
-  return isRechecked ? { type: "waiting", message: "The server is checking the pull request again." } : { type: "checks_changed" };
+  const wait = ["checking", "conflict"].includes(status.blocker) ? waitForRecheck(step) : null;
+  return wait ?? { type: "checks_changed" };
 }

@@ -1,6 +1,6 @@
 import type { PullRequestComment, PullRequestThread, SessionPullRequest } from "../../../../generated/gateway/types.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { truncate } from "../../../core/security/error-message.ts";
+import { safeMessage, truncate } from "../../../core/security/error-message.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
 import { memberCall } from "../../../sessions/api/background/member-call.ts";
 import { commitSubject, isAncestor, treeOf } from "../../../sessions/git/store-queries.ts";
@@ -78,7 +78,8 @@ export async function watch(step: Step): Promise<LandingEvent> {
   const { parts, key, landing, session, workspace } = step;
   const known = session.record.pullRequest ?? (await parts.pullRequests.refresh(key.tenantId, session));
   const pullRequest = await parts.pullRequests.read(key.tenantId, session.record, known);
-  const ended = foreignEnd(landing, pullRequest);
+  // Reading it again stores the end in the session, whose own polls stop when it is archived.
+  const ended = foreignEnd(landing, pullRequest) && (await endedElsewhere(step));
   if (ended !== null) return ended;
   const call = await step.call();
   const unfinished = unfinishedChecks(landing, pullRequest);
@@ -108,7 +109,7 @@ export async function watch(step: Step): Promise<LandingEvent> {
 async function rerun({ parts }: Step, call: SessionCall, names: readonly string[]): Promise<LandingEvent> {
   const restarted = await parts.pullRequests
     .change(call, (change) => rerunChecks(change, names))
-    .catch(orElse(null, "INTEGRATION_REFUSED", "INVALID_STATE"));
+    .catch(orElse(null, "INTEGRATION_REFUSED", "INVALID_STATE", "NOT_FOUND"));
   const text = `${restarted === null ? "The gateway cannot run these checks again" : "These checks run again"}: ${abbreviatedPaths(names)}.`;
   return { type: "checks_restarted", names, notes: [{ kind: "rerun", text }] };
 }
@@ -129,9 +130,9 @@ async function failureOfBase({ parts, key, landing, session, workspace }: Step, 
 }
 
 /** Returns the failed checks, and the new comments of people with write access and of named bots; null if there are none. */
-export async function readFeedback(step: Step, { number, feedback: summary, checks: all }: SessionPullRequest): Promise<Repair | null> {
-  const { parts, key, landing, session } = step;
-  if (!summary?.comments && !landing.options.bots?.length && all.every(({ state }) => state !== "failed")) return null;
+export async function readFeedback(step: Step, { number }: SessionPullRequest): Promise<Repair | null> {
+  const { parts, key, session } = step;
+  // The pull request's own count of comments stays as it was if they cannot be read.
   const feedback = await parts.pullRequests.feedback(key.tenantId, session);
   const threads = await trustedThreads(step, feedback.threads);
   const { text: prompt, ids } = feedbackPrompt(number, { threads, checks: feedback.checks }, MAX_FEEDBACK);
@@ -146,18 +147,30 @@ export async function readFeedback(step: Step, { number, feedback: summary, chec
 }
 
 /** Removes the comments of others, also within a thread, and the threads that then have nothing new. */
-async function trustedThreads({ parts, key, landing, session }: Step, threads: readonly PullRequestThread[]): Promise<PullRequestThread[]> {
+async function trustedThreads(step: Step, threads: readonly PullRequestThread[]): Promise<PullRequestThread[]> {
+  const { landing } = step;
   const isNamed = ({ author }: PullRequestComment) =>
     landing.options.bots?.some((name) => name.toLowerCase() === author.toLowerCase()) === true;
   const open = threads.filter(
     ({ status, review, comments }) => status === "new" || (status === "note" && review !== "approved" && comments.some(isNamed)),
   );
   const people = open.flatMap(({ comments }) => comments.filter((comment) => !comment.isBot && !isNamed(comment)));
-  const [host, writers] = [await parts.pullRequests.hostFor(key.tenantId, session.record), new Set<string>()];
-  for (const author of new Set(people.map((comment) => comment.author))) if (await host.canWrite(author)) writers.add(author);
+  const writers = new Set<string>();
+  for (const author of new Set(people.map((comment) => comment.author))) if (await isWriter(step, author)) writers.add(author);
   return open
     .map((thread) => ({ ...thread, comments: thread.comments.filter((comment) => isNamed(comment) || writers.has(comment.author)) }))
     .filter((thread) => commentDigests(thread).some((each) => !landing.sentComments.includes(each)));
+}
+
+/** @throws Hold once for each account whose access the host hides from the token */
+async function isWriter({ parts, key, landing, session }: Step, account: string): Promise<boolean> {
+  const host = await parts.pullRequests.hostFor(key.tenantId, session.record);
+  const canWrite = await host.canWrite(account).catch(orElse(null, "INTEGRATION_REFUSED"));
+  if (canWrite !== null) return canWrite;
+  const advice = "Approve to continue without their comments, or land again with this account among the bots.";
+  const message = safeMessage(`The token may not read whether ${account}, who has commented, has write access. ${advice}`);
+  if (landing.steps.some(({ text }) => text === message)) return false;
+  throw new Hold("blocked", message);
 }
 
 function commentDigests({ url, path, comments }: PullRequestThread): string[] {
