@@ -52,7 +52,7 @@ export async function withSessionIds(
 ): Promise<CommandLine> {
   const resolved = async (definition: Pick<Option, "isSession"> | undefined, value: unknown) =>
     definition?.isSession && typeof value === "string" && value !== "" ? find(value) : value;
-  const args = await Promise.all(line.args.map((value, index) => resolved(known[index], value)));
+  const args = await Promise.all(line.args.map((value, index) => resolved(known[index] ?? known.at(-1), value)));
   const values = Object.entries(line.options).map(async ([name, value]) => [name, await resolved(options[name], value)]);
   return { args, options: Object.fromEntries(await Promise.all(values)) } as CommandLine;
 }

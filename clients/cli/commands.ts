@@ -20,6 +20,8 @@ const FILES = await Promise.all([
   import("./commands/sessions/session-branch.ts"),
   import("./commands/sessions/discard.ts"),
   import("./commands/sessions/ship.ts"),
+  import("./commands/sessions/session-tests.ts"),
+  import("./commands/landings/landings.ts"),
   import("./commands/reviews/reviews.ts"),
   import("./commands/comparisons/compare.ts"),
   import("./commands/integrations/repositories.ts"),

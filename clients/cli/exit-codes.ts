@@ -19,7 +19,10 @@ export const EXIT_MEANINGS: readonly (readonly [code: ExitCode, meaning: string]
   [EXIT.usage, "invalid command line"],
   [EXIT.unreachable, "the gateway cannot be reached"],
   [EXIT.unauthorized, "the token is missing, invalid or expired, or lacks a permission"],
-  [EXIT.unfinished, "the agent did not finish: the turn was stopped, reached a limit or was rejected by the agent"],
+  [
+    EXIT.unfinished,
+    "the agent did not finish: the turn was stopped, reached a limit or was rejected by the agent; or a landing is held or stopped",
+  ],
   // Shells report a process that a signal has ended as 128 plus its number.
   [EXIT.interrupted, "interrupted by Ctrl-C"],
   [EXIT.brokenPipe, "the reader of the output closed it, as `head` does"],

@@ -28,6 +28,14 @@ const usage = { inputTokens: 1, outputTokens: 2 };
 test.each<[string, Fields[], string]>([
   ["a turn of someone else with its text and its name", [{ type: "turn_started", text: "hello", userId: "ann" }], "> hello  ann\n"],
   [
+    "a test run, and the step of a landing",
+    [
+      { type: "tests.updated", status: "timed_out" },
+      { type: "landing.updated", landing: { id: "l", state: "repairing", round: 1, maxRounds: 3, message: "Tests\u001b[2J\nfail." } },
+    ],
+    "  Tests: timed out.\n  Landing: repair 1 of 3. Tests fail.\n",
+  ],
+  [
     "a wait for the model on a line of its own",
     [
       { type: "text_delta", text: "Once" },

@@ -31,6 +31,8 @@ test("the work of an agent is reviewed, committed and merged into a folder", asy
   await sh("echo mine > hello.mjs");
   expect((await run("sessions", "ship", id)).errors).toMatch(/\(CONFLICT\)\n {2}hello\.mjs\n.*ship \S+ --how apply/s);
   await sh("rm hello.mjs");
+  const moved = await run("sessions", "deliver", id, "--how", "merge", "--expected-base", commit.trim());
+  expect(moved).toMatchObject({ code: 1, errors: expect.stringMatching(/CONFLICT.*expectedBase/s) });
   const merge = () => run("sessions", "deliver", id, "--how", "merge", "--commit", commit.slice(0, 10));
   const notes = (await Promise.all([merge(), merge()])).map(({ errors }) => errors).sort();
   expect(notes).toEqual([expect.stringMatching(/^Merged/), expect.stringMatching(/^Nothing has changed/)]);

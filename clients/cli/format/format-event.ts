@@ -19,6 +19,7 @@ import { updateText } from "../../shared/branch-text.ts";
 import { summaryOf } from "../../shared/call-summary.ts";
 import { continuationOf } from "../../shared/continuation.ts";
 import { usageCost } from "../../shared/cost-text.ts";
+import { landingStep } from "../../shared/landing.ts";
 import { type DiffLine, diffLines } from "../../shared/line-diff.ts";
 import { pauseText } from "../../shared/pause-text.ts";
 import { readableTitle, subjectOf } from "../../shared/request-subject.ts";
@@ -208,6 +209,12 @@ function eventLines(
     }
     case "comparison.updated":
       return event.state === "ready" ? style("dim", `  A comparison is ready: diminuendo compare show ${event.comparisonId}`) : "";
+    case "tests.updated":
+      return style("dim", `  Tests: ${event.status.replace("_", " ")}.`);
+    case "landing.updated": {
+      const text = oneLine(`Landing: ${landingStep(event.landing)}. ${event.landing.message ?? ""}`, OUTPUT_LENGTH);
+      return style(event.landing.state === "held" ? "yellow" : "dim", `  ${text}`);
+    }
     case "review.updated":
       return "";
     case "context.restored":

@@ -11,10 +11,14 @@ const TEXT_LENGTH = 200;
 /** Returns the activity of a session. */
 export type ActivityReader = (session: Session) => SessionActivity;
 
+/** Lists the sessions at work; none if that fails, as it does while a gateway of a cluster is unreachable. */
+export function sessionsAtWork(rest: RestClient): Promise<SessionActivity[]> {
+  return collect(rest.activity.list({ limit: 100 }), Number.POSITIVE_INFINITY).catch(() => []);
+}
+
 /** Reads the sessions at work. Any other session counts as idle. */
 export async function activityReader(rest: RestClient): Promise<ActivityReader> {
-  // While a gateway of a cluster is unreachable, the sessions themselves are still listed.
-  const atWork = await collect(rest.activity.list({ limit: 100 }), Number.POSITIVE_INFINITY).catch(() => []);
+  const atWork = await sessionsAtWork(rest);
   return (session) => atWork.find((entry) => entry.session.id === session.id) ?? idle(session);
 }
 
@@ -36,6 +40,7 @@ export function statusRows(activity: SessionActivity): string[][] {
     ...pendingRequests.map((request) => ["Asks", oneLine("question" in request ? request.question : request.title, TEXT_LENGTH)]),
     ...background.map(({ title }) => ["Pending", oneLine(title, TEXT_LENGTH)]),
     ...(pause === undefined ? [] : [["Pause", harmless(pauseText(pause))]]),
+    ...(session.landing?.message === undefined ? [] : [["Landing", oneLine(session.landing.message, TEXT_LENGTH)]]),
     ...(failure === undefined ? [] : [["Failure", harmless(failure.message)]]),
     ...(queuedTurns === 0 ? [] : [["Queued", counted(queuedTurns, "turn")]]),
   ];

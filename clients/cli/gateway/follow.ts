@@ -48,7 +48,8 @@ async function poll<Work>(gateway: Clients["gateway"], read: Followed<Work>["rea
       return (await read()).body;
     } catch (error) {
       const { failureOf } = await import("../failure.ts");
-      if (failureOf(error, gateway).exitCode !== EXIT.unreachable || Date.now() > deadline) throw error;
+      const isTemporary = failureOf(error, gateway).exitCode === EXIT.unreachable || [429, 502, 503, 504].includes(Object(error).status);
+      if (!isTemporary || Date.now() > deadline) throw error;
       showProgress("Reconnecting…");
     }
   }

@@ -26,6 +26,10 @@ export const REPLACES_OPTION = {
   replaces: { type: "string", value: "HASH", about: "replace the branch if it is at this commit, although commits are lost" },
 } as const;
 
+export const TREE_OPTION = {
+  tree: { type: "string", value: "HASH", about: "fail unless the files are still this tree, which sessions changes has printed" },
+} as const;
+
 export const SKIP_OPTIONS = {
   "skip-hooks": { type: "boolean", about: "run no hooks of git" },
   "skip-signing": { type: "boolean", about: "continue without a signature, although your git signs commits" },
@@ -98,6 +102,19 @@ export async function askForLogin(rest: RestClient, repositoryId: string, ownLog
     throw new CommandError(`Nothing was changed. To agree later, or for another web address, run: ${agreement}`);
   }
   await rest.repositories.update({ repositoryId, body: { ownLogin } });
+}
+
+/** Sends a request. If it needs the user's own login, asks them, and repeats it once they have agreed. */
+export async function withLogin<Answer>(rest: RestClient, sessionId: string, send: () => PromiseLike<Answer>): Promise<Answer> {
+  try {
+    return await send();
+  } catch (error) {
+    const ownLogin = requestedLogin(error);
+    if (ownLogin === undefined) throw error;
+    const repositoryId = (await rest.sessions.read({ sessionId })).body.source?.repositoryId ?? "";
+    await askForLogin(rest, repositoryId, ownLogin);
+    return send();
+  }
 }
 
 function findCommit({ head, commits }: Commits, revision: string): string {

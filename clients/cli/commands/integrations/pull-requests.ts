@@ -1,7 +1,6 @@
 import type { ChangedFilePage, NewPush, PullRequestFeedback, RestClient, Session, SessionPullRequest } from "#sdk";
 import { columns } from "../../../../packages/text-files/columns.ts";
 import { keptBranchNote } from "../../../shared/branch-text.ts";
-import { requestedLogin } from "../../../shared/error-details.ts";
 import { hasWork, lacksCommit } from "../../../shared/next-step.ts";
 import { checkResult, LACKED_COMMIT, reviewerNames, waitingNotes } from "../../../shared/pull-request-text.ts";
 import { command } from "../../command.ts";
@@ -9,7 +8,6 @@ import { CommandError, UsageError } from "../../errors.ts";
 import { EXIT } from "../../exit-codes.ts";
 import { stepLines } from "../../format/next-step.ts";
 import {
-  askForLogin,
   changesReader,
   committedWork,
   currentSession,
@@ -17,6 +15,7 @@ import {
   SKIP_OPTIONS,
   sendCommit,
   skippedSteps,
+  withLogin,
 } from "../../options/commit-options.ts";
 import { COMMON, SESSION } from "../../options/shared-options.ts";
 import { harmless, oneLine } from "../../style.ts";
@@ -266,19 +265,6 @@ async function push<Body>(
   const changes = changesReader(rest, sessionId);
   const { commit: chosen, ...warning } = commit === undefined ? committedWork(sessionId, await changes(), "pushed") : { commit };
   return { json: (await sendCommit({ commit: chosen, replaces }, changes, send)).body, ...warning };
-}
-
-/** Sends a request. If it needs the user's own login, asks them, and repeats it once they have agreed. */
-async function withLogin<Answer>(rest: RestClient, sessionId: string, send: () => PromiseLike<Answer>): Promise<Answer> {
-  try {
-    return await send();
-  } catch (error) {
-    const ownLogin = requestedLogin(error);
-    if (ownLogin === undefined) throw error;
-    const repositoryId = (await rest.sessions.read({ sessionId })).body.source?.repositoryId ?? "";
-    await askForLogin(rest, repositoryId, ownLogin);
-    return send();
-  }
 }
 
 /** @throws UsageError unless the session has an open pull request */

@@ -2,7 +2,15 @@ import type { ChangedFilePage, CommitSummary, DeliveryReceipt } from "#sdk";
 import { command } from "../../command.ts";
 import { UsageError } from "../../errors.ts";
 import { formatChangedFiles, formatPath, formatPaths, formatTotals } from "../../format/changed-files.ts";
-import { changesReader, committedWork, REPLACES_OPTION, SKIP_OPTIONS, sendCommit, skippedSteps } from "../../options/commit-options.ts";
+import {
+  changesReader,
+  committedWork,
+  REPLACES_OPTION,
+  SKIP_OPTIONS,
+  sendCommit,
+  skippedSteps,
+  TREE_OPTION,
+} from "../../options/commit-options.ts";
 import { COMMON, SESSION } from "../../options/shared-options.ts";
 import { printBody } from "../../output.ts";
 import { harmless, oneLine } from "../../style.ts";
@@ -68,7 +76,7 @@ export const COMMANDS = [
       message: { type: "string", short: "m", value: "TEXT", about: "message of the commit; required" },
       path: { type: "string", multiple: true, value: "PATH", about: "commit only this file; can be repeated" },
       all: { type: "boolean", about: "also commit your own files that the session began with" },
-      tree: { type: "string", value: "HASH", about: "fail unless the files are still this tree, which sessions changes has printed" },
+      ...TREE_OPTION,
       ...SKIP_OPTIONS,
       ...COMMON,
     },
@@ -102,12 +110,15 @@ export const COMMANDS = [
         choices: ["branch", "merge", "apply"],
       },
       commit: { type: "string", value: "HASH", about: "commit to deliver (default: HEAD; for apply, also the uncommitted files)" },
+      "expected-base": { type: "string", value: "HASH", about: "for merge: fail unless your branch is at this commit; all 40 digits" },
       ...REPLACES_OPTION,
       ...SKIP_OPTIONS,
       ...COMMON,
     },
     async run({ args: [sessionId], options, rest }) {
-      const { how = "branch", commit, replaces } = options;
+      const { how = "branch", commit, replaces, "expected-base": expectedBase } = options;
+      if (expectedBase !== undefined && how !== "merge") throw new UsageError("--expected-base is only for --how merge.");
+      const fields = { how, ...skippedSteps(options), ...(expectedBase !== undefined && { expectedBase }) };
       if (replaces !== undefined && how !== "branch") throw new UsageError("--replaces is only for --how branch.");
       const changes = changesReader(rest, sessionId);
       const latest = (page: ChangedFilePage) =>
@@ -115,7 +126,7 @@ export const COMMANDS = [
       const { commit: chosen, ...warning }: { commit: string; warning?: string } =
         commit === undefined ? latest(await changes()) : { commit };
       const { body: receipt } = await sendCommit({ commit: chosen, replaces }, changes, (update) =>
-        rest.sessionCommits.deliver({ sessionId, body: { ...update, ...skippedSteps(options), how } }),
+        rest.sessionCommits.deliver({ sessionId, body: { ...update, ...fields } }),
       );
       const warnings = [warning.warning, receipt.warning && harmless(receipt.warning)].filter(Boolean);
       return { json: receipt, note: deliveryNote(receipt), ...(warnings.length > 0 && { warning: warnings.join("\n") }) };

@@ -1,0 +1,64 @@
+import { expect, onTestFinished, test, vi } from "vitest";
+import type { LandingState } from "#sdk";
+import { ConnectionLostError, GatewayError, UnexpectedAnswerError } from "#sdk/shared/errors";
+import type { Command } from "../../command.ts";
+import { readCommandLine } from "../../command-line.ts";
+import { COMMANDS } from "./landings.ts";
+
+const landing = (state: LandingState) => ({ id: "l", sessionId: "aaaa", subject: "Fix\u001b[2J", state, repairs: 0, steps: [] });
+const answer = (state: LandingState) => vi.fn(async () => ({ body: landing(state) }));
+
+async function run(name: string, words: string, rest: object) {
+  const write = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+  const once = vi.spyOn(process, "once").mockReturnThis();
+  onTestFinished(() => void [write.mockRestore(), once.mockRestore()]);
+  const command = COMMANDS.find((each) => each.name === name) as Command;
+  const input = { ...readCommandLine(command, words.split(" ")), rest, gateway: { url: "http://127.0.0.1", token: null } };
+  return { ...(await command.run?.(input as never)), errors: write.mock.calls.join("") };
+}
+
+test("land sends its options, and does not wait with --no-wait", async () => {
+  const create = answer("queued");
+  const words = "aaaa --way pull-request --rounds 0 --max-cost 5 --bot lint --stop-before-merge -m Fix --skip-hooks --no-wait";
+  expect(await run("land", words, { landings: { create } })).toMatchObject({ exitCode: 0, text: expect.stringMatching(/Fix +queued/) });
+  const body = { way: "pull_request", maxRounds: 0, maxCost: "5", bots: ["lint"], commitMessage: "Fix", skipHooks: true };
+  expect(create).toHaveBeenCalledWith({ sessionId: "aaaa", body: { ...body, stopBeforeMerge: true, allowNoChecks: false } });
+});
+
+test.each([
+  ["aaaa bbbb -m Fix", "single session"],
+  ["aaaa --rounds many", "--rounds must be"],
+])("land %s is rejected", (words, message) => expect(run("land", words, {})).rejects.toThrow(message));
+
+test("land outlasts a restart, names a repair that asks, and exits with 5 for a held landing", async () => {
+  const list = vi.fn(() => [landing("held")]);
+  for (const error of [new ConnectionLostError("Lost."), new UnexpectedAnswerError(502, "Down.")]) {
+    list.mockImplementationOnce(() => {
+      throw error;
+    });
+  }
+  list.mockReturnValueOnce([landing("repairing")]);
+  const activity = { list: () => [{ session: { id: "aaaa" }, pendingCount: 1 }] };
+  const result = await run("land", "aaaa", { landings: { create: answer("queued"), list }, activity });
+  expect(result).toMatchObject({ exitCode: 5, errors: expect.stringContaining("diminuendo chat --session aaaa") });
+});
+
+test("Ctrl-C at a question starts no further landing", async () => {
+  const create = vi.fn().mockRejectedValue(new DOMException("Aborted with Ctrl+C", "AbortError"));
+  expect(await run("land", "aaaa bbbb", { landings: { create } })).toMatchObject({ exitCode: 130 });
+  expect(create).toHaveBeenCalledOnce();
+});
+
+test("land fails if the session is deleted meanwhile", async () => {
+  const read = () => Promise.reject(new GatewayError({ code: "SESSION_NOT_FOUND", message: "Gone." }));
+  expect(await run("land", "aaaa", { landings: { create: answer("queued"), list: () => [], read } })).toMatchObject({ exitCode: 1 });
+});
+
+test.each([
+  ["stopped", { note: "The landing has ended without a merge." }],
+  ["merging", { warning: expect.stringContaining("may succeed"), exitCode: 5 }],
+  ["landed", { warning: "The work has landed already.", exitCode: 1 }],
+] as const)("stop reports a landing that is %s", async (state, expected) => {
+  const landings = { list: async () => ({ body: { items: [landing("testing")] } }), stop: answer(state) };
+  expect(await run("landings stop", "aaaa", { landings })).toEqual({ json: landing(state), errors: "", ...expected });
+});

@@ -1,0 +1,113 @@
+import type { NewLanding, RestClient } from "#sdk";
+import { collect } from "../../../shared/collect.ts";
+import { command } from "../../command.ts";
+import { CommandError, UsageError } from "../../errors.ts";
+import { EXIT } from "../../exit-codes.ts";
+import { SKIP_OPTIONS, skippedSteps, TREE_OPTION, withLogin } from "../../options/commit-options.ts";
+import { COMMON, SESSION } from "../../options/shared-options.ts";
+import { shortId } from "../../session-reference.ts";
+import { startAndFollow } from "./follow.ts";
+import { landingResult, landingsResult } from "./report.ts";
+
+const APPROVAL = { ...TREE_OPTION, "no-wait": { type: "boolean", about: "do not wait for the result" }, ...COMMON } as const;
+
+const LIST = command({
+  name: "landings list",
+  about: "list the landings, newest first",
+  example: "diminuendo landings list --open",
+  options: {
+    open: { type: "boolean", about: "only those that are in progress or held" },
+    limit: { type: "string", value: "N", about: "maximum number of landings (default: 50)", isCount: true },
+    ...COMMON,
+  },
+  run: async ({ options: { open, limit = 50 }, rest }) => landingsResult(await collect(rest.landings.list({ open }), limit)),
+});
+
+export const COMMANDS = [
+  command({
+    name: "land",
+    about: "approve the work of sessions, which the gateway then tests, repairs and merges",
+    details: "It exits with 0 if all have landed or are ready, with 5 if one is held or stopped, and with 1 if one cannot start.",
+    example: "diminuendo land $ID --rounds 2",
+    arguments: [{ ...SESSION, isRest: true }],
+    options: {
+      way: {
+        type: "string",
+        value: "WAY",
+        about: "folder, remote or pull-request (default: depends on the repository)",
+        choices: ["folder", "remote", "pull-request", "pull_request"],
+      },
+      rounds: { type: "string", value: "N", about: "maximum number of repairs for each session; may be 0 (default: 3)" },
+      "max-cost": { type: "string", value: "CREDITS", about: "credits that the repairs of each session may cost" },
+      permissions: { type: "string", value: "ANSWER", about: "ask or allow, during repairs (default: ask)", choices: ["ask", "allow"] },
+      message: { type: "string", short: "m", value: "TEXT", about: "message of the commit (default: the agent's, or the session's name)" },
+      title: { type: "string", value: "TEXT", about: "title of the pull request" },
+      body: { type: "string", value: "TEXT", about: "description of the pull request in Markdown" },
+      "stop-before-merge": { type: "boolean", about: "leave the pull request open once its checks have passed" },
+      "allow-no-checks": { type: "boolean", about: "merge a pull request without checks, if the test command passes" },
+      bot: { type: "string", multiple: true, value: "NAME", about: "also send this account's comments to the agent; can be repeated" },
+      ...SKIP_OPTIONS,
+      ...APPROVAL,
+    },
+    run({ args, options, rest, gateway }) {
+      const { way, rounds, "max-cost": maxCost, permissions, message: commitMessage, title, body, tree, bot } = options;
+      const sessionIds = [...new Set(args)];
+      if (sessionIds.length > 1 && (commitMessage ?? title ?? body ?? tree) !== undefined)
+        throw new UsageError("--message, --title, --body and --tree are for a single session.");
+      if (!/^\d+$/.test(rounds ?? "0")) throw new UsageError("--rounds must be 0 or a positive integer.");
+      // JSON omits the undefined fields.
+      const request = {
+        ...{ way: way?.replace("-", "_"), maxCost, permissions, commitMessage, title, body, tree, ...skippedSteps(options) },
+        ...(rounds !== undefined && { maxRounds: Number(rounds) }),
+        ...(bot.length > 0 && { bots: bot }),
+        stopBeforeMerge: options["stop-before-merge"],
+        allowNoChecks: options["allow-no-checks"],
+      } as NewLanding;
+      const start = (sessionId: string) => withLogin(rest, sessionId, () => rest.landings.create({ sessionId, body: request }));
+      return startAndFollow({ rest, gateway }, sessionIds, start, !options["no-wait"]);
+    },
+  }),
+  LIST,
+  command({
+    name: "landings show",
+    about: "show the steps of a session's landing, the output of failed tests, and the changes since the approval",
+    example: "diminuendo landings show $ID",
+    arguments: [SESSION],
+    options: COMMON,
+    run: async ({ args: [sessionId], rest }) => landingResult(rest, (await rest.landings.read(await latest(rest, sessionId))).body),
+  }),
+  command({
+    name: "landings approve",
+    about: "approve the present files of a held landing, and continue it",
+    example: "diminuendo landings approve $ID",
+    arguments: [SESSION],
+    options: APPROVAL,
+    run({ args, options: { tree, "no-wait": detaches }, rest, gateway }) {
+      const approve = async (id: string) =>
+        rest.landings.approve({ ...(await latest(rest, id)), body: tree === undefined ? {} : { tree } });
+      return startAndFollow({ rest, gateway }, args, approve, !detaches);
+    },
+  }),
+  command({
+    name: "landings stop",
+    about: "stop the landing of a session, with its tests and its repair",
+    details: "It exits with 1 if the work has landed already, and with 5 if the merge was sent and its result is not known yet.",
+    example: "diminuendo landings stop $ID",
+    arguments: [SESSION],
+    options: COMMON,
+    async run({ args: [sessionId], rest }) {
+      const { body: json } = await rest.landings.stop(await latest(rest, sessionId));
+      if (json.state === "landed") return { json, warning: "The work has landed already.", exitCode: EXIT.failed };
+      if (json.state !== "merging") return { json, note: "The landing has ended without a merge." };
+      const warning = `The merge was sent already, and may succeed. See the result with: diminuendo landings show ${shortId(sessionId)}`;
+      return { json, warning, exitCode: EXIT.unfinished };
+    },
+  }),
+  { ...LIST, name: "landings", about: "list the landings; see also landings show, approve and stop", example: "diminuendo landings" },
+];
+
+async function latest(rest: RestClient, sessionId: string): Promise<{ sessionId: string; landingId: string }> {
+  const [found] = (await rest.landings.list({ sessionId, limit: 1 })).body.items;
+  if (found === undefined) throw new CommandError(`The session has no landing. Start one with: diminuendo land ${shortId(sessionId)}`);
+  return { sessionId, landingId: found.id };
+}

@@ -1,0 +1,41 @@
+import type { Landing, RestClient } from "#sdk";
+import { columns } from "../../../../packages/text-files/columns.ts";
+import { landingDetail, landingStep, landingSummary } from "../../../shared/landing.ts";
+import type { Result } from "../../output.ts";
+import { shortId } from "../../session-reference.ts";
+import { harmless, oneLine, utcSecond } from "../../style.ts";
+
+const SUBJECT_LENGTH = 40;
+
+export function landingRow(landing: Landing): string[] {
+  const detail = [landingDetail(landing), landing.pullRequestUrl].filter(Boolean).join(" ");
+  return [shortId(landing.sessionId), oneLine(landing.subject, SUBJECT_LENGTH), landingStep(landing), harmless(detail)];
+}
+
+/** Returns a table of landings with their summary. Lines are not shortened, because they end with the reasons. */
+export function landingsResult(landings: readonly Landing[]): Result {
+  if (landings.length === 0) return { json: [], note: "No landings." };
+  const table = columns([["SESSION", "WORK", "STATE", "DETAIL"], ...landings.map(landingRow)]);
+  const held = landings.filter(({ state }) => state === "held");
+  const footer = held.map(({ sessionId }) => `Review it with: diminuendo landings show ${shortId(sessionId)}`).join("\n");
+  return { json: landings, text: `${table}\n\n${harmless(landingSummary(landings))}`, ...(footer !== "" && { footer }) };
+}
+
+/** Returns the steps of a landing, and the changes since its approval as a patch. */
+export async function landingResult(rest: RestClient, landing: Landing): Promise<Result> {
+  const { sessionId, approvedCheckpoint: checkpoint, state } = landing;
+  const steps = landing.steps.map(({ at, kind, text, output = "" }) =>
+    `${utcSecond(at)}  ${kind.padEnd(8)}  ${text}\n${output}`.trimEnd().replaceAll("\n", "\n    "),
+  );
+  const history = [landingRow(landing).join("  "), "", ...steps.map(harmless)].join("\n");
+  try {
+    const { from, to } = (await rest.sessionChanges.list({ sessionId, scope: "since", checkpoint, limit: 1 })).body;
+    const patch = await (await rest.sessionChanges.patch({ sessionId, from, to })).body.text();
+    const text = `${history}\n\nChanges since the approval:\n${harmless(patch).trimEnd() || "None."}`;
+    const id = shortId(sessionId);
+    const footer = `\nContinue with: diminuendo landings approve ${id} --tree ${to}\nOr stop with: diminuendo landings stop ${id}`;
+    return { json: { ...landing, tree: to, patch }, text, ...(state === "held" && { footer }) };
+  } catch (error) {
+    return { json: landing, text: history, warning: harmless(`The changes cannot be read. ${(error as Error).message}`) };
+  }
+}
