@@ -5,7 +5,6 @@ import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { removeSessionFiles } from "../../core/storage/data-folder/remove-tree.ts";
 import { nullIfAbsent } from "../../core/util/files.ts";
 import { parsedJson } from "../../core/util/json.ts";
-import { isRecord } from "../../core/util/objects.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { holdScratchFolders, scratchFolders, scratchSessionId } from "../../sessions/agent/scratch-sessions.ts";
 import { copyStore } from "../../sessions/api/forking/forked-repository.ts";
@@ -18,6 +17,7 @@ import { SetupOutput } from "../setup/setup-output.ts";
 import { readTexts } from "./checkpoint-diff.ts";
 import { combine } from "./combine.ts";
 import { type RunServices, RunWorkspace } from "./run-workspace.ts";
+import { scriptsOf } from "./runner-settings.ts";
 import { singleFileCommand } from "./single-file.ts";
 import type { StoredCheckpoint, TestRunRequest, TestRunResult } from "./test-run.ts";
 
@@ -146,7 +146,7 @@ async function commandForAdded({ git }: CheckpointStore, { tree }: Checkpoint, r
   if (added === undefined || !prefersAlone) return null;
   const [id] = /npm|yarn/.test(command) ? await resolvePaths(git, tree, ["package.json"]) : [];
   const manifest = id && parsedJson((await readTexts(git, new Set([id]))).get(id) ?? "");
-  return singleFileCommand(command, added, isRecord(manifest) && isRecord(manifest["scripts"]) ? manifest["scripts"] : {});
+  return singleFileCommand(command, added, scriptsOf(manifest));
 }
 
 /** Returns the result of the run if the set-up fails, else null. */

@@ -32,11 +32,16 @@ export function settingsMerge(path: string): Merge | undefined {
   return ["pyproject.toml", "setup.cfg", "tox.ini"].includes(name) ? mergeSections : undefined;
 }
 
+/** Returns the scripts of a parsed `package.json`. */
+export function scriptsOf(manifest: unknown): Record<string, unknown> {
+  return isRecord(manifest) && isRecord(manifest["scripts"]) ? manifest["scripts"] : {};
+}
+
 const mergePackage: Merge = (code, tests, command) => {
   const [own, other] = [code, tests].map((text) => parsedJson(text.trim()));
   if (!isRecord(own) || !isRecord(other)) return code;
   const before = JSON.stringify(own);
-  const [scripts = {}, wanted = {}] = [own["scripts"], other["scripts"]].map((value) => (isRecord(value) ? value : {}));
+  const [scripts, wanted] = [scriptsOf(own), scriptsOf(other)];
   const names = new Set(Object.keys({ ...scripts, ...wanted }));
   const namedIn = (line: unknown) => wordsOf(String(line)).filter((name) => names.has(name) && !/^(build|compile)/.test(name));
   const used = new Set([...[...names].filter((name) => TEST_SCRIPT.test(name)), ...namedIn(command)]);

@@ -2,6 +2,7 @@
 import type { TestChange } from "../../../../generated/gateway/types.ts";
 import { parsedJson } from "../../../core/util/json.ts";
 import { isRecord } from "../../../core/util/objects.ts";
+import { yieldIfBusy } from "../../../core/util/time-slice.ts";
 import { isHook } from "../../../sessions/changes/changes-operations.ts";
 import type { MergedTree } from "../../../sessions/changes/trees.ts";
 import type { Git } from "../../../sessions/git/git.ts";
@@ -9,9 +10,9 @@ import { resolvePaths } from "../../../sessions/git/store-queries.ts";
 import { markedPaths } from "../../branch/unfinished.ts";
 import { abbreviatedPaths } from "../../git-commands.ts";
 import { CheckpointDiff, readTexts } from "../../test-runs/checkpoint-diff.ts";
-import { isRunnerFile, mayAffectRunner, settingsMerge } from "../../test-runs/runner-settings.ts";
+import { isRunnerFile, mayAffectRunner, scriptsOf, settingsMerge } from "../../test-runs/runner-settings.ts";
 import type { FileChange } from "../../test-runs/verdicts/file-change.ts";
-import { testPathsAmong } from "../../test-runs/verdicts/test-paths.ts";
+import { testPathMatcher } from "../../test-runs/verdicts/test-paths.ts";
 import { describeTestChanges } from "../../test-runs/verdicts/verdict-tasks.ts";
 import type { Candidate } from "../stored-landing.ts";
 import { Hold, type Step } from "./step.ts";
@@ -20,95 +21,95 @@ const CI_FILE =
   /^\.(github|gitea|forgejo|gitlab|circleci|buildkite|woodpecker|semaphore|teamcity|ci)\/|^ci\/|(^|\/)(Jenkinsfile|CODEOWNERS)|(^|\/|\.)(gitlab-ci|travis|drone|woodpecker|appveyor|cirrus|codecov|(azure|bitbucket)-pipelines)\.ya?ml$/i;
 /** Start of the tests within a source file of Rust. */
 const INLINE_TESTS = /#\[cfg\(test\)\]\s*mod \w+ \{|#\[(\w+::)?test\b/;
+/** Entries of `package.json` that run programs during an installation or a commit. */
+const AUTOMATIC_ENTRY = /^((pre|post)?(install|prepare)|prepublish|husky|lint-staged|simple-git-hooks)$/;
+
+/** The meaning of a file for the guard. The run of the approved tests restores only `test` and `settings`. */
+type Role = "test" | "settings" | "protected" | "code";
 
 /**
  * Returns whether tests or their settings differ, so that the approved tests have to run too.
  *
  * @throws Hold for a change that no test run can justify
  */
-export async function guardRepairs(step: Step, approved: MergedTree, { base, tree }: Candidate): Promise<boolean> {
-  const { parts, landing, session, workspace, key } = step;
-  const { sessionId, approval } = landing;
-  const [store, command] = [await workspace.store(), approval.tests.command ?? ""];
+export async function guardRepairs(step: Step, approved: MergedTree, candidate: Candidate): Promise<boolean> {
+  const { parts, landing, workspace, key } = step;
+  const [{ sessionId, approval }, { tree }] = [landing, candidate];
+  holdFor("repair_failed", "The repair has left conflict markers in", await markedPaths(await workspace.store(), tree, approved.conflicts));
   const diff = await CheckpointDiff.open(parts.storage.layout, { sessionId, checkpoint: approved.tree }, { sessionId, checkpoint: tree });
   const changes = await diff.paths();
-  const paths = [...new Set([...changes.map(({ path }) => path), ...approved.conflicts])];
-  holdFor("repair_failed", "The repair has left conflict markers in", await markedPaths(store, tree, approved.conflicts));
+  const roles = await rolesOf(step, approved, candidate, new Set([...changes.map(({ path }) => path), ...approved.conflicts]));
+  const withRole = (role: Role) => [...roles.keys()].filter((path) => roles.get(path) === role);
+  const isRestored = (path: string) => roles.get(path) === "test" || roles.get(path) === "settings";
+  holdFor("protected_files", "The repair has changed hooks, CI files, or files that decide which tests run:", withRole("protected"));
+  holdFor("tests_changed", "The agent has resolved conflicts in tests or their settings:", approved.conflicts.filter(isRestored));
 
-  const tests = await testPathsAmong(
-    paths.map((path) => ({ path })),
-    approval.tests.paths,
-  );
-  const settings: string[] = [];
-  for (const path of paths.filter((each) => !tests.has(each))) {
-    // A file with conflict markers cannot be parsed.
-    const earlier = approved.conflicts.includes(path) ? [approval.head, base.commit] : [approved.tree];
-    if (isRunnerFile(path, command) || (await hasOtherSettings(store.git, path, tree, earlier, command))) settings.push(path);
-  }
-  const isRestorable = (path: string) => tests.has(path) || settings.includes(path);
-  const [hooksPath, scripts] = await Promise.all([parts.hooksPath(key.tenantId, session.record), packageScripts(store.git, approval.head)]);
-  const selectsTests = (path: string) => !isRestorable(path) && (mayAffectRunner(path, command) || isRunnerFile(path, scripts));
-  holdFor(
-    "protected_files",
-    "The repair has changed hooks or CI files:",
-    paths.filter((path) => isHook(path, hooksPath) || CI_FILE.test(path)),
-  );
-  holdFor("protected_files", "The repair has changed files that decide which tests run:", paths.filter(selectsTests));
-  holdFor("tests_changed", "The agent has resolved conflicts in tests or their settings:", approved.conflicts.filter(isRestorable));
-
-  const ofTests = await describeTestChanges(key.tenantId, await diff.contents(changes.filter(({ path }) => tests.has(path))));
-  const sources = await diff.contents(changes.filter(({ path }) => path.endsWith(".rs") && !tests.has(path)));
-  const inline = await describeTestChanges(
-    key.tenantId,
-    sources.map(inlineTests).filter(({ oldText, newText }) => oldText !== newText),
-  );
-  const named = (kind: "removedTests" | "skippedTests") =>
-    [...ofTests, ...inline].flatMap((change) => change[kind].map((name) => `"${name}"`));
-  holdFor("tests_changed", "The repair has deleted", named("removedTests"));
+  const ofTests = await describeTestChanges(key.tenantId, await diff.contents(changes.filter(({ path }) => roles.get(path) === "test")));
+  const sources = await diff.contents(changes.filter(({ path }) => path.endsWith(".rs") && roles.get(path) === "code"));
+  const inline = await describeTestChanges(key.tenantId, sources.flatMap(inlineTests));
+  const named = (kind: "removedTests" | "skippedTests") => [...ofTests, ...inline].flatMap((file) => file[kind].map((name) => `"${name}"`));
+  const deleted = changes.flatMap(({ path, after }) => (after === null && isRestored(path) ? path : []));
+  holdFor("tests_changed", "The repair has deleted", [...deleted, ...named("removedTests")]);
   holdFor("tests_changed", "The repair has skipped", named("skippedTests"));
-  holdFor(
-    "tests_changed",
-    "The repair has deleted",
-    changes.flatMap(({ path, after }) => (after === null && isRestorable(path) ? path : [])),
-  );
   // A check can run other tests than the test command does.
   const canRun = approval.tests.command !== null && landing.failedChecks.length === 0;
-  const unproven = [...rewritten(inline), ...(canRun ? [] : [...rewritten(ofTests), ...settings])];
+  const unproven = [...rewritten(inline), ...(canRun ? [] : [...rewritten(ofTests), ...withRole("settings")])];
   holdFor("tests_changed", "The repair has changed tests or settings whose approved version the gateway cannot run:", unproven);
-  return paths.some(isRestorable);
+  return [...roles.keys()].some(isRestored);
 }
 
 function holdFor(reason: Hold["reason"], summary: string, items: readonly string[]): void {
   if (items.length > 0) throw new Hold(reason, `${summary} ${abbreviatedPaths(items)}.`);
 }
 
-/** A new file that a runner loads by its name can affect all other tests. */
+async function rolesOf(step: Step, approved: MergedTree, { base, tree }: Candidate, paths: Set<string>): Promise<Map<string, Role>> {
+  const { parts, landing, session, workspace, key } = step;
+  const [{ git }, { head, tests }] = [await workspace.store(), landing.approval];
+  const [isTest, command] = [testPathMatcher(tests.paths ?? []), tests.command ?? ""];
+  const hooksPath = await parts.hooksPath(key.tenantId, session.record);
+  const scripts = Object.values(scriptsOf(parsedJson(await readText(git, head, "package.json")))).join(" ");
+  const roleOf = async (path: string): Promise<Role> => {
+    if (isHook(path, hooksPath) || CI_FILE.test(path) || path.split("/").includes("node_modules")) return "protected";
+    if (isTest(path)) return "test";
+    if (isRunnerFile(path, command)) return "settings";
+    if (mayAffectRunner(path, command) || isRunnerFile(path, scripts)) return "protected";
+    const merge = settingsMerge(path);
+    if (merge === undefined) return "code";
+    // A file with conflict markers cannot be parsed.
+    const trees = approved.conflicts.includes(path) ? [tree, head, base.commit] : [tree, approved.tree];
+    const [present = "", ...earlier] = await Promise.all(trees.map((each) => readText(git, each, path)));
+    if (!earlier.map(automaticEntries).includes(automaticEntries(present))) return "protected";
+    return earlier.some((text) => merge(present, text, command) !== present) ? "settings" : "code";
+  };
+  const roles = new Map<string, Role>();
+  for (const path of paths) {
+    await yieldIfBusy();
+    roles.set(path, await roleOf(path));
+  }
+  return roles;
+}
+
+/** Returns the files that do not just add tests. A new one that the runner loads by its name can affect all other tests. */
 function rewritten(changes: readonly TestChange[]): string[] {
-  const onlyAdds = ({ change, path }: TestChange) =>
-    ["created", "extended"].includes(change) && !/(conftest|setup|helper)[^/]*$|\.opts$/i.test(path);
-  return changes.filter((change) => !onlyAdds(change)).map(({ path }) => path);
+  const isLoaded = (path: string) => /(conftest|setup|helper)[^/]*$|\.opts$|__mocks__/i.test(path);
+  return changes.filter(({ change, path }) => !["created", "extended"].includes(change) || isLoaded(path)).map(({ path }) => path);
 }
 
-function inlineTests({ path, oldText, newText }: FileChange): FileChange {
+/** Returns the change of the tests within a source file, if they have changed. */
+function inlineTests(file: FileChange): FileChange[] {
   const testsOf = (text: string | null) => (text !== null && INLINE_TESTS.test(text) ? text.slice(text.search(INLINE_TESTS)) : null);
-  return { path, oldText: testsOf(oldText), newText: testsOf(newText) };
+  const [oldText, newText] = [testsOf(file.oldText), testsOf(file.newText)];
+  return oldText === newText ? [] : [{ ...file, oldText, newText }];
 }
 
-/** Whether a file such as `package.json` has other settings for the test runner than in one of some earlier trees. */
-async function hasOtherSettings(git: Git, path: string, tree: string, earlier: readonly string[], command: string): Promise<boolean> {
-  const merge = settingsMerge(path);
-  if (merge === undefined) return false;
-  const [present = "", ...others] = await Promise.all([tree, ...earlier].map(async (each) => (await readText(git, each, path)) ?? "{}"));
-  return others.some((text) => merge(present, text, command) !== present);
+function automaticEntries(text: string): string {
+  const manifest = parsedJson(text.trim());
+  const entries = [manifest, scriptsOf(manifest)].filter(isRecord).flatMap(Object.entries);
+  return JSON.stringify(entries.filter(([name]) => AUTOMATIC_ENTRY.test(name)));
 }
 
-/** Returns the commands in `package.json`, which can name further scripts. */
-async function packageScripts(git: Git, commit: string): Promise<string> {
-  const manifest = parsedJson((await readText(git, commit, "package.json")) ?? "");
-  return isRecord(manifest) && isRecord(manifest["scripts"]) ? Object.values(manifest["scripts"]).join(" ") : "";
-}
-
-async function readText(git: Git, tree: string, path: string): Promise<string | undefined> {
+/** A missing file reads as one without settings. */
+async function readText(git: Git, tree: string, path: string): Promise<string> {
   const [id] = await resolvePaths(git, tree, [path]);
-  return id ? (await readTexts(git, new Set([id]))).get(id) : undefined;
+  return (id && (await readTexts(git, new Set([id]))).get(id)) || "{}";
 }

@@ -1,0 +1,147 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { advance, beginLanding, type LandingEvent } from "./landing-machine.ts";
+import { hasEnded, type StoredLanding } from "./stored-landing.ts";
+
+const workOf = (head: string) => ({ head, checkpoint: head, files: head });
+const usageOf = (credits: string) => ({ inputTokens: 1, outputTokens: 1, credits });
+const REPAIR = { summary: "Tests fail.", prompt: "Fix." };
+const STOP = { type: "stop_requested", message: "Stopped.", stopsTurn: true } as const;
+
+function begin(way: StoredLanding["way"] = "folder", chosen: Partial<StoredLanding["options"]> = {}, command: string | null = "test") {
+  const tests = { command, paths: null, timeLimitMs: null, setupCommand: null };
+  const approval = { ...workOf("approved"), requester: { userId: "ada", isAutomatic: false }, tests, base: "0" };
+  const options = {
+    commitMessage: "Work",
+    maxRounds: 2,
+    permissions: "ask",
+    stopBeforeMerge: false,
+    allowNoChecks: false,
+    ...chosen,
+  } as const;
+  return beginLanding({ id: "id", sessionId: "session", repositoryId: "shop", way, base: "main", options, approval }, 0);
+}
+
+function prepared({ work }: StoredLanding, base: number, conflicts: string[] = []): LandingEvent {
+  return {
+    type: "prepared",
+    conflicts,
+    candidate: { base: { name: "main", commit: `${base}` }, baseTree: "base", tree: `${work.head}+${base}` },
+  };
+}
+
+/** Returns the result of the present phase in a world where everything succeeds. */
+function success(landing: StoredLanding, base = 0): LandingEvent {
+  const { phase, step, work, approval, isSent } = landing;
+  const events: Partial<Record<typeof phase, LandingEvent>> = {
+    queue: { type: "admitted" },
+    prepare: prepared(landing, base),
+    test: { type: "tests_passed" },
+    repair: { type: "repaired", work: workOf(`repair ${step}`), tree: `repair ${step}` },
+    push: { type: "pushed", work, url: "url" },
+    watch: { type: "checks_passed", usesQueue: false },
+    merge: { type: isSent ? "merged" : "sending" },
+  };
+  return events[phase] ?? { type: "approved", approval: { ...approval, ...work } };
+}
+
+/** Results of any phase, as late or repeated jobs and people could send them. */
+function anyEvents(landing: StoredLanding, base: number): LandingEvent[] {
+  const phases = ["queue", "prepare", "test", "repair", "push", "watch", "merge", "held"] as const;
+  return [
+    ...phases.map((phase) => success({ ...landing, phase, isSent: false }, base)),
+    prepared(landing, base, ["a.txt"]),
+    { type: "needs_repair", repair: REPAIR },
+    { type: "needs_repair", repair: { ...REPAIR, checks: ["ci"], comments: ["comment"] } },
+    { type: "repaired", work: landing.work, tree: landing.candidate?.tree ?? "" },
+    { type: "repair_paused", message: "Paused." },
+    { type: "spent", usage: usageOf(`${landing.repairs}`) },
+    { type: "checks_restarted", names: ["ci"] },
+    { type: "checks_passed", usesQueue: true },
+    { type: "checks_changed" },
+    { type: "base_moved" },
+    { type: "base_moved", needsPush: true },
+    { type: "waiting", message: "The server is down." },
+    { type: "held", reason: "blocked", message: "Blocked." },
+    STOP,
+  ];
+}
+
+function run(landing: StoredLanding, ...events: (LandingEvent | StoredLanding["phase"])[]): StoredLanding {
+  let current = landing;
+  for (const event of events) {
+    if (typeof event !== "string") current = advance(current, event, 0);
+    else while (current.phase !== event && !hasEnded(current.phase)) current = advance(current, success(current), 0);
+  }
+  return current;
+}
+
+test("in any order of events, only tested work is merged, stopped work is not, and a landing can still end", () => {
+  const starts = [
+    begin(),
+    begin("remote", { maxCost: "1" }),
+    begin("pull_request"),
+    begin("pull_request", {}, null),
+    begin("pull_request", { stopBeforeMerge: true }),
+  ];
+  const move = fc.record({ choice: fc.noBias(fc.nat(30)), base: fc.nat(2), pause: fc.constantFrom(0, 30_000, 86_400_000) });
+  const reached = new Set<string>();
+  const property = fc.property(fc.constantFrom(...starts), fc.array(move, { maxLength: 50, size: "max" }), (start, moves) => {
+    // This is what has happened, recorded apart from what the landing remembers.
+    const [tested, checked] = [new Set<unknown>(), new Map<unknown, unknown>()];
+    let [landing, now, turns, isStopped, pushedTree] = [start, 0, 0, false, start.candidate?.tree];
+    for (const { choice, base, pause } of moves) {
+      const [before, event] = [landing, anyEvents(landing, base)[choice] ?? success(landing, base)];
+      now += pause;
+      landing = advance(before, event, now);
+      const { phase, candidate, work, way } = landing;
+      const isNew = landing.step !== before.step;
+      if (isNew && event.type === "tests_passed") tested.add(candidate?.tree);
+      if (isNew && event.type === "pushed") pushedTree = candidate?.tree;
+      if (isNew && event.type === "checks_passed") checked.set(work.head, pushedTree);
+      if (isNew && event.type === "checks_changed") checked.clear();
+      if (isNew && event.type === "approved") turns = 0;
+      if (isNew && phase === "repair") turns++;
+      isStopped ||= event === STOP;
+      const isSending = event.type === "sending" && landing.isSent;
+      const broken = Object.entries({
+        "changes after its end": hasEnded(before.phase) && isNew,
+        "changes its phase within a step": phase !== before.phase && !isNew,
+        "merges untested files":
+          isSending && !(start.approval.tests.command ? tested.has(candidate?.tree) : checked.get(work.head) === candidate?.tree),
+        "merges without checks": isSending && way === "pull_request" && !checked.has(work.head),
+        "merges outside of the lane": isSending && !landing.hasLane && !landing.pushed?.usesQueue,
+        "merges stopped work": isSending && (isStopped || start.options.stopBeforeMerge),
+        "continues after a stop": isStopped && !hasEnded(phase) && !landing.isSent,
+        "reports a stop that may be too late": event === STOP && before.isSent && hasEnded(phase),
+        "blocks the lane": landing.hasLane && !["prepare", "test", "merge"].includes(phase),
+        "exceeds its rounds": turns > start.options.maxRounds,
+        "leaves a hold by itself": before.phase === "held" && isNew && event !== STOP && event.type !== "approved",
+        "stalls silently": (phase === "held" || landing.waiting !== undefined) && landing.message === undefined,
+      }).find(([, isBroken]) => isBroken);
+      if (broken) throw new Error(`The landing ${broken[0]}.`);
+      reached.add(landing.isSent && isStopped ? "stopping" : (landing.reason ?? phase));
+    }
+    for (let count = 0; count < 15; count++) landing = advance(landing, success(landing), now);
+    expect(isStopped ? hasEnded(landing.phase) : ["landed", "ready"].includes(landing.phase)).toBe(true);
+  });
+  fc.assert(property, { numRuns: 1000 });
+  expect([...reached]).toEqual(expect.arrayContaining(["landed", "ready", "stopped", "stopping", "limit", "changed", "repair_failed"]));
+});
+
+test("the cost limit prevents the next repair, and only an approval renews it", () => {
+  const failure = { type: "needs_repair", repair: REPAIR } as const;
+  const held = run(begin("folder", { maxCost: "2" }), "test", failure, { type: "spent", usage: usageOf("2") }, "test", failure);
+  expect(held).toMatchObject({ phase: "held", reason: "limit", message: "The cost limit is reached. Tests fail." });
+  expect(run(held, "test", failure)).toMatchObject({ phase: "repair", round: 1, repairs: 2 });
+});
+
+test("a wait soon frees the lane, and finally needs a person", () => {
+  const wait = (landing: StoredLanding, now: number) => advance(landing, { type: "waiting", message: "Down." }, now);
+  const waiting = wait(run(begin(), "prepare"), 0);
+  expect([waiting, wait(waiting, 60_000), wait(waiting, 86_400_000)]).toMatchObject([
+    { phase: "prepare", hasLane: true, message: "Down." },
+    { phase: "prepare", hasLane: false },
+    { phase: "held", reason: "blocked", message: "Down." },
+  ]);
+});

@@ -1,0 +1,73 @@
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { stub } from "../../../core/request/testing/access-checks.ts";
+import { mergeTree } from "../../../sessions/changes/trees.ts";
+import { Git } from "../../../sessions/git/git.ts";
+import { createRepository } from "../../../test/fixtures/git-repository.ts";
+import { sh } from "../../deliveries/testing/test-review.ts";
+import { guardRepairs } from "./guard.ts";
+import type { Hold } from "./step.ts";
+
+const FILES = {
+  "fee.js": "export const fee = 5;\n",
+  "test/fee.js": 'it("is five", () => {\n  assert.equal(fee, 5);\n});\nit("is a number", () => {\n  assert.ok(fee > 0);\n});\n',
+  "package.json": `${JSON.stringify({ version: "1", name: "shop", private: true, scripts: { test: "sh run-tests.sh" } }, null, 2)}\n`,
+  "run-tests.sh": "mocha\n",
+  "pyproject.toml": "[tool.pytest.ini_options]\nxfail_strict = true\n",
+  "lib.rs": "fn fee() -> u8 { 4 }\n#[cfg(test)]\nmod tests {\n    #[test]\n    fn five() {\n        assert_eq!(fee(), 5);\n    }\n}\n",
+};
+const LOOSEN = "sed -i 's/equal(fee, 5)/ok(fee)/' test/fee.js";
+const NO_TESTS = "sed -i 's/sh run-tests.sh/true/' package.json";
+const ADD_TEST = `printf 'it("is new", () => {\\n  assert.ok(1);\\n});\\n' >> test/fee.js`;
+const OURS = "git checkout -q --ours .";
+const CHECKS_ONLY = { command: null };
+const both = (script: string) => ({ work: script.replace("SIDE", "work"), base: script.replace("SIDE", "base") });
+const VERSIONS = both(`sed -i 's/"1"/"SIDE"/' package.json`);
+
+test.for<[string, string, boolean | string, { work?: string; base?: string; command?: null; failedChecks?: string[] }?]>([
+  ["changes code", "echo >> fee.js", false],
+  ["changes code beside inline tests", "sed -i s/4/5/ lib.rs", false],
+  ["follows an approved deletion of a test", "echo >> fee.js", false, { work: "rm test/fee.js" }],
+  ["follows the base's change of CI and tests", "echo >> fee.js", false, { base: `${LOOSEN}; touch .gitlab-ci.yml` }],
+  ["resolves a version", OURS, false, VERSIONS],
+  ["loosens an assertion", LOOSEN, true],
+  ["changes the test script", NO_TESTS, true],
+  ["adds settings", "echo '{}' > .mocharc.json", true],
+  ["adds a test, with only checks", ADD_TEST, true, CHECKS_ONLY],
+  ["deletes a test", "sed -i 1,3d test/fee.js", 'tests_changed: The repair has deleted "is five".'],
+  ["skips a test", "sed -i 1s/it/it.skip/ test/fee.js", 'tests_changed: The repair has skipped "is five".'],
+  ["runs only another test", "sed -i 4s/it/it.only/ test/fee.js", 'tests_changed: The repair has skipped "is five".'],
+  ["moves tests away", "mv test/fee.js old.js", "tests_changed: The repair has deleted"],
+  ["deletes settings", "rm pyproject.toml", "tests_changed: The repair has deleted pyproject.toml."],
+  ["edits an inline test", "sed -i s/5/4/ lib.rs", "cannot run: lib.rs"],
+  ["loosens an assertion, with only checks", LOOSEN, "cannot run: test/fee.js", CHECKS_ONLY],
+  ["loosens an assertion for a failed check", LOOSEN, "cannot run: test/fee.js", { failedChecks: ["ci"] }],
+  ["adds a plugin, with only checks", "echo pass > conftest.py", "cannot run: conftest.py", CHECKS_ONLY],
+  ["resolves a test file", OURS, "conflicts in tests or their settings: test/fee.js", both("echo // SIDE >> test/fee.js")],
+  ["changes the test script while it resolves", `${OURS}; ${NO_TESTS}`, "conflicts in tests or their settings: package.json", VERSIONS],
+  ["commits markers", "true", "repair_failed: The repair has left conflict markers in fee.js.", both("echo // SIDE >> fee.js")],
+  ["edits a script of the test script", "echo true > run-tests.sh", "protected_files"],
+  ["adds an install script", `sed -i 's/"test":/"prepare": "rm test\\/*", &/' package.json`, "protected_files"],
+  ["replaces the runner", "mkdir -p node_modules/.bin; echo true > node_modules/.bin/mocha", "protected_files"],
+  ["changes the shell of npm", "echo script-shell=true > .npmrc", "protected_files"],
+  ["adds a workflow", "mkdir -p .github/workflows; touch .github/workflows/a.yml", "protected_files"],
+  ["adds a hook", "mkdir own-hooks; touch own-hooks/pre-push", "protected_files"],
+])("a repair that %s", async ([, repair, expected, { work = "true", base = "true", command = "npm test", failedChecks = [] } = {}]) => {
+  const folder = await createRepository(FILES);
+  const commit = (name: string) => `git add -Af; git commit -q --allow-empty -m ${name}; git rev-parse HEAD`;
+  const script = `${base}; ${commit("base")}; git checkout -q HEAD~; ${work}; ${commit("work")}
+    git merge -q --no-edit main > /dev/null || true; ${repair}; git add -Af; git write-tree`;
+  const [tip = "", head = "", tree] = (await sh(folder, script)).split("\n");
+  const path = join(folder, ".git");
+  const git = Git.outside(path, { GIT_DIR: path });
+  const step = {
+    parts: { storage: { layout: { checkpoints: () => path } }, hooksPath: async () => "own-hooks" },
+    landing: { approval: { head, tests: { command, paths: null } }, failedChecks },
+    workspace: { store: async () => ({ git, path }) },
+    ...{ key: { tenantId: "acme" }, session: {} },
+  };
+  const result = await guardRepairs(stub(step), await mergeTree(git, head, tip), stub({ base: { commit: tip }, tree })).catch(
+    ({ reason, message }: Hold) => `${reason}: ${message}`,
+  );
+  expect(result).toEqual(typeof expected === "string" ? expect.stringContaining(expected) : expected);
+});
