@@ -110,7 +110,8 @@ test("in any order of events, only tested work is merged, stopped work is not, a
         "merges untested files":
           isSending && !(start.approval.tests.command ? tested.has(candidate?.tree) : checked.get(work.head) === candidate?.tree),
         "merges without checks": isSending && way === "pull_request" && !checked.has(work.head),
-        "merges outside of the lane": isSending && !landing.hasLane && !landing.pushed?.usesQueue,
+        "merges outside of the lane":
+          isSending && (!before.isSent || way === "pull_request") && !landing.hasLane && !landing.pushed?.usesQueue,
         "merges stopped work": isSending && (isStopped || start.options.stopBeforeMerge),
         "continues after a stop": isStopped && !hasEnded(phase) && !landing.isSent,
         "reports a stop that may be too late": event === STOP && before.isSent && hasEnded(phase),

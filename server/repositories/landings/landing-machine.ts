@@ -132,6 +132,7 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
       beginRepair(landing, event.repair);
       break;
     case "repair_paused":
+      if (event.message !== undefined) landing.waiting = undefined;
       landing.message = safeMessage(event.message ?? landing.repair?.summary ?? "");
       break;
     case "spent":
@@ -159,7 +160,7 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
       restart(landing);
       break;
     case "sending":
-      if (landing.stop === undefined && (landing.hasLane || !needsLane(landing))) landing.isSent = true;
+      if (maySend(landing)) landing.isSent = true;
       else restart(landing);
       break;
     case "merged":
@@ -195,6 +196,12 @@ function approve(landing: StoredLanding, approval: Approval): void {
 /** A pull request takes the lane only after its checks, and never if the host has a merge queue. */
 function needsLane({ way, pushed, work }: StoredLanding): boolean {
   return way !== "pull_request" || (pushed?.commit === work.head && pushed.result === "passed" && !pushed.usesQueue);
+}
+
+/** Git itself rejects a write to a base that has moved, so repeating one needs no lane. */
+function maySend(landing: StoredLanding): boolean {
+  const { stop, hasLane, isSent, way } = landing;
+  return stop === undefined && (hasLane || !needsLane(landing) || (isSent && way !== "pull_request"));
 }
 
 /** Continues with the newest commit of the base. */
