@@ -29,6 +29,8 @@ export const SMALL: ReadonlySet<string> = new Set([
   ...[
     "jobs_due",
     "jobs_to_revive",
+    "landings_by_queue",
+    "landings_open",
     "pending",
     "session_pushes",
     "sessions_copying",
@@ -98,10 +100,11 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
     statements: ["server/billing/credit-ledger.ts: SELECT 1 WHERE EXISTS"],
   },
   {
-    reason: "Ends with its page, and skips only the comparisons of other people's private sessions.",
+    reason: "Ends with its page, and skips only the comparisons and landings of other people's private sessions.",
     statements: [
       "server/repositories/comparisons/comparison-store.ts: FROM comparisons WHERE TRUE",
       "server/repositories/comparisons/comparison-store.ts: FROM comparisons WHERE state",
+      "server/repositories/landings/landing-store.ts: FROM landings WHERE number < ?",
     ],
   },
   {

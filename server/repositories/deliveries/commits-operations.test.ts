@@ -46,6 +46,11 @@ test("a commit needs a message and a clone, and only a branch can replace commit
   await expect(commit()).rejects.toThrow("Not admitted.");
 });
 
+test.each(["branch", "apply"])("a delivery as %s takes no expected base", async (how) => {
+  const delivery = startOperations("site", {}).deliver({ how, expectedBase: COMMIT });
+  await expect(delivery).rejects.toMatchObject({ data: { details: [{ path: "/expectedBase" }] } });
+});
+
 test("work is delivered only to a folder that the session began with and may still use", async () => {
   await expect(startOperations("site", {}, { inPlaceFolder: "site" }).deliver()).rejects.toThrow("already there");
   await expect(startOperations("site", {}, { source: { ...SOURCE, kind: "git" } }).deliver()).rejects.toThrow(

@@ -71,7 +71,7 @@ test("a merge waits for unfinished operations, needs a common commit, and does n
   ).split("\n");
   await sh(folder, "echo mine > b; git config merge.autoStash true");
   await withStaging(options, async (staging) => {
-    const merge = (given: string) => deliverMerge(staging, "work", given, null);
+    const merge = (given: string, expectedBase?: string) => deliverMerge(staging, "work", given, null, { expectedBase });
     const operations = {
       MERGE_HEAD: "merge",
       CHERRY_PICK_HEAD: "cherry-pick",
@@ -85,7 +85,8 @@ test("a merge waits for unfinished operations, needs a common commit, and does n
       await rm(join(folder, ".git", entry));
     }
     await expect(merge(unrelated)).rejects.toThrow("no commit in common with main");
-    expect(await merge(commit)).toEqual({ branch: "main", commit, isChanged: true });
+    await expect(merge(commit, unrelated)).rejects.toMatchObject({ code: "CONFLICT", data: { details: [{ path: "/expectedBase" }] } });
+    expect(await merge(commit, first)).toEqual({ branch: "main", commit, isChanged: true });
     expect(await merge(first)).toEqual({ branch: "main", commit, isChanged: false });
   });
   expect(await sh(folder, "git status -s; git reflog -1 --format=%gs")).toBe(" M b\nmerge work: Fast-forward");
