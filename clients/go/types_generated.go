@@ -6891,7 +6891,7 @@ type SessionTestRun struct {
 	Tree string `json:"tree"`
 	// Whether the session's files have changed since.
 	IsOutdated bool `json:"isOutdated"`
-	// ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`.
+	// Time at which the run was requested.
 	CreatedAt time.Time `json:"createdAt"`
 }
 
@@ -6977,15 +6977,15 @@ type Landing struct {
 	Steps []LandingStep `json:"steps" zero:"[]"`
 	// User who has approved it last, and for whom the gateway merges.
 	ApprovedBy string `json:"approvedBy"`
-	// ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`.
+	// Time of the first approval.
 	CreatedAt time.Time `json:"createdAt"`
-	// ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`.
+	// Time of the last change.
 	UpdatedAt time.Time `json:"updatedAt"`
 }
 
 // LandingStep: An entry in the history of a landing.
 type LandingStep struct {
-	// ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`.
+	// Time of the step.
 	At time.Time `json:"at"`
 	// Kind of the step. `flaky` is a failure that did not repeat. Values: `approved`, `passed`, `failed`, `flaky`, `repair`, `pushed`, `rerun`, `held`, `ended`.
 	Kind string `json:"kind"`

@@ -138,6 +138,7 @@ model NewLanding {
 
 /** An entry in the history of a landing. */
 model LandingStep {
+  /** Time of the step. */
   at: Instant;
 
   /** Kind of the step. `flaky` is a failure that did not repeat. */
@@ -185,7 +186,10 @@ model Landing {
   /** User who has approved it last, and for whom the gateway merges. */
   approvedBy: UserId;
 
+  /** Time of the first approval. */
   createdAt: Instant;
+
+  /** Time of the last change. */
   updatedAt: Instant;
 }
 

@@ -20,6 +20,7 @@ model SessionTestRun {
   /** Whether the session's files have changed since. */
   isOutdated: boolean;
 
+  /** Time at which the run was requested. */
   createdAt: Instant;
 }
 

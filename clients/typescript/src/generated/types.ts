@@ -4956,7 +4956,9 @@ export interface Landing {
   steps: LandingStep[];
   /** User who has approved it last, and for whom the gateway merges. */
   approvedBy: UserId;
+  /** Time of the first approval. */
   createdAt: Instant;
+  /** Time of the last change. */
   updatedAt: Instant;
 }
 
@@ -5016,6 +5018,7 @@ export interface LandingStatus {
 
 /** An entry in the history of a landing. */
 export interface LandingStep {
+  /** Time of the step. */
   at: Instant;
   /** Kind of the step. `flaky` is a failure that did not repeat. */
   kind: "approved" | "passed" | "failed" | "flaky" | "repair" | "pushed" | "rerun" | "held" | "ended";
@@ -8799,6 +8802,7 @@ export interface SessionTestRun {
   tree: GitObjectId;
   /** Whether the session's files have changed since. */
   isOutdated: boolean;
+  /** Time at which the run was requested. */
   createdAt: Instant;
 }
 

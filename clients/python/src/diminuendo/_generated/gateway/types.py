@@ -7104,6 +7104,7 @@ class LandingStep(TypedDict):
     """An entry in the history of a landing."""
 
     at: Instant
+    """Time of the step."""
     kind: Literal["approved", "passed", "failed", "flaky", "repair", "pushed", "rerun", "held", "ended"]
     """Kind of the step. `flaky` is a failure that did not repeat."""
     text: ErrorMessage
@@ -7147,7 +7148,9 @@ class Landing(TypedDict):
     approvedBy: UserId
     """User who has approved it last, and for whom the gateway merges."""
     createdAt: Instant
+    """Time of the first approval."""
     updatedAt: Instant
+    """Time of the last change."""
 
 
 class LandingApproval(TypedDict):
@@ -10058,6 +10061,7 @@ class SessionTestRun(TypedDict):
     isOutdated: bool
     """Whether the session's files have changed since."""
     createdAt: Instant
+    """Time at which the run was requested."""
 
 
 class SetMode(TypedDict):

@@ -41,8 +41,8 @@ import java.util.List;
  * @param usage Tokens and cost of all its repairs. Absent if the agent has reported none. Optional.
  * @param steps Its last 100 steps, oldest first.
  * @param approvedBy User who has approved it last, and for whom the gateway merges.
- * @param createdAt ISO 8601 timestamp in UTC with milliseconds, for example {@code 2026-01-31T12:00:00.000Z}.
- * @param updatedAt ISO 8601 timestamp in UTC with milliseconds, for example {@code 2026-01-31T12:00:00.000Z}.
+ * @param createdAt Time of the first approval.
+ * @param updatedAt Time of the last change.
  */
 public record Landing(
     String id,

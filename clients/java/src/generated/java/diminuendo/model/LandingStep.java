@@ -6,7 +6,7 @@ import java.time.Instant;
 
 /**
  * An entry in the history of a landing.
- * @param at ISO 8601 timestamp in UTC with milliseconds, for example {@code 2026-01-31T12:00:00.000Z}.
+ * @param at Time of the step.
  * @param kind Kind of the step. {@code flaky} is a failure that did not repeat. Values: {@code approved}, {@code passed}, {@code failed}, {@code flaky}, {@code repair}, {@code pushed}, {@code rerun}, {@code held}, {@code ended}.
  * @param text Description for people.
  * @param output Excerpt of the output of a failed test run. Lists of landings omit it. Optional.

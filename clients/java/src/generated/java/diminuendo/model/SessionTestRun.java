@@ -24,7 +24,7 @@ import java.time.Instant;
  * @param output Output of the command. Empty until it has ended.
  * @param tree Tree of the tested files, like {@code to} of the changes.
  * @param isOutdated Whether the session's files have changed since.
- * @param createdAt ISO 8601 timestamp in UTC with milliseconds, for example {@code 2026-01-31T12:00:00.000Z}.
+ * @param createdAt Time at which the run was requested.
  */
 public record SessionTestRun(
     String id,
