@@ -63,6 +63,13 @@ export class MockHost implements TestHost {
     this.#failed.add(commit);
   }
 
+  /** Lets the merge train merge a merge request. */
+  async completeTrain(number: number): Promise<void> {
+    const found = this.#pulls[number - 1];
+    if (found !== undefined) await this.#merge(found, await this.#tip(found.head), this.gitlab.isOnTrain);
+    this.gitlab.isOnTrain = false;
+  }
+
   async close(number: number): Promise<void> {
     Object.assign(this.#pulls[number - 1] ?? {}, { isOpen: false });
   }
@@ -122,6 +129,10 @@ export class MockHost implements TestHost {
   async #merge(found: Stored, commit: unknown, isPermitted: boolean): Promise<Answer> {
     if (!isPermitted || !found.isOpen || found.title.startsWith("Draft:")) return [405, { message: "Method Not Allowed" }];
     if (commit !== (await this.#tip(found.head))) return [409, { message: "The head branch was modified." }];
+    const tree = await git(this.pushUrl, "merge-tree", "--write-tree", found.base, found.head).catch(() => null);
+    if (tree === null) return [422, { message: "Branch cannot be merged" }];
+    const squashed = await git(this.pushUrl, "commit-tree", tree, "-p", found.base, "-m", found.title);
+    await git(this.pushUrl, "update-ref", `refs/heads/${found.base}`, squashed);
     Object.assign(found, { isOpen: false, isMerged: true });
     return [200, { merged: true }];
   }
