@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import type { Step } from "../../shared/next-step.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { companyPullRequest } from "../../testing/company-pull-request.ts";
 import { expectGoodPage } from "./accessibility.ts";
@@ -9,18 +10,22 @@ async function begin() {
   const opened = await openConsole(await useBrowser(), `${company.url}/s/${company.id}/changes`);
   const { page } = opened;
   const [dialog, card] = [page.getByRole("dialog"), page.locator(".changes .pull-request")];
-  const step = (name: string) => page.locator(".split-button > button").getByText(name, { exact: true });
+  const step = (name: Step) => page.locator(`.split-button[data-step="${name}"]`);
   const choose = async (name: string) => {
     await page.getByRole("button", { name: "Other ways" }).click();
-    await page.locator(".split-button").getByRole("button", { name }).click();
+    await page.locator(".split-button").getByRole("button", { name, exact: true }).click();
   };
-  return { ...company, ...opened, dialog, card, step, choose };
+  const take = async (next: Step, name: string) => {
+    await step(next).waitFor();
+    await choose(name);
+  };
+  return { ...company, ...opened, dialog, card, step, take, choose };
 }
 
 test("a pull request gets past a review, a failed check, a thread and a moved base, and is merged", async () => {
-  const { page, complaints, dialog, card, step, choose, repository, pull, poll, readSession } = await begin();
+  const { page, complaints, dialog, card, step, take, choose, repository, pull, poll, readSession } = await begin();
   await poll();
-  await step("Request a review").click();
+  await take("requestReview", "Request a review");
   await dialog.getByLabel("Reviewers").fill("@grace");
   await page.keyboard.press("Enter");
   await card.getByText("A review is requested from grace.").waitFor();
@@ -34,7 +39,7 @@ test("a pull request gets past a review, a failed check, a thread and a moved ba
   for (const job of run.jobs) job.conclusion = job === run.jobs[0] ? "cancelled" : "success";
   await poll();
   await card.getByRole("link", { name: "1 check cancelled" }).waitFor();
-  await step("Run checks again").click();
+  await take("rerun", "Run checks again");
   await card.getByRole("link", { name: "running" }).waitFor();
   repository.checks.pass(pull.commit);
   await poll();
@@ -42,8 +47,7 @@ test("a pull request gets past a review, a failed check, a thread and a moved ba
   const thread = pull.startThread("login.js", "Why?");
   pull.review("APPROVED");
   await poll();
-  await step("Resolve threads").waitFor();
-  await step("Resolve threads").click();
+  await take("resolveThreads", "Resolve threads");
   await dialog.getByRole("button", { name: "Reply" }).press("Enter");
   await dialog.getByLabel("Reply").fill("For the form.");
   pull.reply(thread, "Just curious.");
@@ -65,23 +69,23 @@ test("a pull request gets past a review, a failed check, a thread and a moved ba
   repository.rules.upToDate = true;
   repository.commit("main");
   await poll();
-  await step("Update from main").click();
+  await take("update", "Update from main");
   await page.getByRole("dialog", { name: "Update the branch" }).getByRole("radio", { name: "Rebase" }).check();
   await dialog.getByText("the next push replaces the commits").waitFor();
   await dialog.getByRole("radio", { name: "Merge" }).check();
   await dialog.getByRole("button", { name: "Update", exact: true }).click();
-  await step("Update pull request").click();
+  await take("pull_request", "Update pull request");
   await dialog.getByRole("button", { name: "Update pull request" }).click();
   await dialog.waitFor({ state: "detached" });
   pull.settle();
   repository.checks.pass(pull.commit);
   await poll();
-  await step("Merge").waitFor();
+  await step("mergePullRequest").waitFor();
 
   repository.checks.pass(repository.commit((await readSession()).pullRequest?.head ?? ""));
   pull.settle();
   await poll();
-  await step("Update from the pull request").waitFor();
+  await step("pull").getByText("Update from the pull request").waitFor({ state: "attached" });
   await choose("Merge");
   await dialog.getByText("a commit that the session lacks").waitFor();
   const deletion = Promise.withResolvers<void>();
@@ -98,7 +102,7 @@ test("a pull request gets past a review, a failed check, a thread and a moved ba
 });
 
 test("auto-merge and the merge queue archive nothing, and unreadable checks are reported", async () => {
-  const { page, complaints, dialog, card, step, choose, github, repository, pull, poll, readSession } = await begin();
+  const { page, complaints, dialog, card, step, take, choose, github, repository, pull, poll, readSession } = await begin();
   await poll();
   await choose("Merge when ready");
   await dialog.getByRole("button", { name: "Turn on auto-merge" }).click();
@@ -112,11 +116,11 @@ test("auto-merge and the merge queue archive nothing, and unreadable checks are 
   github.forbidden.push("actions/");
   await poll();
   await card.getByRole("link", { name: "Checks unreadable" }).waitFor();
-  expect(await step("Merge").count()).toBe(0);
+  expect(await step("mergePullRequest").count()).toBe(0);
   github.forbidden.pop();
   await poll();
   const enqueue = async () => {
-    await step("Merge").click();
+    await take("mergePullRequest", "Merge");
     await dialog.getByRole("button", { name: "Add to the merge queue" }).click();
     await dialog.waitFor({ state: "detached" });
     await card.getByRole("link", { name: "In the merge queue" }).waitFor();

@@ -36,11 +36,16 @@ test("a pull request is created from the review, shows its feedback, is replaced
   await host.comment(1, "login.js", "Why?");
   await call("GET", `/sessions/${id}/pull-request`);
   await page.locator(".page-header").getByRole("link", { name: "#1 · 1 check failed" }).waitFor();
+  await page.locator(".split-button > button").getByText("Land").waitFor();
+  await page.getByRole("button", { name: "Other ways" }).click();
   await page.locator(".split-button").getByRole("button", { name: "Send 1 comment and 1 failed check" }).waitFor();
+  await page.keyboard.press("Escape");
   await page.locator(".changes").getByText("1 test failed").waitFor();
   await page.locator(".diff-rows").getByText("Why?").waitFor();
 
   await runShell(client, id, "echo 2 > login.js && git commit -qa --amend -m Two");
+  await page.locator('[data-step="pull_request"]').waitFor();
+  await page.getByRole("button", { name: "Other ways" }).click();
   await page.getByRole("button", { name: "Update pull request" }).click();
   await dialog.getByRole("button", { name: "Update pull request" }).click();
   await dialog.getByRole("button", { name: "Replace the branch" }).waitFor();
@@ -51,8 +56,8 @@ test("a pull request is created from the review, shows its feedback, is replaced
 
   host.repository.checks.pass(await git(host.pushUrl, "rev-parse", source?.branch ?? ""));
   await call("GET", `/sessions/${id}/pull-request`);
-  await page.getByRole("button", { name: "Send 1 comment" }).waitFor();
   await page.getByRole("button", { name: "Other ways" }).click();
+  await page.getByRole("button", { name: "Send 1 comment" }).waitFor();
   await page.getByRole("button", { name: "Merge", exact: true }).click();
   await dialog.getByRole("button", { name: "Merge" }).click();
   await expect.poll(() => call("GET", `/sessions/${id}`)).toMatchObject({ archived: true, pullRequest: { state: "merged" } });

@@ -6,6 +6,7 @@ import { lazy } from "../ui/lazy.tsx";
 const load = () => import("../review/session-parts.ts");
 
 export const DeliveryButton = lazy(async () => (await import("../review/delivery/delivery-button.tsx")).DeliveryButton, true);
+export const LandingBar = lazy(async () => (await load()).LandingBar, true);
 export const RepositoryLine = lazy(async () => (await load()).RepositoryLine, true);
 export const RepositoryNotes = lazy(async () => (await load()).RepositoryNotes, true);
 export const WorkspaceLines = lazy(async () => (await load()).WorkspaceLines, true);

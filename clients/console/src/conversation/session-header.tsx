@@ -23,7 +23,7 @@ import { Link } from "../ui/link.tsx";
 import { Menu, MenuItem } from "../ui/menu.tsx";
 import { useDialog } from "../ui/use-dialog.ts";
 import { clearing } from "./continuing.ts";
-import { DeliveryButton, hasRepository, RepositoryLine } from "./repository-parts.ts";
+import { DeliveryButton, hasRepository, LandingBar, RepositoryLine } from "./repository-parts.ts";
 import { Elapsed } from "./turn.tsx";
 
 const loadSkills = async () => (await import("../skills/session-skills.tsx")).SessionSkills;
@@ -117,6 +117,7 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
       <IconButton class="panel-button" label="Workspace" aria-expanded={pane.isOpen} onClick={pane.toggle}>
         <Icon name="panel" size={18} />
       </IconButton>
+      {session.landing !== undefined && <LandingBar key={session.landing.id} session={session} landing={session.landing} />}
       {task === "skills" && <Lazy load={loadSkills} properties={{ sessionId, onClose }} />}
       {task === "sharing" && <Lazy load={loadSharing} properties={{ session, onClose }} />}
       {task === "hosts" && <Lazy load={loadHosts} properties={{ sessionId, onClose }} />}

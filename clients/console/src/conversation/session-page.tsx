@@ -4,6 +4,7 @@ import { type ContextSize, GatewayError, type TurnStarted } from "#sdk";
 import type { SessionView, TurnView } from "#sdk/view";
 import { summaryAfterClear, withClear } from "../../../../packages/text-files/clear-command.ts";
 import { UNSTORED_WARNING } from "../../../../packages/text-files/unstored-warnings.ts";
+import { isOpenLanding } from "../../../shared/landing.ts";
 import { sessionChoice } from "../../../shared/sandbox-notes.ts";
 import { comparedTurn } from "../comparisons/compared-turn.ts";
 import { AgentControls } from "../composer/agent-controls.tsx";
@@ -271,6 +272,7 @@ function Dock({ opened, view, isArchived, isForeign, agentType }: DockProps): JS
       {view !== null && <RequestDock view={view} />}
       {activity?.pause && view !== null && <PauseBanner session={activity.session} pause={activity.pause} queue={view.queue} />}
       {view !== null && <QueueList sessionId={sessionId} queue={view.queue} />}
+      {isOpenLanding(activity?.session.landing) && <p class="note">A prompt ends the landing of this session.</p>}
       {isArchived ? (
         <ArchivedNote sessionId={sessionId} />
       ) : !may("session:write") ? (

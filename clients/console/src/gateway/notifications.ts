@@ -1,9 +1,10 @@
-import type { PendingRequest, Session } from "#sdk";
+import type { LandingStatus, PendingRequest, Session } from "#sdk";
 import { preferences } from "../page/preferences.ts";
 import { ROOT } from "../page/root.ts";
 import { open } from "../page/router.ts";
 import { pathOf, readPath } from "../page/routes.ts";
 import type { NotificationTarget } from "../service-worker.ts";
+import { firstPage } from "./session-groups.ts";
 
 /** Address of the service worker, which shows the notifications. */
 const WORKER = new URL("service-worker.js", ROOT).href;
@@ -25,13 +26,16 @@ if (canNotify) {
   navigator.serviceWorker.addEventListener("message", ({ data }: MessageEvent<NotificationTarget>) => open(readPath(data.path)));
 }
 
-/** Shows a notification of the browser about a request of an agent, if the person wants them. A tap on it opens the session. */
-export async function notify({ id: sessionId, name }: Session, request: PendingRequest): Promise<void> {
+/** Shows a notification of the browser about a request or a held landing, if the person wants them. A tap on it opens the session. */
+export async function notify(session: Session, request: PendingRequest | LandingStatus): Promise<void> {
   if (!canNotify || !preferences.value.notifications || Notification.permission !== "granted") return;
-  const body = request.type === "permission_requested" ? `The agent asks for permission: ${request.title}` : request.question;
-  const data: NotificationTarget = { path: pathOf({ page: "conversation", sessionId }) };
+  const [id, body] =
+    "state" in request
+      ? [request.id, `The landing is held. ${request.message ?? ""}`]
+      : [request.requestId, request.type === "permission_requested" ? `The agent asks for permission: ${request.title}` : request.question];
+  const data: NotificationTarget = { path: pathOf(firstPage(session)) };
   // The tag replaces an earlier notification of the same request, for instance of another tab.
-  await (await startWorker()).showNotification(name, { body, tag: `${sessionId} ${request.requestId}`, data });
+  await (await startWorker()).showNotification(session.name, { body, tag: `${session.id} ${id}`, data });
 }
 
 /** Returns the service worker, which it starts at first. */

@@ -1,6 +1,7 @@
 import type { Session, SessionActivity } from "#sdk";
 import { isReviewer } from "../../../shared/review-terms.ts";
 import { isAtRest, needsPerson, trueStatus } from "../../../shared/true-status.ts";
+import type { Route } from "../page/routes.ts";
 
 /** The repository or folder that sessions work on. */
 export interface SessionPlace {
@@ -78,6 +79,11 @@ export function sessionPlace({ source, repository, cwd }: Session): SessionPlace
     return { key: `github:${name.toLowerCase()}`, name, isFolder: false };
   }
   return cwd === undefined ? null : { key: `folder:${cwd}`, name: cwd.split(/[/\\]/).findLast(Boolean) ?? cwd, isFolder: true };
+}
+
+/** Returns the page on which a session opens: its changes if they wait for an approval. Pure. */
+export function firstPage({ id: sessionId, landing }: Session): Route {
+  return { page: landing?.state === "held" ? "changes" : "conversation", sessionId };
 }
 
 /** Returns the ID of the automation that has created a session; undefined if none has. Pure. */

@@ -1,5 +1,5 @@
 import { computed, signal } from "@preact/signals";
-import { ActivityWatch, type PendingRequest, type Session, type SessionActivity } from "#sdk";
+import { ActivityWatch, type LandingStatus, type PendingRequest, type Session, type SessionActivity } from "#sdk";
 import { idle } from "#sdk/gateway/activity-watch";
 import { isReviewer } from "../../../shared/review-terms.ts";
 import { oncePerFrame } from "../page/frames.ts";
@@ -45,8 +45,8 @@ export const archived = new SessionPages(
 /** Whether the gateway has sent as many sessions as it sends without being asked, so that there may be older ones. */
 export const isFull = signal(false);
 
-/** Called when an agent begins to wait for a person, but not for requests that were open when the page was loaded. */
-export const onRequest = new Set<(session: Session, request: PendingRequest) => void>();
+/** Called when an agent or a landing begins to wait for a person, but not for those that waited when the page was loaded. */
+export const onRequest = new Set<(session: Session, request: PendingRequest | LandingStatus) => void>();
 
 /** Keeps the list up to date from now on. */
 export function watchSessions(): void {
@@ -58,6 +58,7 @@ export function watchSessions(): void {
     if (before !== null) reportRequests(before, watch.sessions);
   });
   client.on("session_archived", ({ session }) => put(session));
+  client.on("session_updated", ({ session }) => session.archived && put(session));
   client.on("session_unarchived", ({ session }) => put(session));
   client.on("session_deleted", ({ sessionId }) => {
     const rest = new Map(others.value);
@@ -72,6 +73,8 @@ function isListedAutomation(automationId: unknown): boolean {
 
 function reportRequests(before: ReadonlyMap<string, SessionActivity>, after: ReadonlyMap<string, SessionActivity>): void {
   for (const [id, { session, pendingRequests }] of after) {
+    if (session.landing?.state === "held" && before.get(id)?.session.landing?.state !== "held")
+      for (const listener of onRequest) listener(session, session.landing);
     const known = before.get(id)?.pendingRequests;
     if (pendingRequests === known) continue;
     for (const request of pendingRequests) {

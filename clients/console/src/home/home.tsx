@@ -43,6 +43,7 @@ const FirstSteps = lazy(async () => (await import("./first-steps.tsx")).FirstSte
 const TaskPreparation = lazy(async () => (await import("./task-preparation.tsx")).TaskPreparation, true);
 const CompareTask = lazy(async () => (await import("../comparisons/compare-task.tsx")).CompareTask, true);
 const OpenComparisons = lazy(async () => (await import("../comparisons/open-comparisons.tsx")).OpenComparisons, true);
+const LandingQueues = lazy(async () => (await import("../landings/landing-queues.tsx")).LandingQueues, true);
 const SetupOffer = lazy(async () => (await import("../setup/setup-offer.tsx")).SetupOffer, true);
 
 /** What needs the person, and the field for a new task. On a phone it is also the list of sessions. */
@@ -78,6 +79,7 @@ export function Home(): JSX.Element {
             ))}
           </section>
         )}
+        {sessions.value !== null && <LandingQueues />}
         <div class="phone-only home-list">
           {!isNew && <SearchField search={search} onSearch={setSearch} />}
           <SessionList search={search} hasNeedsYou={false} />

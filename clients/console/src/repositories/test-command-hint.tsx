@@ -1,3 +1,4 @@
+import { signal } from "@preact/signals";
 import type { JSX } from "preact";
 import type { Repository } from "#sdk";
 import { may } from "../gateway/client.ts";
@@ -7,12 +8,15 @@ import { Problem, useAction } from "../ui/form.tsx";
 import { useDialog } from "../ui/use-dialog.ts";
 import { SetupDialog } from "./setup-card.tsx";
 
+/** Counts the set-ups that were saved from a hint, so that other parts of the page load the command. */
+export const savedSetups = signal(0);
+
 interface TestCommandHintProps {
   readonly repositoryId: string | undefined;
   /** Consequence of the missing command, as the end of a sentence. */
   readonly effect?: string;
   readonly class?: string;
-  readonly onSaved: () => void;
+  readonly onSaved?: () => void;
 }
 
 /** Explains that nothing is tested, and opens the repository's form for people who may add a test command. */
@@ -22,7 +26,15 @@ export function TestCommandHint({
   class: className = "comparison-note",
   onSaved,
 }: TestCommandHintProps): JSX.Element {
-  const { task: edited, show, close, done } = useDialog<Repository>(onSaved);
+  const {
+    task: edited,
+    show,
+    close,
+    done,
+  } = useDialog<Repository>(() => {
+    savedSetups.value++;
+    onSaved?.();
+  });
   const { run, problem } = useAction();
   return (
     <div class={className}>

@@ -5,6 +5,7 @@ import { trueStatus } from "../../../shared/true-status.ts";
 import { visibleText } from "../content/visible-text.tsx";
 import { agentTitle } from "../gateway/agents.ts";
 import { may } from "../gateway/client.ts";
+import { firstPage } from "../gateway/session-groups.ts";
 import { now } from "../page/clock.ts";
 import { ago, counted } from "../page/format.ts";
 import { Problem } from "../ui/form.tsx";
@@ -24,10 +25,11 @@ export function WaitingCard({ entry }: { entry: SessionActivity }): JSX.Element 
     <article class="waiting">
       <Heading session={session} since={Date.parse(session.updatedAt)} />
       <p>
-        {agentTitle(session.agentType)} {trueStatus(entry).text}.
+        {agentTitle(session.agentType)} {trueStatus(entry).text}.{" "}
+        {session.landing?.state === "held" && visibleText(session.landing.message ?? "")}
       </p>
       <div class="options">
-        <Link to={{ page: "conversation", sessionId: session.id }} class="button primary">
+        <Link to={firstPage(session)} class="button primary">
           Look at it
         </Link>
       </div>
@@ -39,7 +41,7 @@ function Heading({ session, since }: { session: Session; since: number }): JSX.E
   return (
     <header>
       <h3 dir="auto">
-        <Link to={{ page: "conversation", sessionId: session.id }}>{session.name}</Link>
+        <Link to={firstPage(session)}>{session.name}</Link>
       </h3>
       <time>{ago(since, now.value)}</time>
     </header>

@@ -8,6 +8,8 @@ import { visibleText } from "../content/visible-text.tsx";
 import { mayChange } from "../gateway/may-change.ts";
 import { remembered } from "../gateway/remembered.ts";
 import { rewinding } from "../gateway/rewinding.ts";
+import { shownFiles, testCommand, useLanding } from "../landings/landing-state.ts";
+import { SessionTests } from "../landings/session-tests.tsx";
 import { counted } from "../page/format.ts";
 import { prefer, preferences } from "../page/preferences.ts";
 import { open } from "../page/router.ts";
@@ -46,7 +48,10 @@ interface GitChangesProps extends TabProps {
 /** The changes of a session's repository. */
 export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: GitChangesProps): JSX.Element {
   const { id: sessionId } = session;
-  const [wanted, setWanted] = useState<"branch" | "push" | "uncommitted" | "since">("branch");
+  const [wanted, setWanted] = useState<"branch" | "push" | "uncommitted" | "since" | "approval">("branch");
+  const held = useLanding(session, session.landing?.state === "held");
+  const approved = held.value?.approvedCheckpoint;
+  useEffect(() => setWanted(approved === undefined ? "branch" : "approval"), [approved]);
   const turnId = "turnId" in route ? route.turnId : undefined;
   const turn = view.turns.find(({ id }) => id === turnId);
   // The chosen turn may have been rewound. In a long session it may just not be loaded.
@@ -54,8 +59,9 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
   const looks = allLooks.all.value.get(sessionId) ?? {};
   const lastTurnId = view.turns.at(-1)?.id ?? "";
   const lastLook = lookBefore(looks, lastTurnId);
-  const since: Scope = lastLook === undefined ? "branch" : `since ${lastLook.checkpoint}`;
-  const scope: Scope = isOfTurn ? `turn ${turnId}` : wanted === "since" ? since : wanted;
+  const earlier = wanted === "approval" ? approved : lastLook?.checkpoint;
+  const since: Scope = earlier === undefined ? "branch" : `since ${earlier}`;
+  const scope: Scope = isOfTurn ? `turn ${turnId}` : wanted === "since" || wanted === "approval" ? since : wanted;
   const { ignoreWhitespace } = preferences.value;
   const { value, problem, isBehind, reload } = useChanges(session, view, scope, ignoreWhitespace, isPaneOpen ? route : null);
   const shown = value?.scope === scope ? value.shown : null;
@@ -67,13 +73,20 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
     if (isOfTurn && turnId !== lastTurnId) return;
     allLooks.set(sessionId, withLook(looks, { checkpoint: shown.checkpoint, tree: shown.to, turnId: lastTurnId }));
   }, [shown, isBehind, isIdle]);
+  useEffect(() => {
+    shownFiles.value = approved === undefined || shown === null || isOfTurn || isBehind ? null : { tree: shown.to, reload };
+    return () => {
+      shownFiles.value = null;
+    };
+  }, [shown, isBehind, approved]);
   const code = problem instanceof GatewayError ? problem.code : undefined;
   // The gateway may have lost the checkpoint of the last look, for example by restoring a backup.
-  const retry = code === "NOT_FOUND" && scope.startsWith("since ") ? () => allLooks.set(sessionId, undefined) : reload;
+  const retry =
+    code === "NOT_FOUND" && wanted === "since" && scope.startsWith("since ") ? () => allLooks.set(sessionId, undefined) : reload;
   const failure = problem !== null && <Failure message={problem.message} onRetry={retry} />;
   if (scope === "branch" && code === "INVALID_STATE") return withoutGit(failure);
   const choose = (chosen: string) => {
-    const isTurn = chosen !== "branch" && chosen !== "push" && chosen !== "uncommitted" && chosen !== "since";
+    const isTurn = chosen !== "branch" && chosen !== "push" && chosen !== "uncommitted" && chosen !== "since" && chosen !== "approval";
     if (!isTurn) setWanted(chosen);
     open(isTurn ? { page: "changes", sessionId, turnId: chosen.slice("turn ".length) } : { page: "changes", sessionId }, true);
   };
@@ -84,10 +97,11 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
       <select
         class="agent-choice"
         aria-label="Which changes"
-        value={isSince ? "since" : scope}
+        value={isSince ? wanted : scope}
         onChange={({ currentTarget }) => choose(currentTarget.value)}
       >
         <option value="branch">{base === undefined ? "All changes" : `All changes against ${base}`}</option>
+        {approved !== undefined && <option value="approval">Since the approval</option>}
         <option value="since" disabled={lastLook === undefined}>
           Since I last looked
         </option>
@@ -158,7 +172,11 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
           </IconButton>
         </header>
         {failure}
+        {held.problem !== null && <Failure message={held.problem.message} onRetry={held.reload} />}
         {shown === null && problem === null && <Skeleton lines={6} />}
+        {testCommand.value !== undefined && value !== null && (
+          <SessionTests session={session} view={view} checkpoint={value.shown.checkpoint} />
+        )}
         <ReviewCard session={session} view={view} />
         {!isOfTurn && session.pullRequest !== undefined && <PullRequestCard session={session} pullRequest={session.pullRequest} />}
         {session.inPlace && shown !== null && shown.totals.files > 0 && (
@@ -171,7 +189,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
             {scope === "uncommitted"
               ? "Everything is committed."
               : isSince
-                ? "Nothing has changed since you last looked."
+                ? `Nothing has changed since ${wanted === "approval" ? "the approval" : "you last looked"}.`
                 : "No file was changed."}
           </p>
         )}

@@ -1,5 +1,6 @@
 /* The parts that the page of a session with a repository loads together. */
 
+export { LandingBar } from "../landings/landing-bar.tsx";
 export { RepositoryLine } from "./repository-line.tsx";
 export { RepositoryNotes } from "./repository-notes.tsx";
 export { WorkspaceLines } from "./workspace-lines.tsx";

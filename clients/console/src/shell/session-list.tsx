@@ -12,7 +12,7 @@ import { trueStatus } from "../../../shared/true-status.ts";
 import { Counts } from "../content/counts.tsx";
 import { agentTitle } from "../gateway/agents.ts";
 import { hasFailed, isActive, openComparisons, shownOriginId } from "../gateway/open-comparisons.ts";
-import { type RepositoryGroup, sessionPlace } from "../gateway/session-groups.ts";
+import { firstPage, type RepositoryGroup, sessionPlace } from "../gateway/session-groups.ts";
 import type { SessionPages } from "../gateway/session-pages.ts";
 import { addSessions, archived, groups, isFull, older, sessions } from "../gateway/sessions.ts";
 import { unreadSessions } from "../gateway/unread-sessions.ts";
@@ -234,7 +234,7 @@ const SessionRow = memo(({ entry, isCurrent, isUnread, hasPlace, comparison, ori
   return (
     <li class={origin && "attempt-row"}>
       <Link
-        to={shown ? { page: "comparison", comparisonId: shown.id } : { page: "conversation", sessionId: session.id }}
+        to={shown ? { page: "comparison", comparisonId: shown.id } : firstPage(session)}
         class="row"
         aria-current={isCurrent ? "page" : undefined}
       >

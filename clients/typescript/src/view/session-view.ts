@@ -41,6 +41,7 @@ import type {
   StateSnapshot,
   Steered,
   SubagentText,
+  TestsUpdated,
   ToolContent,
   ToolKind,
   ToolLocation,
@@ -97,6 +98,8 @@ export interface SessionView {
   readonly checkpoint?: CheckpointCreated | undefined;
   /** The latest change of a review. List the reviews when it changes: forks and imports have the events without the reviews. */
   readonly review?: ReviewUpdated | undefined;
+  /** The latest change of the session's test run. Read the run when it changes. */
+  readonly tests?: TestsUpdated | undefined;
   /** Events of the workspace that are not items of a turn, oldest first. `processOf` joins those of a process. */
   readonly workspaceEvents: readonly WorkspaceEvent[];
   /** Modes and options of the agent; null if it has reported none. */

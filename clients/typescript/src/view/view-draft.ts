@@ -116,6 +116,9 @@ export class ViewDraft {
       case "review.updated":
         this.#set({ review: event });
         return;
+      case "tests.updated":
+        this.#set({ tests: event });
+        return;
       case "changes.discarded":
       case "changes.restored":
       case "checkpoint.failed":
@@ -191,7 +194,7 @@ export class ViewDraft {
       plan: later.plan ?? plan,
       settings: later.settings ?? settings,
       commands: later.commands ?? commands,
-      ...omitUndefined({ context: later.context, checkpoint: later.checkpoint, review: later.review }),
+      ...omitUndefined({ context: later.context, checkpoint: later.checkpoint, review: later.review, tests: later.tests }),
       ...omitUndefined({ hasUnstoredFiles: later.hasUnstoredFiles }),
     });
     this.#hasNewRequests = true;

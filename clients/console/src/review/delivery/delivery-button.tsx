@@ -3,11 +3,13 @@ import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { ChangedFilePage, DeliveryWays, Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { ACTIVITIES, isWay } from "../../../../shared/delivery.ts";
+import { isOpenLanding } from "../../../../shared/landing.ts";
 import {
   hasWork,
   lacksCommit,
   nextStep,
   offersAutoMerge,
+  ownPullRequest,
   possibleWays,
   readWays,
   type Step,
@@ -17,9 +19,12 @@ import {
 import { mayChange } from "../../gateway/may-change.ts";
 import { rest } from "../../gateway/rest.ts";
 import { backgroundOf, pauseOf } from "../../gateway/sessions.ts";
+import { landingWaysOf } from "../../landings/landing-fields.tsx";
+import { testCommand } from "../../landings/landing-state.ts";
 import { announce } from "../../page/announce.ts";
 import { attempt, showProblem } from "../../page/problems.ts";
 import { recoveries, useReloads, useWindowFocus } from "../../page/reloading.ts";
+import { savedSetups } from "../../repositories/test-command-hint.tsx";
 import { Button } from "../../ui/button.tsx";
 import { useAction } from "../../ui/form.tsx";
 import { Menu, MenuItem } from "../../ui/menu.tsx";
@@ -46,7 +51,7 @@ import { wayName } from "./way-texts.ts";
 /** The next step for the work of a session as a button, and the other ways in its menu. */
 export function DeliveryButton({ session, view }: { session: Session; view: SessionView }): JSX.Element | null {
   const { id: sessionId, pullRequest } = session;
-  const [dialog, setDialog] = useState<Way | "mergePullRequest" | null>(null);
+  const [dialog, setDialog] = useState<Way | "land" | "mergePullRequest" | null>(null);
   const running = runOf(sessionId);
   const run = running.value;
   const work = useWork(session, view, run?.outcome);
@@ -60,20 +65,28 @@ export function DeliveryButton({ session, view }: { session: Session; view: Sess
   useEffect(() => {
     if (run?.outcome === undefined) return;
     // The person may have closed the dialog, or reloaded the page.
-    if (!isFinished(run)) return setDialog((shown) => shown ?? run.plan.way);
-    announce(`Done: ${wayName(run.plan.way, {})}`);
+    if (!isFinished(run)) return setDialog((shown) => shown ?? dialogOf(run));
+    announce(run.plan.landing ? "The landing has started" : `Done: ${wayName(run.plan.way, {})}`);
     close();
   }, [run]);
+  useEffect(() => {
+    testCommand.value = work?.ways.testCommand;
+  }, [work?.ways]);
   if (work === null) return null;
   const { changes, ways } = work;
   const deliveries = view.workspaceEvents.filter((event) => event.type === "commit.delivered");
   const branch = branchOf(sessionId).state.value;
   const history = view.workspaceEvents.flatMap((event) => (event.type === "pull_request.updated" ? [event.pullRequest] : []));
   const situation = { session, ways: ways.ways, changes, branch, deliveries, history };
-  const actionOf = (step: Step | PullRequestStep): [label: string, action: () => void] | undefined => {
+  const single = nextStep(situation);
+  const isLanding = isOpenLanding(session.landing);
+  const hasUnmerged = (hasWork(changes) || changes.commits.length > 0) && single !== "archive";
+  const canLand = hasUnmerged && !isLanding && branch?.operation === undefined && landingWaysOf(session, ways).length > 0;
+  const actionOf = (step: Step | PullRequestStep | "land"): [label: string, action: () => void] | undefined => {
     if (!mayChange(session)) return undefined;
     const resolve = branch?.operation?.hasMarkers === false ? "Finish the update" : "Resolve conflicts";
     if (step === "resolve") return [resolve, () => showBranch(sessionId, usualWay(situation) === "merge" ? "folder" : "base")];
+    if (step === "land") return canLand ? ["Land", () => setDialog(step)] : undefined;
     if (step === "pull") return ["Update from the pull request", () => showBranch(sessionId, "pushed")];
     if (step === "feedback") return pullRequest && [feedbackLabel(pullRequest), once(sendFeedback)];
     if (step === "mergePullRequest")
@@ -84,10 +97,14 @@ export function DeliveryButton({ session, view }: { session: Session; view: Sess
     return offered && [offered[0], once(offered[1])];
   };
   // The work may be half done. It can still be delivered from the menu, because a server may be all that runs.
-  const next = (backgroundOf(sessionId) ?? pauseOf(sessionId)) === undefined ? nextStep(situation) : undefined;
-  const main = next && actionOf(next);
+  const isAtRest = (backgroundOf(sessionId) ?? pauseOf(sessionId)) === undefined && !isLanding;
+  const next = isAtRest ? single : undefined;
+  const isTested = ways.testCommand !== undefined || Boolean(ownPullRequest(session)?.checks.length);
+  const isOnlyMergeLeft = session.landing?.state === "ready" && next === "mergePullRequest";
+  const first = isAtRest && canLand && isTested && !isOnlyMergeLeft ? "land" : next;
+  const main = first && actionOf(first);
   const steps = [...possibleWays(situation), "rerun", "requestReview", "mergePullRequest", "cancelAutoMerge", "deleteBranch"] as const;
-  const others = steps.filter((step) => step !== next).map(actionOf);
+  const others = [...new Set([next, "land", ...steps] as const)].map((step) => (step && step !== first ? actionOf(step) : undefined));
   if (changes.totals.files > 0) others.push(["Download patch", () => attempt(savePatch(session, changes))]);
   const items = others.flatMap((item) =>
     item === undefined ? (
@@ -105,7 +122,7 @@ export function DeliveryButton({ session, view }: { session: Session; view: Sess
     <>
       <span class="split-button" data-step={next}>
         {isRunning ? (
-          <Button onClick={() => setDialog(run.plan.way)}>
+          <Button onClick={() => setDialog(dialogOf(run))}>
             <Dot state="working" />
             <span class="cut">{ACTIVITIES[run.step]}…</span>
           </Button>
@@ -144,6 +161,10 @@ export function DeliveryButton({ session, view }: { session: Session; view: Sess
   );
 }
 
+function dialogOf({ plan }: Run): Way | "land" {
+  return plan.landing ? "land" : plan.way;
+}
+
 /** Whether a delivery has succeeded, and the page shows all that there is to know about it. Pure. */
 function isFinished({ plan: { way }, outcome }: Run): boolean {
   if (outcome === undefined || outcome.failure !== undefined || outcome.committed?.expectedTree !== undefined) return false;
@@ -168,7 +189,7 @@ function useWork(session: Session, view: SessionView, outcome: object | undefine
   const workspaceEvents = view.workspaceEvents.filter(({ type }) => type !== "pull_request.updated");
   const moment = `${view.turns.length} ${lastChangeOf({ ...view, workspaceEvents })}`;
   const events = [lastChangeOf(view), outcome, reloads, view.files, view.rewoundTo, recoveries.value, branchOf(session.id).moves.value];
-  const cause = useMemo<{ loaded?: Omit<Work, "isBehind"> }>(() => ({}), events);
+  const cause = useMemo<{ loaded?: Omit<Work, "isBehind"> }>(() => ({}), [...events, savedSetups.value]);
   useEffect(() => {
     if (!isCloned || (!isIdle && work !== null)) return;
     const read = work === null && loading.current === null ? recentBranch : readBranch;

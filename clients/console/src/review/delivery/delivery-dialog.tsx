@@ -7,7 +7,9 @@ import { hasWork, ownPullRequest, rememberWay, updatedSource, type Way } from ".
 import { CopyButton } from "../../content/code-block.tsx";
 import { visibleText } from "../../content/visible-text.tsx";
 import { rest } from "../../gateway/rest.ts";
+import { LandingFields, landingOf, landingWaysOf } from "../../landings/landing-fields.tsx";
 import { counted } from "../../page/format.ts";
+import { TestCommandHint } from "../../repositories/test-command-hint.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Failure } from "../../ui/failure.tsx";
@@ -29,24 +31,32 @@ import { effectOf, switchCommand, wayName } from "./way-texts.ts";
 /** Maximum number of files that are listed. With more, all but the personal ones are committed. */
 const MAX_LISTED = 1000;
 
+/** The delivery whose texts and warnings each way of landing shares. */
+const LIKE = { folder: "merge", remote: "push", pull_request: "pull_request" } as const;
+
 interface DeliveryDialogProps {
   readonly session: Session;
   readonly view: SessionView;
-  readonly way: Way;
+  readonly way: Way | "land";
   readonly ways: DeliveryWays;
   /** The changes of the whole branch, as the button knows them. */
   readonly changes: ChangedFilePage;
   readonly onClose: () => void;
 }
 
-/** Commits the work of a session and delivers it. After a failure, it continues with the steps that are left. */
+/** Commits the work of a session and delivers or lands it. After a failure, it continues with the steps that are left. */
 export function DeliveryDialog({ session, view, way: chosen, ways, changes: known, onClose }: DeliveryDialogProps): JSX.Element {
   const { id: sessionId, source } = session;
   const form = useRef<HTMLFormElement>(null);
   const run = runOf(sessionId).value;
   const { failure, committed } = run?.outcome ?? {};
   const isRunning = run !== null && run.outcome === undefined;
-  const [way, setWay] = useState(chosen);
+  const [step, setStep] = useState(chosen);
+  const landingWays = landingWaysOf(session, ways);
+  const [landingWay, setLandingWay] = useState(run?.plan.landing?.way ?? landingWays[0] ?? "folder");
+  const isLanding = step === "land";
+  const way = isLanding ? LIKE[landingWay] : step;
+  const lacksTests = isLanding && ways.testCommand === undefined;
   const [reviewedTree] = useState(view.checkpoint?.tree ?? known.to);
   const [ticked, setTicked] = useState<readonly string[] | undefined>(run?.plan.commit?.paths);
   // These outlast the run, which the next attempt replaces.
@@ -78,15 +88,16 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
   const [pushBack, setPushBack] = useState(run?.plan.pushBack ?? updatedSource(session) !== undefined);
   const isBack = way === "push" && pushBack;
   const isPublished = way === "push" || way === "pull_request";
-  const isReady = loaded !== null && !isRunning && (commits || way === "apply" || (way !== "commit" && changes.commits.length > 0));
-  const login = way === "pull_request" && existing === undefined ? kept.login : undefined;
+  const hasContent = commits || way === "apply" || (way !== "commit" && changes.commits.length > 0);
+  const isReady = loaded !== null && !isRunning && hasContent && (!lacksTests || way === "pull_request");
+  const login = way === "pull_request" && (existing === undefined || isLanding) ? kept.login : undefined;
   const submit = (fields: Partial<Plan> = {}) => {
     if (!isReady || form.current?.reportValidity() !== true) return;
     const values = Object.fromEntries(new FormData(form.current)) as Partial<Record<string, string>>;
     const { message, title, body, base, draft, ownLogin } = values;
     // A draft that arrives later must not replace what was confirmed.
     texts.keep(Object.fromEntries(needed.map((name) => [name, values[name]])));
-    const isSameStep = failure?.step === (commits ? "commit" : way);
+    const isSameStep = failure?.step === (commits || isLanding ? "commit" : way);
     // A way that only gets around a failure is not the person's choice.
     if (way === chosen && way !== ways.ways[0]) void rememberWay(rest, session, way);
     const plan = planOf(session, loaded.uncommitted, {
@@ -103,7 +114,8 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
       ...(isSameStep && { skipHooks: run?.plan.skipHooks, replaces: run?.plan.replaces }),
       skipSigning: run?.plan.skipSigning,
     });
-    void startRun({ ...plan, ...fields });
+    const landing = isLanding ? { ...landingOf(landingWay, values), tree: loaded.uncommitted.to } : undefined;
+    void startRun({ ...plan, ...fields, landing });
   };
   // The person may confirm before the files are listed.
   const [waiting, setWaiting] = useState<Partial<Plan> | null>(null);
@@ -113,15 +125,22 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
     if (loaded.uncommitted.to === reviewedTree || run !== null) submit(waiting);
   }, [loaded, waiting]);
   const confirm = (fields: Partial<Plan> = {}) => (loaded === null ? setWaiting(fields) : submit(fields));
-  const switchTo = (other: Way) => {
+  const switchTo = (other: Way | "land") => {
     runOf(sessionId).value = null;
-    setWay(other);
+    setStep(other);
   };
-  const name = way === "push" && !pushBack ? "Push" : wayName(way, session);
+  const name = isLanding ? "Land" : way === "push" && !pushBack ? "Push" : wayName(way, session);
   const branch =
     (isBack ? source?.head : way === "commit" ? changes.branch : (existing?.head ?? originOf(session)?.branch)) ?? changes.branch;
+  const target = (way === "pull_request" ? existing?.base : undefined) ?? source?.ref;
+  const effect = isLanding
+    ? `This approves the work. The gateway tests it with ${target}, lets the agent repair it, and merges it.`
+    : effectOf(way, branch ?? "HEAD");
   return (
     <Dialog title={name} class="large review-dialog delivery-dialog" isForm onClose={onClose}>
+      {lacksTests && !existing?.checks.length && (
+        <TestCommandHint repositoryId={source?.repositoryId} effect="only a pull request with checks can land" />
+      )}
       <form
         ref={form}
         onSubmit={(event) => {
@@ -134,7 +153,7 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
           {kept.commit !== undefined && `Committed as ${shortHash(kept.commit)}. `}
           {session.inPlace
             ? visibleText(`This commits to ${branch ?? "HEAD"} in your own folder ${session.cwd ?? ""}.`)
-            : visibleText(effectOf(way, branch ?? "HEAD"))}
+            : visibleText(effect)}
         </p>
         {kept.commit === undefined && loaded !== null && loaded.uncommitted.to !== reviewedTree && (
           <p class="warning" role="alert">
@@ -144,19 +163,25 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
             </Link>
           </p>
         )}
-        {isPublished && run === null && <BaseConflicts sessionId={sessionId} onClose={onClose} />}
+        {isPublished && !isLanding && run === null && <BaseConflicts sessionId={sessionId} onClose={onClose} />}
         {isPublished && <AlsoPublished changes={changes} />}
         <fieldset disabled={isRunning}>
           {commits && <DraftField name="message" texts={texts} />}
-          {hasFiles && !isRunning && <FileChoice uncommitted={loaded?.uncommitted} ticked={ticked} onChange={setTicked} />}
-          {way === "pull_request" && (
+          {hasFiles && !isRunning && (
+            <FileChoice uncommitted={loaded?.uncommitted} ticked={ticked} onChange={isLanding ? undefined : setTicked} />
+          )}
+          {isLanding && (
+            <LandingFields way={landingWay} ways={landingWays} hasTests={!lacksTests} preset={run?.plan.landing} onWay={setLandingWay} />
+          )}
+          {isLanding && needed.map((text) => text !== "message" && <DraftField key={text} name={text} texts={texts} />)}
+          {step === "pull_request" && (
             <ProposalFields
               existing={existing}
               texts={texts}
               preset={{ base: originOf(session)?.ref, ...existing, ...run?.plan.proposal }}
             />
           )}
-          {way === "push" && source?.head !== undefined && (
+          {step === "push" && source?.head !== undefined && (
             <Checkbox checked={pushBack} disabled={failure !== undefined} onChange={setPushBack}>
               Push to {visibleText(source.head)}, which the session began from
             </Checkbox>
@@ -182,12 +207,12 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
           ) : failure !== undefined ? (
             <Remedies
               session={session}
-              ways={ways.ways}
+              ways={isLanding ? [] : ways.ways}
               changes={changes}
               failure={failure}
               onRetry={confirm}
               onSwitch={switchTo}
-              onStopped={() => switchTo(way)}
+              onStopped={() => switchTo(step)}
               onClose={onClose}
             />
           ) : (

@@ -10,7 +10,8 @@ interface FileChoiceProps {
   readonly uncommitted: ChangedFilePage | undefined;
   /** Undefined for the preset choice, which leaves out all personal files, also those beyond the list. */
   readonly ticked: readonly string[] | undefined;
-  readonly onChange: (ticked: readonly string[]) => void;
+  /** Undefined if the choice is fixed. */
+  readonly onChange: ((ticked: readonly string[]) => void) | undefined;
 }
 
 /** The files of a commit, folded unless some are left out. */
@@ -21,7 +22,7 @@ export function FileChoice({ uncommitted, ticked, onChange }: FileChoiceProps): 
   const personal = items.filter((file) => file.personal !== undefined);
   const edited = personal.filter((file) => file.personal === "edited" && !chosen.has(file.path));
   const left = items.length - chosen.size;
-  const toggle = (path: string) => onChange(chosen.has(path) ? [...chosen].filter((other) => other !== path) : [...chosen, path]);
+  const toggle = (path: string) => onChange?.(chosen.has(path) ? [...chosen].filter((other) => other !== path) : [...chosen, path]);
   return (
     <details open={personal.length > 0 || ticked !== undefined}>
       <summary>
@@ -30,11 +31,11 @@ export function FileChoice({ uncommitted, ticked, onChange }: FileChoiceProps): 
       </summary>
       {personal.length > 0 && (
         <p class={edited.length > 0 ? "warning" : "soft"}>
-          Your own files and local settings are left out unless you choose them.{" "}
+          Your own files and local settings are left out{onChange && " unless you choose them"}.{" "}
           {edited.length > 0 && `This also leaves out the session's edits of ${counted(edited.length, "file")} of yours.`}
         </p>
       )}
-      <fieldset class="paths" aria-label="Files to commit" disabled={items.length < totals.files}>
+      <fieldset class="paths" aria-label="Files to commit" disabled={onChange === undefined || items.length < totals.files}>
         {items.map(({ uncommitted: _, ...file }) => (
           <Checkbox key={file.path} checked={chosen.has(file.path)} onChange={() => toggle(file.path)}>
             <code>{visibleText(file.path)}</code>

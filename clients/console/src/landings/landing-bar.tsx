@@ -1,0 +1,64 @@
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { LandingStatus, Session } from "#sdk";
+import { isOpenLanding, landingStep } from "../../../shared/landing.ts";
+import { TestOutput } from "../content/test-result.tsx";
+import { visibleText } from "../content/visible-text.tsx";
+import { may } from "../gateway/client.ts";
+import { mayChange } from "../gateway/may-change.ts";
+import { rest } from "../gateway/rest.ts";
+import { clockTime } from "../page/format.ts";
+import { open, route } from "../page/router.ts";
+import { Button } from "../ui/button.tsx";
+import { Dialog } from "../ui/dialog.tsx";
+import { Problem, useAction } from "../ui/form.tsx";
+import { dismissed, shownFiles, useLanding } from "./landing-state.ts";
+
+/** The row of a session's header with the step of its landing, the reason, and the decisions. */
+export function LandingBar({ session, landing }: { session: Session; landing: LandingStatus }): JSX.Element | null {
+  const { run, isBusy, problem } = useAction();
+  const [showsSteps, setShowsSteps] = useState(false);
+  if (dismissed.all.value.has(landing.id)) return null;
+  const { state, message } = landing;
+  const key = { sessionId: session.id, landingId: landing.id };
+  const files = route.value.page === "changes" ? shownFiles.value : null;
+  const decide = async () => {
+    if (files === null) return open({ page: "changes", sessionId: session.id });
+    await rest.landings.approve({ ...key, body: { tree: files.tree } }).finally(files.reload);
+  };
+  return (
+    <div class={`landing-bar ${state === "held" || (state === "landed" && message) ? "attention" : ""}`}>
+      <p role="status">
+        <strong>{state === "landed" ? "Landed" : `Landing: ${landingStep(landing)}`}</strong> {message && visibleText(`· ${message}`)}
+      </p>
+      {state === "held" && mayChange(session) && (
+        // A second Enter or a double click on "Review the changes" must not approve them.
+        <Button key={files === null} variant="primary" disabled={isBusy} onClick={({ detail }) => detail < 2 && run(decide)}>
+          {files === null ? "Review the changes" : "Approve and continue"}
+        </Button>
+      )}
+      <Button onClick={() => setShowsSteps(true)}>Steps</Button>
+      {isOpenLanding(landing) && may("session:write") && <Button onClick={() => run(() => rest.landings.stop(key))}>Stop</Button>}
+      {!isOpenLanding(landing) && <Button onClick={() => dismissed.set(landing.id, true)}>Dismiss</Button>}
+      <Problem message={problem} />
+      {showsSteps && <StepsDialog session={session} onClose={() => setShowsSteps(false)} />}
+    </div>
+  );
+}
+
+function StepsDialog({ session, onClose }: { session: Session; onClose: () => void }): JSX.Element {
+  const { value: landing, problem } = useLanding(session);
+  return (
+    <Dialog title="Steps of the landing" class="large review-dialog" onClose={onClose}>
+      <Problem message={problem} />
+      {landing?.steps.map(({ at, kind, text, output = "" }, index) => (
+        <div key={index} class="test-output">
+          <p>
+            <time class="soft">{clockTime(Date.parse(at))}</time> <strong>{kind}</strong> · {visibleText(text)}
+          </p>
+          <TestOutput output={output} />
+        </div>
+      ))}
+    </Dialog>
+  );
+}

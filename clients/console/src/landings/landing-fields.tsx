@@ -1,0 +1,68 @@
+import type { JSX } from "preact";
+import type { DeliveryWays, LandingWay, NewLanding, Session } from "#sdk";
+import { SCALARS } from "../../../../generated/gateway/scalars.ts";
+import { may } from "../gateway/client.ts";
+import { Choice, FieldRow } from "../ui/fields.tsx";
+import { Checkbox, Field } from "../ui/form.tsx";
+
+const WAYS = { folder: "Merge into my folder", remote: "Merge and push", pull_request: "Merge a pull request" };
+
+/** Returns the ways in which the person may land a session, the most useful one first. */
+export function landingWaysOf({ pullRequest }: Session, { ways, landingWays = [], testCommand }: DeliveryWays): LandingWay[] {
+  const preferred = pullRequest?.state === "open" || testCommand === undefined ? "pull_request" : ways[0] === "merge" && "folder";
+  const allowed = landingWays.filter((way) => way !== "remote" || may("credential:manage"));
+  return allowed.sort((a, b) => Number(b === preferred) - Number(a === preferred));
+}
+
+/** Returns the request for the values of a form with `LandingFields`. Pure. */
+export function landingOf(way: LandingWay, values: Partial<Record<string, string>>): NewLanding {
+  const { message, title, body, maxRounds, maxCost, allow, stopBeforeMerge, allowNoChecks, bots } = values;
+  return {
+    way,
+    maxRounds: Number(maxRounds),
+    permissions: allow ? "allow" : "ask",
+    stopBeforeMerge: stopBeforeMerge === "on",
+    allowNoChecks: allowNoChecks === "on",
+    ...(message && { commitMessage: message }),
+    ...(title && { title, body: body ?? "" }),
+    ...(maxCost && { maxCost }),
+    ...(bots && { bots: bots.match(/[^\s,@]+/g) ?? [] }),
+  };
+}
+
+interface LandingFieldsProps {
+  readonly way: LandingWay;
+  readonly ways: readonly LandingWay[];
+  readonly hasTests: boolean;
+  /** The request of an earlier attempt. */
+  readonly preset?: NewLanding | undefined;
+  readonly onWay: (way: LandingWay) => void;
+}
+
+/** The way and the limits of a landing. */
+export function LandingFields({ way, ways, hasTests, preset = {}, onWay }: LandingFieldsProps): JSX.Element {
+  const { maxRounds = 3, maxCost, permissions, stopBeforeMerge = !may("credential:manage"), allowNoChecks, bots } = preset;
+  return (
+    <>
+      <FieldRow>
+        <Choice label="Way" value={way} choices={ways.map((each) => [each, WAYS[each]])} onChange={onWay} />
+        <Field label="Rounds of repair" name="maxRounds" type="number" min={0} defaultValue={String(maxRounds)} />
+        <Field label="Cost limit in credits" name="maxCost" required={false} defaultValue={maxCost} {...SCALARS.CreditAmount} />
+      </FieldRow>
+      <Checkbox name="allow" defaultChecked={permissions === "allow"}>
+        Let the agent repair without asking for permission
+      </Checkbox>
+      {way === "pull_request" && (
+        <>
+          <Checkbox name="stopBeforeMerge" defaultChecked={stopBeforeMerge}>
+            Stop before the merge
+          </Checkbox>
+          <Checkbox name="allowNoChecks" defaultChecked={allowNoChecks} disabled={!hasTests}>
+            Land even if no check appears{!hasTests && " (needs a test command)"}
+          </Checkbox>
+          <Field label="Bots whose comments the agent gets" name="bots" required={false} defaultValue={bots?.join(", ")} />
+        </>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,92 @@
+import type { JSX } from "preact";
+import type { Landing, Session } from "#sdk";
+import { isOpenLanding, landingDetail, landingStep, landingSummary } from "../../../shared/landing.ts";
+import { visibleText } from "../content/visible-text.tsx";
+import { identity } from "../gateway/client.ts";
+import { mayChange } from "../gateway/may-change.ts";
+import { rest } from "../gateway/rest.ts";
+import { groups, sessions } from "../gateway/sessions.ts";
+import { recoveries } from "../page/reloading.ts";
+import { Button } from "../ui/button.tsx";
+import { Problem } from "../ui/form.tsx";
+import { lazy } from "../ui/lazy.tsx";
+import { Link } from "../ui/link.tsx";
+import { useDialog } from "../ui/use-dialog.ts";
+import { useLoaded } from "../ui/use-loaded.ts";
+import { dismissed } from "./landing-state.ts";
+
+/** Number of the newest landings that the summary covers. */
+const NEWEST = 100;
+
+const SeveralDialog = lazy(async () => (await import("./several-dialog.tsx")).SeveralDialog, true);
+
+/** The queue of each repository and base, the summary of the person's landings, and the offer to land several sessions. */
+export function LandingQueues(): JSX.Element {
+  const { task: several, show, close } = useDialog<Session[]>();
+  const statuses = [...(sessions.value?.values() ?? [])].flatMap(({ session }) => session.landing ?? []);
+  const { value, problem } = useLoaded(readLandings, [JSON.stringify(statuses), recoveries.value]);
+  const landings = (value ?? []).filter(({ id }) => !dismissed.all.value.has(id));
+  const queues = Map.groupBy(landings.filter(isOpenLanding), ({ repositoryId, base }) => `${repositoryId} ${base}`);
+  const own = landings.filter(({ approvedBy }) => approvedBy === identity.value?.userId);
+  const ended = own.filter((landing) => !isOpenLanding(landing));
+  const idle = groups.value.recent.map(({ session }) => session).reverse();
+  const offers = [...Map.groupBy(idle.filter(hasWorkToLand), ({ source }) => source?.repositoryId)].filter(([, all]) => all.length > 1);
+  const dismiss = () => {
+    for (const { id } of ended) dismissed.set(id, true);
+  };
+  return (
+    <div class="landings">
+      <Problem message={problem && `The landings were not loaded. ${problem.message}`} />
+      {[...queues].map(([key, queue]) => (
+        <section key={key}>
+          <h2>{visibleText(queueName(queue[0] as Landing))}</h2>
+          <ol class="card">{queue.map(landingRow)}</ol>
+        </section>
+      ))}
+      {ended.length > 0 && (
+        <section>
+          <h2>{landingSummary(own)}</h2>
+          <Button variant="quiet" onClick={dismiss}>
+            Dismiss
+          </Button>
+          <ol class="card">{ended.toSorted((a, b) => Number(!a.message) - Number(!b.message)).map(landingRow)}</ol>
+        </section>
+      )}
+      {offers.map(([key, all]) => (
+        <Button key={key} variant="quiet" onClick={() => show(all)}>
+          Land several sessions of {all[0]?.source?.name}
+        </Button>
+      ))}
+      {several !== null && <SeveralDialog sessions={several} onClose={close} />}
+    </div>
+  );
+}
+
+/** Reads the newest landings and all open ones, oldest first. */
+async function readLandings(): Promise<Landing[]> {
+  const { items, nextCursor } = (await rest.landings.list({ limit: NEWEST })).body;
+  const open = nextCursor === null ? [] : await Array.fromAsync(rest.landings.list({ open: true }));
+  return [...new Map([...items, ...open].map((landing) => [landing.id, landing])).values()].reverse();
+}
+
+function hasWorkToLand(session: Session): boolean {
+  const { source, changes, pullRequest } = session;
+  return source !== undefined && !source.pullRequest && Boolean(changes?.files) && pullRequest?.state !== "merged" && mayChange(session);
+}
+
+function queueName({ sessionId, base }: Landing): string {
+  return `Landing in ${base} of ${sessions.value?.get(sessionId)?.session.source?.name ?? "a repository"}`;
+}
+
+function landingRow(landing: Landing): JSX.Element {
+  const { id, sessionId, subject, state, message } = landing;
+  return (
+    <li key={id} class="setting">
+      <div>
+        <Link to={{ page: state === "held" ? "changes" : "conversation", sessionId }}>{visibleText(subject)}</Link>
+        <p class={state === "landed" && message ? "needs-you" : "soft"}>{visibleText(landingDetail(landing))}</p>
+      </div>
+      <span class={state === "held" ? "needs-you" : "soft"}>{landingStep(landing)}</span>
+    </li>
+  );
+}
