@@ -117,6 +117,14 @@ export async function readAttempts(storage: Reader, tenantId: string, id: string
   return (await readSessions(storage, tenantId, ids)).filter(({ attemptOf }) => attemptOf === id);
 }
 
+/** Returns the sessions of the newest open landings. */
+export async function readLandingSessions(storage: Reader, tenantId: string): Promise<SessionRecord[]> {
+  // @reads landings: their index finds the open ones.
+  const sql = "SELECT session_id AS id FROM landings WHERE queue IS NOT NULL ORDER BY number DESC LIMIT 200";
+  const ids = (await query<{ id: string }>(storage, tenantId, sql, [])).map((row) => row.id);
+  return ids.length === 0 ? [] : readSessions(storage, tenantId, ids);
+}
+
 /** Conditions for a page of sessions. */
 export interface SessionQuery {
   /** User who must be able to see them. */

@@ -125,7 +125,7 @@ model WatchSessions {
 
   /**
    * Number of most recently updated sessions to report at first, in addition to those at work. Archived ones are omitted.
-   * `list_sessions` returns older ones.
+   * Unless it is 0, up to 200 sessions with an open landing follow. `list_sessions` returns older ones.
    */
   @minValue(0)
   @maxValue(200)

@@ -124,6 +124,12 @@ test("edits during a landing, and a rewritten base, need another approval", asyn
   await gate.open();
   expect(await api.until(edited)).toMatchObject({ reason: "changed" });
   expect(await api.until(outdated)).toMatchObject({ reason: "blocked", message: expect.stringContaining("was rewritten") });
+  const client = await gateway.connect();
+  const newer = await client.createSession("echo");
+  await client.request({ type: "watch_sessions", recent: 1 }, "ack");
+  await client.next("activity_synced");
+  const watched = client.heard.flatMap((event) => (event.type === "session_activity" ? event.session.id : []));
+  expect(watched.filter((id) => id !== newer)).toEqual(expect.arrayContaining([edited, outdated]));
   expect(await subjects(folder)).toEqual([]);
 });
 

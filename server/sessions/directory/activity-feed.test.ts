@@ -74,7 +74,10 @@ test("sessions that change or are deleted while a reader receives the state are 
     hooks: { remoteSessions: () => null },
     broadcaster,
     directory: stub({ ofTenant: async () => [], loaded: find }),
-    list: stub({ page: async () => ({ sessions: Array.from({ length: 53 }, (_, index) => sessionOf(`${index}`)) }) }),
+    list: stub({
+      landing: async () => [],
+      page: async () => ({ sessions: Array.from({ length: 53 }, (_, index) => sessionOf(`${index}`)) }),
+    }),
   });
   const reader = new SteppedReader();
   broadcaster.joinTenant(TENANT, reader);

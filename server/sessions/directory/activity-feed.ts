@@ -21,7 +21,7 @@ import type { SessionList } from "./session-list.ts";
 export interface ActivityFeedOptions {
   broadcaster: Broadcaster;
   directory: Pick<SessionDirectory, "ofTenant" | "loaded">;
-  list: Pick<SessionList, "page">;
+  list: Pick<SessionList, "page" | "landing">;
   hooks: Pick<SessionHooks, "remoteSessions">;
 }
 
@@ -124,6 +124,8 @@ export class ActivityFeed {
     const remote = hooks.remoteSessions();
     await remote?.watch(tenantId);
     const stored = recent === 0 ? [] : (await list.page(caller, { limit: recent, includeArchived: false })).sessions;
+    // A held landing waits for a person, however old its session is.
+    if (recent > 0 && stored.length === recent) stored.push(...(await list.landing(caller)));
     const elsewhere = (await remote?.activities(tenantId, { userId, including: stored.map(({ id }) => id) })) ?? [];
     const reports = new Map(elsewhere.map((activity) => [activity.session.id, activityReport(activity)]));
     const atWork = [

@@ -9,7 +9,7 @@ import type { Storage } from "../../core/storage/storage.ts";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { SessionHooks } from "../session-hooks.ts";
 import { type SessionRecord, toSession } from "../session-record.ts";
-import { listSessions, type SessionQuery } from "../session-store.ts";
+import { listSessions, readLandingSessions, type SessionQuery } from "../session-store.ts";
 import { hasIdleAgent } from "./restart-recovery.ts";
 import type { SessionDirectory } from "./session-directory.ts";
 
@@ -67,6 +67,12 @@ export class SessionList {
     const nextCursor = hasMore ? await listing.cursorAfter(position, ids, start) : null;
     // Access may have been withdrawn since the rows were read.
     return { sessions: (await this.present(tenantId, page)).filter((session) => maySee(userId, session)), nextCursor };
+  }
+
+  /** Returns the sessions with an open landing that a caller can see. */
+  async landing({ tenantId, userId }: Person): Promise<Session[]> {
+    const records = await readLandingSessions(this.#context.storage, tenantId);
+    return records.length === 0 ? [] : (await this.present(tenantId, records)).filter((session) => maySee(userId, session));
   }
 
   async #read(tenantId: string, query: SessionQuery): Promise<SessionRecord[]> {

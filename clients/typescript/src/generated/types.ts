@@ -10622,7 +10622,7 @@ export interface WatchSessions {
   ref?: Ref;
   /**
    * Number of most recently updated sessions to report at first, in addition to those at work. Archived ones are omitted.
-   * `list_sessions` returns older ones.
+   * Unless it is 0, up to 200 sessions with an open landing follow. `list_sessions` returns older ones.
    */
   recent?: number;
 }

@@ -10934,7 +10934,7 @@ class WatchSessions(TypedDict):
     """Correlation ID. The reply or error echoes it."""
     recent: NotRequired[int]
     """Number of most recently updated sessions to report at first, in addition to those at work. Archived ones are omitted.
-    `list_sessions` returns older ones.
+    Unless it is 0, up to 200 sessions with an open landing follow. `list_sessions` returns older ones.
     """
 
 
