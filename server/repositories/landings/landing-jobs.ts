@@ -1,7 +1,9 @@
 import type { ErrorCode, LandingStatus } from "../../../generated/gateway/types.ts";
+import { untilAborted } from "../../../packages/async/timeout.ts";
 import { addJob } from "../../core/jobs/add-job.ts";
 import { type JobContext, type JobDefinition, LaterError } from "../../core/jobs/job.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
 import { nullIfDeleted } from "../../sessions/api/background/background-sessions.ts";
 import { lacksFiles } from "../../sessions/errors.ts";
 import { lastingFailure } from "../jobs/job-failure.ts";
@@ -26,9 +28,16 @@ const MIN_DELAY_MS = 2000;
 const MAX_DELAY_MS = 300_000;
 
 export function stepJob(parts: LandingParts): JobDefinition<StepInput> {
-  const work = parts.sessions.owners.define<StepInput, LandingEvent | null>(STEP_JOB, async (session, key, signal) =>
-    (await import("./steps/run-phase.ts")).runPhase(parts, session, key, signal),
+  // An attempt can outlive the gateway that has asked for it. The next one has to see its result.
+  const attempts = new SerialQueue();
+  const run = parts.sessions.owners.define<StepInput, LandingEvent | null>(STEP_JOB, (session, key, signal) =>
+    attempts.run(`${key.landingId}.${key.step}`, async () => (await import("./steps/run-phase.ts")).runPhase(parts, session, key, signal)),
   );
+  const work: StepWork = (key, signal) => {
+    // The queue must not wait for a hook of a deleted session.
+    const deletion = abortUnless(parts, key.tenantId, () => parts.store.isAt({ tenantId: key.tenantId, landingId: key.landingId }));
+    return untilAborted(run(key, AbortSignal.any([signal, deletion.signal])), deletion.signal).finally(deletion.close);
+  };
   return { ...TURN_JOB, type: STEP_JOB, ...stepHandlers(parts, work) };
 }
 
@@ -37,13 +46,9 @@ export function testJob(parts: LandingParts): JobDefinition<StepInput> {
     const landing = await parts.store.read(key);
     return landing && (await import("./steps/test-candidate.ts")).testCandidate(parts, key.tenantId, landing, signal);
   });
-  const work: StepWork = async (key, signal) => {
+  const work: StepWork = (key, signal) => {
     const left = abortUnless(parts, key.tenantId, () => parts.store.isAt(key));
-    try {
-      return await test(key, AbortSignal.any([signal, left.signal]));
-    } finally {
-      left.close();
-    }
+    return test(key, AbortSignal.any([signal, left.signal])).finally(left.close);
   };
   return { ...COMMAND_JOB, type: TEST_JOB, ...stepHandlers(parts, work) };
 }
@@ -91,7 +96,8 @@ function stepHandlers(parts: LandingParts, work: StepWork): Pick<JobDefinition<S
       const landing = event && (await store.apply(key, event));
       // The landing may have been deleted with its session, while it had the lane.
       if (landing === null) return admitNext(input.queue);
-      if (landing.step !== input.step || hasEnded(landing.phase)) return [];
+      // The step of an ended landing archives its session or stops its repair, and may have to wait too.
+      if (landing.step !== input.step || (hasEnded(landing.phase) && event?.type !== "waiting")) return [];
       throw new LaterError(now() + Math.max(retryAfterMs, retryDelay(landing, now())), landing.message);
     },
     givenUp: (input) => (input.isGivenUp ? [] : addJob({ type: STEP_JOB, input: { ...input, isGivenUp: true } })),
@@ -99,9 +105,9 @@ function stepHandlers(parts: LandingParts, work: StepWork): Pick<JobDefinition<S
 }
 
 /** The delay grows with the time for which nothing has changed. */
-function retryDelay({ phase, waiting, pushed }: StoredLanding, now: number): number {
+function retryDelay({ phase, waiting, pushed, updatedAt }: StoredLanding, now: number): number {
   const least = phase === "watch" || pushed?.usesQueue ? SETTLE_MS : MIN_DELAY_MS;
-  return Math.round(Math.min(Math.max((now - (waiting?.since ?? now)) / 10, least), MAX_DELAY_MS));
+  return Math.round(Math.min(Math.max((now - (waiting?.since ?? updatedAt)) / 10, least), MAX_DELAY_MS));
 }
 
 /** @throws the error, if the job has to run again */

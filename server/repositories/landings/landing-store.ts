@@ -57,8 +57,9 @@ export class LandingStore {
     return (await this.#readVersion(key))?.landing ?? null;
   }
 
-  async isAt({ tenantId, landingId, step }: Required<LandingKey>): Promise<boolean> {
-    return (await this.#query(tenantId, "SELECT 1 FROM landings WHERE id = ? AND step = ?", [landingId, step])).length > 0;
+  async isAt({ tenantId, landingId, step }: LandingKey): Promise<boolean> {
+    const rows = await this.#query<{ step: number }>(tenantId, "SELECT step FROM landings WHERE id = ?", [landingId]);
+    return rows.some((row) => row.step === (step ?? row.step));
   }
 
   async latest(tenantId: string, sessionId: string): Promise<StoredLanding | null> {

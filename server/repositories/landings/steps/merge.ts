@@ -2,6 +2,7 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { isAncestor, LANDING_REFS } from "../../../sessions/git/store-queries.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import { authorOf } from "../../deliveries/commits-operations.ts";
+import { orElse } from "../../failures.ts";
 import { authorVariables } from "../../folders/user-git.ts";
 import type { LandingEvent } from "../landing-machine.ts";
 import { requireMerger } from "../landing-parts.ts";
@@ -18,10 +19,7 @@ export async function mergeDirectly(step: Step): Promise<LandingEvent> {
   if (landing.stop !== undefined) return { type: "abandoned", message: landing.stop.message };
   const commit = await createCommit(step, await step.call());
   try {
-    const message = await (landing.way === "folder" ? writeFolder(step, commit) : pushBase(step, commit));
-    const result = await directResult(step);
-    if (result?.type !== "merged") throw new Hold("blocked", `The merge was accepted, but ${landing.base} does not have it.`);
-    return { ...result, message };
+    return await (landing.way === "folder" ? writeFolder(step, commit) : pushBase(step, commit));
   } catch (error) {
     const result = await directResult(step);
     if (result === null) throw error;
@@ -64,29 +62,33 @@ async function createCommit({ parts, key, landing, session, workspace }: Step, c
   return commit;
 }
 
-/** Returns the warning of the delivery, if it has one. */
-async function writeFolder(step: Step, commit: string): Promise<string | undefined> {
+async function writeFolder(step: Step, commit: string): Promise<LandingEvent> {
   const { parts, landing, workspace } = step;
   const body = { commit, how: "merge", expectedBase: candidateOf(landing).base.commit, ...workspace.skipped } as const;
-  return (await parts.commits.deliver({ sessionId: landing.sessionId, body }, await beginWrite(step), landing.base)).body.warning;
+  const { body: receipt } = await parts.commits.deliver({ sessionId: landing.sessionId, body }, await beginWrite(step), landing.base);
+  return { type: "merged", commit: receipt.commit, message: receipt.warning };
 }
 
-async function pushBase(step: Step, commit: string): Promise<undefined> {
+async function pushBase(step: Step, commit: string): Promise<LandingEvent> {
   const { parts, landing, session, workspace, signal } = step;
   const { remote, server } = await workspace.place();
+  const tested = candidateOf(landing).base.commit;
   const beforeUpdate = async (_branch: string, previous: string | undefined) => {
-    if (previous !== candidateOf(landing).base.commit) throw new GatewayError("CONFLICT", "The base is not at the tested commit.");
+    if (previous !== tested) throw new GatewayError("CONFLICT", "The base is not at the tested commit.");
     await beginWrite(step);
   };
   const to = { url: server?.pushUrl ?? remote.location, branch: landing.base };
-  await parts.pusher.push({ commit, session, remote, preferred: null, to, beforeUpdate, signal, ...workspace.skipped });
+  // The push is a fast-forward of the tested commit. The lease makes it fail if the base was reset or deleted during `pre-push`.
+  const request = { commit, session, remote, preferred: null, to, replaces: tested, beforeUpdate, signal, ...workspace.skipped };
+  return { type: "merged", commit: (await parts.pusher.push(request)).commit };
 }
 
 /** Checks the permissions again, and records that the merge is being sent. A stop that comes before that prevents it. */
 export async function beginWrite({ parts, key, landing, workspace, call: callOf }: Step): Promise<SessionCall> {
   expectUnchanged(landing, (await workspace.read()).work);
   const call = await callOf();
-  await requireMerger(parts, call, landing.approval.requester, landing);
+  const mayMerge = await requireMerger(parts, call, landing.approval.requester, landing).then(() => true, orElse(false, "FORBIDDEN"));
+  if (!mayMerge) throw new Hold("blocked", "The member or API key of the approval can no longer merge. Ask an admin to approve it.");
   if (!(await parts.store.apply(key, { type: "sending" }))?.isSent) throw new GatewayError("CONFLICT", "The landing has left this step.");
   return call;
 }

@@ -2,6 +2,7 @@ import { memberCall } from "../../../sessions/api/background/member-call.ts";
 import { reportingGitErrors } from "../../../sessions/changes/diffs.ts";
 import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
 import { stopTurns } from "../../../sessions/runtime/stop-turns.ts";
+import { orElse } from "../../failures.ts";
 import type { LandingEvent } from "../landing-machine.ts";
 import type { LandingParts } from "../landing-parts.ts";
 import { LandingWorkspace } from "../landing-workspace.ts";
@@ -19,7 +20,7 @@ const PHASES: Partial<Record<Phase, (step: Step) => Promise<LandingEvent | null>
   push,
   watch,
   merge: (step) => (step.landing.way === "pull_request" ? mergePullRequest(step) : mergeDirectly(step)),
-  landed: archive,
+  landed: (step) => archive(step).catch(orElse(null, "TURN_IN_PROGRESS")),
   stopped: stopRepair,
 };
 
