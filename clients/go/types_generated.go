@@ -769,6 +769,7 @@ const (
 	NotificationKindAutomationFailed = "automationFailed"
 	NotificationKindBudgetExceeded   = "budgetExceeded"
 	NotificationKindApproval         = "approval"
+	NotificationKindLandingHeld      = "landingHeld"
 	NotificationKindReport           = "report"
 	NotificationKindDiskLow          = "diskLow"
 	NotificationKindTest             = "test"
@@ -6905,7 +6906,7 @@ type NewLanding struct {
 	MaxRounds *int64 `json:"maxRounds,omitzero"`
 	// Credits that these turns may cost together. Fails with `INVALID_MESSAGE` if the agent has no price.
 	MaxCost *string `json:"maxCost,omitzero"`
-	// Answer to those requests for permission that the session's mode and rules leave open during a repair. `ask` waits for a person. Values: `ask`, `allow`. Default: `"ask"`.
+	// Answer to those requests for permission that the session's mode and rules leave open during a repair. `ask` waits for a person. Values: `ask`, `allow`, `reject`. Default: `"ask"`.
 	Permissions *string `json:"permissions,omitzero"`
 	// Only for a pull request: if true, it stays open once its checks have passed. Default: `false`.
 	StopBeforeMerge *bool `json:"stopBeforeMerge,omitzero"`
@@ -8018,6 +8019,8 @@ type NotificationChannels struct {
 	// A turn of the person has failed, even if somebody has the session open. If `turnEnded` applies too, the person gets one notification
 	// of that kind, by the channels of both.
 	TurnFailed []NotificationChannel `json:"turnFailed,omitzero"`
+	// A landing that the person has approved is held.
+	LandingHeld []NotificationChannel `json:"landingHeld,omitzero"`
 }
 
 // QuietHours: Hours in which emails, push messages and webhooks wait. The inbox is always up to date.
@@ -10418,6 +10421,29 @@ type AutomationPolicy struct {
 	// The only hosts that the agent can reach. By default all that the operator permits. Fails with `INVALID_MESSAGE` for a host that the
 	// operator does not permit, and if an agent of the automation has no sandbox.
 	Hosts []string `json:"hosts,omitzero"`
+	// Lands the changes of each successful run, without a review. Off by default. Saving, starting or resuming the automation then requires
+	// the permissions of that landing. It needs a project, and excludes `steps`, `review`, the session `own` and the post `pullRequest`.
+	Land *AutomationLanding `json:"land,omitzero"`
+}
+
+// AutomationLanding: Choices for the landings of an automation. Repairs use `permissions` of its policy, and by default the cost limit of the run.
+type AutomationLanding struct {
+	// Way in which a landing reaches its base.
+	//
+	//   - `folder`: the gateway merges into the branch of the repository's folder.
+	//   - `remote`: it pushes the merge to the branch at the git server.
+	//   - `pull_request`: it opens or updates a pull request, and merges that.
+	Way LandingWay `json:"way"`
+	// Maximum number of the agent's turns, for conflicts, failures and comments together. Default: `3`.
+	MaxRounds *int64 `json:"maxRounds,omitzero"`
+	// Credits that these turns may cost together. Fails with `INVALID_MESSAGE` if the agent has no price.
+	MaxCost *string `json:"maxCost,omitzero"`
+	// Only for a pull request: if true, it stays open once its checks have passed. Default: `false`.
+	StopBeforeMerge *bool `json:"stopBeforeMerge,omitzero"`
+	// Only for a pull request: if true, it is merged even if no check appears. That requires a test command. Default: `false`.
+	AllowNoChecks *bool `json:"allowNoChecks,omitzero"`
+	// Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access.
+	Bots []string `json:"bots,omitzero"`
 }
 
 // EffectivePolicy: The policy of an automation with its defaults.

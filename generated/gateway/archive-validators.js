@@ -49,6 +49,8 @@ const pattern_4ba7c4dde302 = new RegExp("^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^
 
 const pattern_4fefa7372b14 = new RegExp("^\\w[\\w.-]*$");
 
+const pattern_687decad65c9 = new RegExp("^[^\\s/]+(/[^\\s/]+)?$");
+
 const pattern_69ff3d1d4d2e = new RegExp("^([a-z0-9._-]*|inbox:.+)$");
 
 const pattern_7048d6116204 = new RegExp("^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$");
@@ -109,8 +111,6 @@ const schema_25de0dae9b66 = {"type":"object","properties":{"kind":{"type":"strin
 
 const schema_2ce5f086ea78 = {"type":"object","properties":{"type":{"type":"string","const":"file_restored"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"path":{"$ref":"spec://protocol/#/$defs/WorkspacePath"},"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"},"mode":{"$ref":"spec://protocol/#/$defs/FileMode"},"change":{"type":"string","enum":["created","modified","deleted"]},"baseline":{"$ref":"spec://protocol/#/$defs/FileBaseline"},"userId":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","path","iteration","size","hash","change","userId"]};
 
-const schema_2f1852c2d20f = {"type":"object","properties":{"permissions":{"type":"string","enum":["reject","allow","ask"]},"questions":{"type":"string","enum":["dismiss","ask"]},"git":{"type":"string","enum":["read","write"]},"hosts":{"$ref":"spec://protocol/#/$defs/PermittedHosts"}},"required":[]};
-
 const schema_2ff1e6ea3ccc = {"type":"string","enum":["file","executable","link"]};
 
 const schema_3354b6ace124 = {"type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"isTrusted":{"type":"boolean"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"runCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"branchPattern":{"$ref":"spec://protocol/#/$defs/BranchPattern"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"},"autoReview":{"$ref":"spec://protocol/#/$defs/AutoReview"},"createdBy":{"$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","kind","location","createdBy","createdAt"]};
@@ -125,6 +125,8 @@ const schema_3b104feb6af1 = {"type":"object","required":["type"],"properties":{"
 
 const schema_40217a52c100 = {"type":"object","properties":{"content":{"type":"string"},"priority":{"type":"string","enum":["high","medium","low"]},"status":{"type":"string","enum":["pending","in_progress","completed"]}},"required":["content","priority","status"]};
 
+const schema_4c678271dd69 = {"type":"object","properties":{"permissions":{"type":"string","enum":["reject","allow","ask"]},"questions":{"type":"string","enum":["dismiss","ask"]},"git":{"type":"string","enum":["read","write"]},"hosts":{"$ref":"spec://protocol/#/$defs/PermittedHosts"},"land":{"$ref":"spec://protocol/#/$defs/AutomationLanding"}},"required":[]};
+
 const schema_50882e1c0414 = {"type":"object","properties":{"type":{"type":"string","const":"context.restored"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"how":{"type":"string","enum":["loaded","retold","lost"]},"messages":{"$ref":"spec://protocol/#/$defs/Count"},"leftOut":{"$ref":"spec://protocol/#/$defs/Count"},"reason":{"$ref":"spec://protocol/#/$defs/ErrorMessage"},"isIntended":{"type":"boolean"}},"required":["type","sessionId","seq","ts","turnId","how","messages"]};
 
 const schema_5156802085c9 = {"type":"string","enum":["never","always","findings"]};
@@ -136,6 +138,8 @@ const schema_5696378187a1 = {"type":"string","enum":["INVALID_JSON","INVALID_MES
 const schema_5c9fbe6a3ac8 = {"type":"object","properties":{"type":{"type":"string","const":"conversation.started"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"previousAgentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"takesOver":{"type":"string","enum":["usageLimit","signIn","credits"]},"summary":{"$ref":"spec://protocol/#/$defs/ConversationSummary"},"userId":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","agentType","userId"]};
 
 const schema_63245454dd17 = {"type":"object","properties":{"type":{"type":"string","const":"file_changed"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"path":{"$ref":"spec://protocol/#/$defs/WorkspacePath"},"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"},"mode":{"$ref":"spec://protocol/#/$defs/FileMode"},"change":{"type":"string","enum":["created","modified","deleted"]},"baseline":{"$ref":"spec://protocol/#/$defs/FileBaseline"},"earlier":{"type":"string","enum":["absent","unknown"]},"formerPermissions":{"type":"integer","minimum":0,"maximum":511}},"required":["type","sessionId","seq","ts","turnId","path","iteration","size","hash","change"]};
+
+const schema_64166388ae46 = {"type":"string","enum":["folder","remote","pull_request"]};
 
 const schema_678cb4c3dae1 = {"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"name":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"ref":{"$ref":"spec://protocol/#/$defs/GitReference"},"state":{"type":"string","enum":["cloning","ready","failed"]},"progress":{"type":"integer","minimum":0,"maximum":100},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["owner","name","ref","state"]};
 
@@ -4400,6 +4404,168 @@ validate_type_AutoReview.errors = vErrors;
 return errors === 0;
 }
 
+function validate_type_AutomationLanding(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.maxRounds === undefined){
+data.maxRounds = 3;
+}
+if(data.stopBeforeMerge === undefined){
+data.stopBeforeMerge = false;
+}
+if(data.allowNoChecks === undefined){
+data.allowNoChecks = false;
+}
+let missing0;
+if((data.way === undefined) && (missing0 = "way")){
+validate_type_AutomationLanding.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.way !== undefined){
+let data0 = data.way;
+const _errs1 = errors;
+if(typeof data0 !== "string"){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/way",schemaPath:"spec://protocol/#/$defs/LandingWay/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((data0 === "folder") || (data0 === "remote")) || (data0 === "pull_request"))){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/way",schemaPath:"spec://protocol/#/$defs/LandingWay/enum",keyword:"enum",params:{allowedValues: schema_64166388ae46.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data1 = data.maxRounds;
+const _errs4 = errors;
+if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/maxRounds",schemaPath:"#/properties/maxRounds/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs4){
+if((typeof data1 == "number") && (isFinite(data1))){
+if(data1 > 20 || isNaN(data1)){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/maxRounds",schemaPath:"#/properties/maxRounds/maximum",keyword:"maximum",params:{comparison: "<=", limit: 20},message:"must be <= 20"}];
+return false;
+}
+else {
+if(data1 < 0 || isNaN(data1)){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/maxRounds",schemaPath:"#/properties/maxRounds/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs4 === errors;
+if(valid0){
+if(data.maxCost !== undefined){
+let data2 = data.maxCost;
+const _errs6 = errors;
+const _errs7 = errors;
+if(errors === _errs7){
+if(typeof data2 === "string"){
+if(!pattern_ff2eb8677a2e.test(data2)){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$\""}];
+return false;
+}
+}
+else {
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs9 = errors;
+if(typeof data.stopBeforeMerge !== "boolean"){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/stopBeforeMerge",schemaPath:"#/properties/stopBeforeMerge/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs9 === errors;
+if(valid0){
+const _errs11 = errors;
+if(typeof data.allowNoChecks !== "boolean"){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/allowNoChecks",schemaPath:"#/properties/allowNoChecks/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs11 === errors;
+if(valid0){
+if(data.bots !== undefined){
+let data5 = data.bots;
+const _errs13 = errors;
+if(errors === _errs13){
+if(Array.isArray(data5)){
+if(data5.length > 20){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots",schemaPath:"#/properties/bots/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+return false;
+}
+else {
+var valid3 = true;
+const len0 = data5.length;
+for(let i0=0; i0<len0; i0++){
+let data6 = data5[i0];
+const _errs15 = errors;
+const _errs16 = errors;
+if(errors === _errs16){
+if(typeof data6 === "string"){
+if(data6.length > 255 && func_0044e423799d(data6) > 255){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+else {
+if(!pattern_687decad65c9.test(data6)){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[^\\s/]+(/[^\\s/]+)?$\""}];
+return false;
+}
+}
+}
+else {
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid3 = _errs15 === errors;
+if(!valid3){
+break;
+}
+}
+}
+}
+else {
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots",schemaPath:"#/properties/bots/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs13 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+validate_type_AutomationLanding.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_type_AutomationLanding.errors = vErrors;
+return errors === 0;
+}
+
 function validate_type_AutomationPolicy(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -4413,7 +4579,7 @@ validate_type_AutomationPolicy.errors = [{instancePath:instancePath+"/permission
 return false;
 }
 if(!(((data0 === "reject") || (data0 === "allow")) || (data0 === "ask"))){
-validate_type_AutomationPolicy.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/enum",keyword:"enum",params:{allowedValues: schema_2f1852c2d20f.properties.permissions.enum},message:"must be equal to one of the allowed values"}];
+validate_type_AutomationPolicy.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/enum",keyword:"enum",params:{allowedValues: schema_4c678271dd69.properties.permissions.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -4430,7 +4596,7 @@ validate_type_AutomationPolicy.errors = [{instancePath:instancePath+"/questions"
 return false;
 }
 if(!((data1 === "dismiss") || (data1 === "ask"))){
-validate_type_AutomationPolicy.errors = [{instancePath:instancePath+"/questions",schemaPath:"#/properties/questions/enum",keyword:"enum",params:{allowedValues: schema_2f1852c2d20f.properties.questions.enum},message:"must be equal to one of the allowed values"}];
+validate_type_AutomationPolicy.errors = [{instancePath:instancePath+"/questions",schemaPath:"#/properties/questions/enum",keyword:"enum",params:{allowedValues: schema_4c678271dd69.properties.questions.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs3 === errors;
@@ -4447,7 +4613,7 @@ validate_type_AutomationPolicy.errors = [{instancePath:instancePath+"/git",schem
 return false;
 }
 if(!((data2 === "read") || (data2 === "write"))){
-validate_type_AutomationPolicy.errors = [{instancePath:instancePath+"/git",schemaPath:"#/properties/git/enum",keyword:"enum",params:{allowedValues: schema_2f1852c2d20f.properties.git.enum},message:"must be equal to one of the allowed values"}];
+validate_type_AutomationPolicy.errors = [{instancePath:instancePath+"/git",schemaPath:"#/properties/git/enum",keyword:"enum",params:{allowedValues: schema_4c678271dd69.properties.git.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs5 === errors;
@@ -4466,6 +4632,19 @@ var valid0 = _errs7 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.land !== undefined){
+const _errs8 = errors;
+if(!(validate_type_AutomationLanding(data.land, {instancePath:instancePath+"/land",parentData:data,parentDataProperty:"land",rootData}))){
+vErrors = vErrors === null ? validate_type_AutomationLanding.errors : vErrors.concat(validate_type_AutomationLanding.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }

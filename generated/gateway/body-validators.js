@@ -218,7 +218,7 @@ const schema_03ec75acade2 = {"type":"string","enum":["none","minimal","low","med
 
 const schema_07c92cbaafdd = {"type":"string","enum":["session:create","session:read","session:write","session:delete","session:delete_own","session:archive","session:steer","session:manage","host:grant","member:read","member:write","member:delete","billing:read","billing:read_own","billing:write","tenant:admin","project:read","project:write","project:manage","automation:read","automation:write","automation:manage","skill:read","skill:write","skill:manage","file:read","file:write","file:manage","room:read","room:write","room:create","room:manage","credential:read","credential:manage","integration:manage","config:read","config:write","config:manage","audit:read"]};
 
-const schema_2f1852c2d20f = {"type":"object","properties":{"permissions":{"type":"string","enum":["reject","allow","ask"]},"questions":{"type":"string","enum":["dismiss","ask"]},"git":{"type":"string","enum":["read","write"]},"hosts":{"$ref":"spec://protocol/#/$defs/PermittedHosts"}},"required":[]};
+const schema_0e9968a6fa95 = {"type":"object","properties":{"tree":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"way":{"$ref":"spec://protocol/#/$defs/LandingWay"},"maxRounds":{"type":"integer","minimum":0,"maximum":20,"default":3},"maxCost":{"$ref":"spec://protocol/#/$defs/CreditAmount"},"permissions":{"type":"string","enum":["ask","allow","reject"],"default":"ask"},"stopBeforeMerge":{"type":"boolean","default":false},"allowNoChecks":{"type":"boolean","default":false},"bots":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ReviewerName"},"maxItems":20},"commitMessage":{"type":"string","minLength":1,"maxLength":65536},"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"$ref":"spec://protocol/#/$defs/GithubText"},"skipHooks":{"type":"boolean"},"skipSigning":{"type":"boolean"}},"required":[]};
 
 const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
 
@@ -227,6 +227,8 @@ const schema_363474f2183e = {"type":"object","properties":{"action":{"type":"str
 const schema_389c56272dfc = {"type":"object","properties":{"whenBusy":{"type":"string","enum":["reject","queue","interrupt"]},"whenDisconnected":{"type":"string","enum":["continue","stop"]},"replacesMessageId":{"type":"string"},"confirmRewind":{"type":"boolean"}},"required":[]};
 
 const schema_3ee2a09774ee = {"type":"string","enum":["stdio","http","sse"]};
+
+const schema_4c678271dd69 = {"type":"object","properties":{"permissions":{"type":"string","enum":["reject","allow","ask"]},"questions":{"type":"string","enum":["dismiss","ask"]},"git":{"type":"string","enum":["read","write"]},"hosts":{"$ref":"spec://protocol/#/$defs/PermittedHosts"},"land":{"$ref":"spec://protocol/#/$defs/AutomationLanding"}},"required":[]};
 
 const schema_5156802085c9 = {"type":"string","enum":["never","always","findings"]};
 
@@ -243,8 +245,6 @@ const schema_872e042f7e6b = {"type":"object","properties":{"text":{"$ref":"spec:
 const schema_8a67a9fc4e37 = {"type":"string","enum":["tenant","sessions","session"]};
 
 const schema_8aa546904c18 = {"type":"string","enum":["none","github","slack","stripe","standard"]};
-
-const schema_9515275d77c9 = {"type":"object","properties":{"tree":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"way":{"$ref":"spec://protocol/#/$defs/LandingWay"},"maxRounds":{"type":"integer","minimum":0,"maximum":20,"default":3},"maxCost":{"$ref":"spec://protocol/#/$defs/CreditAmount"},"permissions":{"type":"string","enum":["ask","allow"],"default":"ask"},"stopBeforeMerge":{"type":"boolean","default":false},"allowNoChecks":{"type":"boolean","default":false},"bots":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ReviewerName"},"maxItems":20},"commitMessage":{"type":"string","minLength":1,"maxLength":65536},"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"$ref":"spec://protocol/#/$defs/GithubText"},"skipHooks":{"type":"boolean"},"skipSigning":{"type":"boolean"}},"required":[]};
 
 const schema_99f7d392414a = {"type":"object","properties":{"action":{"type":"string","enum":["wait","ask","switch"]},"to":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["action"]};
 
@@ -1795,6 +1795,168 @@ validate_type_AutoReview.errors = vErrors;
 return errors === 0;
 }
 
+function validate_type_AutomationLanding(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.maxRounds === undefined){
+data.maxRounds = 3;
+}
+if(data.stopBeforeMerge === undefined){
+data.stopBeforeMerge = false;
+}
+if(data.allowNoChecks === undefined){
+data.allowNoChecks = false;
+}
+let missing0;
+if((data.way === undefined) && (missing0 = "way")){
+validate_type_AutomationLanding.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.way !== undefined){
+let data0 = data.way;
+const _errs1 = errors;
+if(typeof data0 !== "string"){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/way",schemaPath:"spec://protocol/#/$defs/LandingWay/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((data0 === "folder") || (data0 === "remote")) || (data0 === "pull_request"))){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/way",schemaPath:"spec://protocol/#/$defs/LandingWay/enum",keyword:"enum",params:{allowedValues: schema_64166388ae46.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data1 = data.maxRounds;
+const _errs4 = errors;
+if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/maxRounds",schemaPath:"#/properties/maxRounds/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs4){
+if((typeof data1 == "number") && (isFinite(data1))){
+if(data1 > 20 || isNaN(data1)){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/maxRounds",schemaPath:"#/properties/maxRounds/maximum",keyword:"maximum",params:{comparison: "<=", limit: 20},message:"must be <= 20"}];
+return false;
+}
+else {
+if(data1 < 0 || isNaN(data1)){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/maxRounds",schemaPath:"#/properties/maxRounds/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs4 === errors;
+if(valid0){
+if(data.maxCost !== undefined){
+let data2 = data.maxCost;
+const _errs6 = errors;
+const _errs7 = errors;
+if(errors === _errs7){
+if(typeof data2 === "string"){
+if(!pattern_104c4714be7b.test(data2)){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
+return false;
+}
+}
+else {
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs9 = errors;
+if(typeof data.stopBeforeMerge !== "boolean"){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/stopBeforeMerge",schemaPath:"#/properties/stopBeforeMerge/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs9 === errors;
+if(valid0){
+const _errs11 = errors;
+if(typeof data.allowNoChecks !== "boolean"){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/allowNoChecks",schemaPath:"#/properties/allowNoChecks/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs11 === errors;
+if(valid0){
+if(data.bots !== undefined){
+let data5 = data.bots;
+const _errs13 = errors;
+if(errors === _errs13){
+if(Array.isArray(data5)){
+if(data5.length > 20){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots",schemaPath:"#/properties/bots/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+return false;
+}
+else {
+var valid3 = true;
+const len0 = data5.length;
+for(let i0=0; i0<len0; i0++){
+let data6 = data5[i0];
+const _errs15 = errors;
+const _errs16 = errors;
+if(errors === _errs16){
+if(typeof data6 === "string"){
+if(!pattern_72b34283049e.test(data6)){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/pattern",keyword:"pattern",params:{pattern: "^[^\\s/]+(/[^\\s/]+)?$"},message:"must match pattern \""+"^[^\\s/]+(/[^\\s/]+)?$"+"\""}];
+return false;
+}
+else {
+if(data6.length > 255 && func_0044e423799d(data6) > 255){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+}
+}
+else {
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid3 = _errs15 === errors;
+if(!valid3){
+break;
+}
+}
+}
+}
+else {
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots",schemaPath:"#/properties/bots/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs13 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+validate_type_AutomationLanding.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_type_AutomationLanding.errors = vErrors;
+return errors === 0;
+}
+
 function validate_type_AutomationPolicy(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -1808,7 +1970,7 @@ validate_type_AutomationPolicy.errors = [{instancePath:instancePath+"/permission
 return false;
 }
 if(!(((data0 === "reject") || (data0 === "allow")) || (data0 === "ask"))){
-validate_type_AutomationPolicy.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/enum",keyword:"enum",params:{allowedValues: schema_2f1852c2d20f.properties.permissions.enum},message:"must be equal to one of the allowed values"}];
+validate_type_AutomationPolicy.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/enum",keyword:"enum",params:{allowedValues: schema_4c678271dd69.properties.permissions.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -1825,7 +1987,7 @@ validate_type_AutomationPolicy.errors = [{instancePath:instancePath+"/questions"
 return false;
 }
 if(!((data1 === "dismiss") || (data1 === "ask"))){
-validate_type_AutomationPolicy.errors = [{instancePath:instancePath+"/questions",schemaPath:"#/properties/questions/enum",keyword:"enum",params:{allowedValues: schema_2f1852c2d20f.properties.questions.enum},message:"must be equal to one of the allowed values"}];
+validate_type_AutomationPolicy.errors = [{instancePath:instancePath+"/questions",schemaPath:"#/properties/questions/enum",keyword:"enum",params:{allowedValues: schema_4c678271dd69.properties.questions.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs3 === errors;
@@ -1842,7 +2004,7 @@ validate_type_AutomationPolicy.errors = [{instancePath:instancePath+"/git",schem
 return false;
 }
 if(!((data2 === "read") || (data2 === "write"))){
-validate_type_AutomationPolicy.errors = [{instancePath:instancePath+"/git",schemaPath:"#/properties/git/enum",keyword:"enum",params:{allowedValues: schema_2f1852c2d20f.properties.git.enum},message:"must be equal to one of the allowed values"}];
+validate_type_AutomationPolicy.errors = [{instancePath:instancePath+"/git",schemaPath:"#/properties/git/enum",keyword:"enum",params:{allowedValues: schema_4c678271dd69.properties.git.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs5 === errors;
@@ -1861,6 +2023,19 @@ var valid0 = _errs7 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.land !== undefined){
+const _errs8 = errors;
+if(!(validate_type_AutomationLanding(data.land, {instancePath:instancePath+"/land",parentData:data,parentDataProperty:"land",rootData}))){
+vErrors = vErrors === null ? validate_type_AutomationLanding.errors : vErrors.concat(validate_type_AutomationLanding.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }
@@ -4204,6 +4379,48 @@ var valid0 = _errs46 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.landingHeld !== undefined){
+let data20 = data.landingHeld;
+const _errs51 = errors;
+if(errors === _errs51){
+if(Array.isArray(data20)){
+if(data20.length > 4){
+validate_type_NotificationChannels.errors = [{instancePath:instancePath+"/landingHeld",schemaPath:"#/properties/landingHeld/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
+return false;
+}
+else {
+var valid21 = true;
+const len10 = data20.length;
+for(let i10=0; i10<len10; i10++){
+let data21 = data20[i10];
+const _errs53 = errors;
+if(typeof data21 !== "string"){
+validate_type_NotificationChannels.errors = [{instancePath:instancePath+"/landingHeld/" + i10,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((((data21 === "inbox") || (data21 === "email")) || (data21 === "push")) || (data21 === "webhook"))){
+validate_type_NotificationChannels.errors = [{instancePath:instancePath+"/landingHeld/" + i10,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema_ca30926f3506.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid21 = _errs53 === errors;
+if(!valid21){
+break;
+}
+}
+}
+}
+else {
+validate_type_NotificationChannels.errors = [{instancePath:instancePath+"/landingHeld",schemaPath:"#/properties/landingHeld/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs51 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }
@@ -14281,8 +14498,8 @@ if(typeof data4 !== "string"){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data4 === "ask") || (data4 === "allow"))){
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/enum",keyword:"enum",params:{allowedValues: schema_9515275d77c9.properties.permissions.enum},message:"must be equal to one of the allowed values"}];
+if(!(((data4 === "ask") || (data4 === "allow")) || (data4 === "reject"))){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/enum",keyword:"enum",params:{allowedValues: schema_0e9968a6fa95.properties.permissions.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs12 === errors;

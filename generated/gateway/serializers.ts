@@ -46,6 +46,7 @@ import type {
   Authenticated,
   AutoReview,
   Automation,
+  AutomationLanding,
   AutomationPage,
   AutomationPolicy,
   AutomationReview,
@@ -2422,6 +2423,7 @@ export function serializeNotificationChannels(value: NotificationChannels): stri
   if (value.report !== undefined) json += ",\"report\":" + (JSON.stringify(value.report) ?? "null");
   if (value.filesLost !== undefined) json += ",\"filesLost\":" + (JSON.stringify(value.filesLost) ?? "null");
   if (value.turnFailed !== undefined) json += ",\"turnFailed\":" + (JSON.stringify(value.turnFailed) ?? "null");
+  if (value.landingHeld !== undefined) json += ",\"landingHeld\":" + (JSON.stringify(value.landingHeld) ?? "null");
   return `{${json.slice(1)}}`;
 }
 
@@ -2652,6 +2654,7 @@ export function serializeAutomationPolicy(value: AutomationPolicy): string {
   if (value.questions !== undefined) json += ",\"questions\":\"" + value.questions + "\"";
   if (value.git !== undefined) json += ",\"git\":\"" + value.git + "\"";
   if (value.hosts !== undefined) json += ",\"hosts\":" + (JSON.stringify(value.hosts) ?? "null");
+  if (value.land !== undefined) json += ",\"land\":" + serializeAutomationLanding(value.land);
   return `{${json.slice(1)}}`;
 }
 
@@ -2908,6 +2911,16 @@ export function serializeApprovalStep(value: ApprovalStep): string {
   let json = "{\"type\":\"approval\",\"name\":" + JSON.stringify(value.name) + ",\"question\":" + JSON.stringify(value.question);
   if (value.after !== undefined) json += ",\"after\":" + (JSON.stringify(value.after) ?? "null");
   if (value.withinHours !== undefined) json += ",\"withinHours\":" + jsonNumber(value.withinHours);
+  return json + "}";
+}
+
+export function serializeAutomationLanding(value: AutomationLanding): string {
+  let json = "{\"way\":\"" + value.way + "\"";
+  if (value.maxRounds !== undefined) json += ",\"maxRounds\":" + jsonNumber(value.maxRounds);
+  if (value.maxCost !== undefined) json += ",\"maxCost\":" + JSON.stringify(value.maxCost);
+  if (value.stopBeforeMerge !== undefined) json += ",\"stopBeforeMerge\":" + value.stopBeforeMerge;
+  if (value.allowNoChecks !== undefined) json += ",\"allowNoChecks\":" + value.allowNoChecks;
+  if (value.bots !== undefined) json += ",\"bots\":" + (JSON.stringify(value.bots) ?? "null");
   return json + "}";
 }
 

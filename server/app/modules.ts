@@ -154,7 +154,7 @@ export async function createModules(core: Core, port: number, connections: () =>
   const turnCalls = turnCallsModule(contextOf("turnCalls"), { sessions, people });
   const reviews = reviewsModule(contextOf("reviews"), { sessions, people, repositories, testRuns, turnCalls });
   const landings = landingsModule(contextOf("landings"), { sessions, people, repositories, testRuns });
-  const automations = automationsModule(contextOf("automations"), { sessions, people, settings, repositories, reviews });
+  const automations = automationsModule(contextOf("automations"), { sessions, people, settings, repositories, reviews, landings });
   const rooms = roomsModule(contextOf("rooms"), {
     sessions,
     files,

@@ -33,6 +33,9 @@ union NotificationKind {
   /** An automation waits for a decision of the person. */
   approval: "approval",
 
+  /** A landing that the person has approved is held. */
+  landingHeld: "landingHeld",
+
   /** An automation reports a result. */
   report: "report",
 

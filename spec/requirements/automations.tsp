@@ -35,3 +35,10 @@ enum AutomationRules {
   /** A run that was queued before its automation was paused does not start during the pause, and starts when the automation is resumed. */
   `REST-AUTOMATION-PAUSE-1`,
 }
+
+/** Automations that land their work. */
+@requirements("rest-v4")
+enum AutomationLandingRules {
+  /** An automation whose policy lands its work is rejected if it has no project. */
+  `REST-AUTOMATION-POLICY-2`,
+}

@@ -24,6 +24,18 @@ model AutomationPolicy {
    * operator does not permit, and if an agent of the automation has no sandbox.
    */
   hosts?: PermittedHosts;
+
+  /**
+   * Lands the changes of each successful run, without a review. Off by default. Saving, starting or resuming the automation then requires
+   * the permissions of that landing. It needs a project, and excludes `steps`, `review`, the session `own` and the post `pullRequest`.
+   */
+  land?: AutomationLanding;
+}
+
+/** Choices for the landings of an automation. Repairs use `permissions` of its policy, and by default the cost limit of the run. */
+model AutomationLanding {
+  way: LandingWay;
+  ...OmitProperties<LandingOptions, "way" | "permissions">;
 }
 
 /** The policy of an automation with its defaults. */

@@ -98,7 +98,7 @@ model LandingOptions {
   maxCost?: CreditAmount;
 
   /** Answer to those requests for permission that the session's mode and rules leave open during a repair. `ask` waits for a person. */
-  permissions?: "ask" | "allow" = "ask";
+  permissions?: "ask" | "allow" | "reject" = "ask";
 
   /** Only for a pull request: if true, it stays open once its checks have passed. */
   stopBeforeMerge?: boolean = false;

@@ -67,6 +67,10 @@ model NotificationChannels {
    */
   @maxItems(4)
   turnFailed?: NotificationChannel[];
+
+  /** A landing that the person has approved is held. */
+  @maxItems(4)
+  landingHeld?: NotificationChannel[];
 }
 
 /** Hours in which emails, push messages and webhooks wait. The inbox is always up to date. */

@@ -37,6 +37,7 @@ export const COMMANDS = [
           "automationFailed",
           "budgetExceeded",
           "approval",
+          "landingHeld",
           "report",
           "filesLost",
         ],

@@ -47,6 +47,9 @@ export const AUTOMATION_MUTANTS: readonly Mutant[] = [
       ? { ...request, body: Buffer.from(`{"policy":{"git":"write"},${request.body.toString().slice(1)}`) }
       : request,
   ),
+  onRequest({ name: "ignores-landing", rule: "REST-AUTOMATION-POLICY-2", about: "Accepts a landing that it will not do." }, (request) =>
+    AUTOMATION.test(request.path) && request.body.includes('"land"') ? { ...request, body: Buffer.from('{"policy":{}}') } : request,
+  ),
   onBody(
     { name: "steps-forget", rule: "REST-AUTOMATION-5", about: "Gives steps nothing of what earlier ones have answered." },
     RUN,

@@ -1,4 +1,4 @@
-import type { RecordedRun, RetentionPolicy } from "../../../generated/gateway/types.ts";
+import type { AutomationPolicy, Permission, RecordedRun, RetentionPolicy } from "../../../generated/gateway/types.ts";
 import { requirePermission, requirePermissionOrOwn } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership, Person } from "../../core/request/membership.ts";
@@ -20,10 +20,22 @@ export async function findRun(runs: Pick<RunStore, "read">, tenantId: string, id
   return found(await runs.read(tenantId, id), "run");
 }
 
-/** Checks that a caller may decide what an automation does: nobody but its creator. @throws GatewayError FORBIDDEN */
-export function requireOwn({ createdBy }: StoredAutomation, { userId }: Membership): void {
-  if (createdBy === userId) return;
-  throw new GatewayError("FORBIDDEN", "The automation belongs to another user, and acts for them. You can only pause or delete it.");
+/** Checks that a caller may decide what an automation does: only its creator, who must be allowed its landings. @throws GatewayError FORBIDDEN */
+export function requireOwn({ createdBy, definition }: StoredAutomation, membership: Membership, policy = definition.policy): void {
+  if (createdBy !== membership.userId)
+    throw new GatewayError("FORBIDDEN", "The automation belongs to another user, and acts for them. You can only pause or delete it.");
+  requireLanding(policy, membership);
+}
+
+/** Returns the permissions that the landings of a policy need in addition to those of any run. Pure. */
+export function landingPermissions({ land }: AutomationPolicy = {}): Permission[] {
+  if (land === undefined) return [];
+  return land.way === "folder" || land.stopBeforeMerge ? ["session:read"] : ["session:read", "credential:manage"];
+}
+
+/** @throws GatewayError FORBIDDEN */
+export function requireLanding(policy: AutomationPolicy | undefined, membership: Membership): void {
+  for (const needed of landingPermissions(policy)) requirePermission(membership, needed, "The automation lands its work. ");
 }
 
 /** Checks that a caller may stop an automation. @throws GatewayError FORBIDDEN */

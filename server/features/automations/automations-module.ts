@@ -1,5 +1,6 @@
 import type { EncryptedColumn, Module, ModuleContext } from "../../core/modules/module.ts";
 import type { People } from "../../identity/people/people-module.ts";
+import type { landingsModule } from "../../repositories/landings/landings-module.ts";
 import type { RepositoryRegistry } from "../../repositories/registration.ts";
 import type { reviewsModule } from "../../repositories/reviews/reviews-module.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
@@ -8,6 +9,7 @@ import { AutomationRunsOperations } from "./automation-runs-operations.ts";
 import { AutomationStore } from "./automation-store.ts";
 import { Automations } from "./automations.ts";
 import { AutomationsOperations } from "./automations-operations.ts";
+import { landRuns } from "./land-run.ts";
 import { withReleases } from "./limits/admit-run.ts";
 import { LimitStore } from "./limits/limit-store.ts";
 import { runJob } from "./run-job.ts";
@@ -30,6 +32,7 @@ interface Needs {
   readonly settings: Settings;
   readonly repositories: { readonly registry: RepositoryRegistry };
   readonly reviews: ReturnType<typeof reviewsModule>;
+  readonly landings: ReturnType<typeof landingsModule>;
 }
 
 export function automationsModule(context: ModuleContext, needs: Needs) {
@@ -53,6 +56,7 @@ export function automationsModule(context: ModuleContext, needs: Needs) {
   const automations = new Automations({ ...stores, directory });
   const reader = withReleases(entryReader({ ...stores, broadcaster, members }), stores);
   const checkAgent = async (agentType: string, tenantId: string) => (await catalogues.of(tenantId, agentType)).check(agentType);
+  const landRun = landRuns(needs.landings, stores.automations, stores.runs);
   return {
     automations,
     agentTurns: agents,
@@ -72,7 +76,15 @@ export function automationsModule(context: ModuleContext, needs: Needs) {
     // A single gateway needs `stopJob` too, as its data may come from a cluster.
     jobs: [
       fireJob(stores.automations, now),
-      runJob({ ...stores, agents, reviewRun: reviewRuns(needs.reviews.parts, needs.reviews.service), background, members, logger }),
+      runJob({
+        ...stores,
+        agents,
+        landRun,
+        reviewRun: reviewRuns(needs.reviews.parts, needs.reviews.service),
+        background,
+        members,
+        logger,
+      }),
       stopJob(storage, background),
     ],
     readers: [gateways.isCluster ? withStops(reader) : reader],

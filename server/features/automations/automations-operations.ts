@@ -22,7 +22,15 @@ import type { Statement } from "../../core/storage/requests.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { transactAsMember } from "../../identity/people/members/holdings.ts";
 import type { Definition, StoredAutomation } from "./automation.ts";
-import { findAutomation, requireControl, requireOwn, requireRetention, runsSeenBy } from "./automation-access.ts";
+import {
+  findAutomation,
+  landingPermissions,
+  requireControl,
+  requireLanding,
+  requireOwn,
+  requireRetention,
+  runsSeenBy,
+} from "./automation-access.ts";
 import {
   type AutomationChange,
   type AutomationStore,
@@ -67,6 +75,7 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
     const { tenantId, userId } = call.membership;
     const { name, webhookSecret, overlap = defaultOverlap(body.triggers), ...settings } = body;
     requireRetention(body.retention, call.membership);
+    requireLanding(body.policy, call.membership);
     const definition = { policy: {}, ...settings, overlap };
     await checkDefinition(definition, definition, tenantId, this.#options);
     await checkCostLimit(definition, null, tenantId, this.#options);
@@ -106,7 +115,7 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
       const automation = await this.#find(automationId, call);
       const { now } = this.#options;
       const { tenantId } = call.membership;
-      requireOwn(automation, call.membership);
+      requireOwn(automation, call.membership, body.policy);
       requireRetention(body.retention, call.membership);
       checkPreconditions(preconditions, automation.version, "automation");
       rejectFixedFields(body, automation, { state: "Use the automation's endpoint /pause or /resume." });
@@ -252,6 +261,7 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
   async #webhookUrl(automation: StoredAutomation, { membership, http }: Call): Promise<string | null> {
     const { tenantId, userId } = membership;
     if (automation.createdBy !== userId || !membership.may("automation:write")) return null;
+    if (!landingPermissions(automation.definition.policy).every((needed) => membership.may(needed))) return null;
     const secrets = await this.#options.webhooks.open(tenantId, automation);
     return secrets === null ? null : http.gatewayUrl + webhookPath(tenantId, automation.id, secrets.path);
   }

@@ -24,6 +24,8 @@ export async function checkCostLimit(
   tenantId: string,
   checks: CostLimitChecks,
 ): Promise<void> {
+  const repairers = definition.policy?.land?.maxCost === undefined ? [] : await automationAgents(definition, tenantId, checks);
+  for (const agent of repairers) (await checks.catalogues.of(tenantId)).checkPrice(agent, "/policy/land/maxCost");
   const unlimited = await unlimitedAgents(definition, tenantId, checks);
   if (unlimited.length === 0) return;
   const isNew = (name: (typeof COST_LIMITS)[number]) => definition[name] !== undefined && definition[name] !== stored?.[name];

@@ -1,4 +1,4 @@
-import type { AutomationPolicy, AutomationStep, AutomationTrigger } from "../../../generated/gateway/types.ts";
+import type { AutomationLanding, AutomationPolicy, AutomationStep, AutomationTrigger } from "../../../generated/gateway/types.ts";
 import type { SandboxPolicy } from "../../agents/sandbox/policy/sandbox-policy.ts";
 import { hostRuleProblems } from "../../core/config/host-entries.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
@@ -16,7 +16,9 @@ import { cronSchedule, isTimeZone } from "./triggers/cron-schedule.ts";
 
 const STEP_REFERENCE = /\{\{\s*steps\.([\w-]+)/g;
 
-const POLICY_FIELDS: Record<keyof AutomationPolicy, true> = { permissions: true, questions: true, git: true, hosts: true };
+const POLICY_FIELDS: Record<keyof AutomationPolicy, true> = { permissions: true, questions: true, git: true, hosts: true, land: true };
+const LANDING_FIELDS = { way: true, maxRounds: true, maxCost: true };
+const PULL_REQUEST_FIELDS = { stopBeforeMerge: true, allowNoChecks: true, bots: true };
 const HOSTS_FIELD = "/policy/hosts";
 
 /** Knowledge of the gateway that the check of an automation needs. */
@@ -46,6 +48,7 @@ export async function checkDefinition(definition: Definition, given: object, ten
   checkGithubResults(definition);
   checkPolicy(definition);
   checkReviewFields(definition);
+  checkLanding(definition);
   checkRetention(definition);
   if ("triggers" in given) checkTriggers(triggers, now());
   if ("agentType" in given && agentType !== undefined) await checkAgent(agentType, tenantId);
@@ -126,6 +129,18 @@ function checkReviewFields({ review, steps, session, github, triggers }: Definit
   if (!triggers.some(({ type }) => type === "webhook")) throw invalidField("/review", "requires a webhook trigger");
   if (steps !== undefined || session === "own" || github?.labels !== undefined || github?.post === "pullRequest") {
     throw invalidField("/review", "must be omitted with steps, the session own, labels, or the post pullRequest");
+  }
+}
+
+/** Pure. @throws GatewayError INVALID_MESSAGE */
+function checkLanding({ policy: { land } = {}, projectId, review, steps, session, github }: Definition): void {
+  if (land === undefined) return;
+  checkFields(land, { ...LANDING_FIELDS, ...PULL_REQUEST_FIELDS } satisfies Record<keyof AutomationLanding, boolean>, "/policy/land");
+  const [unused] = Object.entries(land).find(([name, value]) => value && name in PULL_REQUEST_FIELDS) ?? [];
+  if (unused && land.way !== "pull_request") throw invalidField(`/policy/land/${unused}`, "is only allowed for a pull request");
+  if (projectId === undefined) throw invalidField("/projectId", "is required for a landing: name a project with a repository");
+  if (steps !== undefined || review !== undefined || session === "own" || github?.post === "pullRequest") {
+    throw invalidField("/policy/land", "must be omitted with steps, review, the session own, or the post pullRequest");
   }
 }
 

@@ -22,7 +22,8 @@ export function statedPolicy(definition: Definition): AutomationPolicy {
 export function effectivePolicy(definition: Definition, input: Run["input"] = {}): EffectivePolicy {
   if (definition.policy === undefined) return ATTENDED;
   const isExposed = readsStrangers(definition) || "body" in input || "event" in input;
-  return { ...(isExposed ? READ_ONLY : ATTENDED), ...definition.policy };
+  const { land: _land, ...ofAgents } = definition.policy;
+  return { ...(isExposed ? READ_ONLY : ATTENDED), ...ofAgents };
 }
 
 /** Returns the terms for the agent of a run, or of one of its steps. */

@@ -3,6 +3,7 @@ import type { AutomationReview } from "../../../generated/gateway/types.ts";
 import { type JobDefinition, LaterError } from "../../core/jobs/job.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Member } from "../../core/request/membership.ts";
+import { safeMessage } from "../../core/security/error-message.ts";
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { textAt } from "../../core/util/objects.ts";
@@ -10,6 +11,7 @@ import type { MemberDirectory } from "../../identity/people/members/member-direc
 import { EMPTY_PROMPT, reportedPrompt } from "./answer.ts";
 import type { StoredAutomation, StoredRun } from "./automation.ts";
 import { pauseAutomation, setOwnSession } from "./automation-store.ts";
+import type { LandRun } from "./land-run.ts";
 import { type AdmissionOptions, admitRun } from "./limits/admit-run.ts";
 import { blameDailyLimit, dayOf } from "./limits/daily-limits.ts";
 import { type FinishOptions, finishRun } from "./limits/finish-run.ts";
@@ -32,6 +34,7 @@ export type RunJobOptions = WorkflowOptions &
   RunAgentsOptions & {
     readonly members: Pick<MemberDirectory, "current">;
     readonly reviewRun: ReviewRun;
+    readonly landRun: LandRun;
   };
 
 /** Reason for pausing the automations of somebody who has left. */
@@ -70,11 +73,21 @@ export function runJob(options: RunJobOptions): JobDefinition<RunInput> {
       // Agents outlast a gateway that shuts down.
       const outcome = await end.finally(() => (signal.reason instanceof LaterError ? undefined : agents.close(tenantId, runId)));
       const ended = blameDailyLimit(outcome, automation.definition, run.definition.maxCost);
-      return [
+      const ending = [
         ...(await finishRun(options, tenantId, run, ended)),
         ...reportRun(automation, run, ended),
         ...postResult(automation, run, ended, now()),
       ];
+      const lands = ended.status === "succeeded" && run.definition.policy?.land !== undefined;
+      const sessionId = lands ? (await runs.read(tenantId, runId))?.sessionId : null;
+      try {
+        return sessionId && (await options.landRun({ tenantId, sessionId, runId, ending }, signal)) ? [] : ending;
+      } catch (error) {
+        signal.throwIfAborted();
+        if (!(error instanceof GatewayError)) throw error;
+        const message = safeMessage(`The landing could not start. ${error.message}`);
+        return finishRun(options, tenantId, run, { ...ended, status: "failed", error: { code: error.code, message } });
+      }
     },
   };
 }

@@ -150,3 +150,13 @@ test("an export names the MCP servers only of the sessions that it contains", as
   expect((await cy.export({ what: "sessions" })).problems).toEqual([]);
   expect((await ada.export({ what: "sessions" })).problems).toEqual([expect.stringMatching(/MCP servers .*: payroll\.$/)]);
 });
+
+test("an imported automation that lands its work is paused", async () => {
+  const { ada } = await started();
+  const files = await tenantOf();
+  const [automation, project] = [files["automations.jsonl"], files["projects.jsonl"]].map((line) => JSON.parse(String(line)));
+  const definition = { ...automation.definition, session: "new", projectId: project.id, policy: { land: { way: "folder" } } };
+  await ada.import(await archiveOf({ ...files, "automations.jsonl": lines({ ...automation, definition, createdBy: "ada" }) }));
+  const paused = { state: "paused", problem: expect.stringContaining("without a review"), policy: { land: { maxRounds: 3 } } };
+  expect(await ada.items("automations")).toMatchObject([paused]);
+});

@@ -45,6 +45,7 @@ async function importItem(name: string, item: object, membership: Member): Promi
 
 test.each<[string, object, Permission[]]>([
   ["automations", { id: ID, definition: { retention: { archiveAfterDays: 1 } } }, ["automation:write", "session:archive", ...ACTING]],
+  ["automations", { id: ID, definition: { policy: { land: { way: "remote" } } } }, ["credential:manage"]],
   ["files", { id: ID }, ["file:write"]],
   ["repositories", { id: ID }, ["integration:manage"]],
   ["rooms", ROOM, ["room:create", "room:write", ...ACTING]],

@@ -42,7 +42,7 @@ test.each([
   const watch = new JournalWatch(stub({ storage, reminderMs: 30, broadcaster: { participants: () => new Set([{}]) } }));
   await storage.transact(
     ACME,
-    await watch.read("acme", [stub({ type, subject, time: FAILED_AT, data: JSON.stringify({ turnId: "bob", ...fields }) })]),
+    await watch.read("acme", [stub({ sequence: 9, type, subject, time: FAILED_AT, data: JSON.stringify({ turnId: "bob", ...fields }) })]),
   );
   const jobs = await storage.query<{ input: string; run_at: number }>(ACME, "SELECT input, run_at FROM jobs", []);
   for (const job of jobs) expect(job.run_at).toBe(FAILED_AT + 30);

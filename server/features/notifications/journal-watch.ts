@@ -4,13 +4,14 @@ import type { StoredEntry } from "../../core/storage/journal-entry.ts";
 import { isInterimEnd } from "../../core/storage/projections/session-entries.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
+import type { LandingStore } from "../../repositories/landings/landing-store.ts";
 import type { BackgroundSessions } from "../../sessions/api/background/background-sessions.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
 import { readSession } from "../../sessions/session-store.ts";
 import type { DeliveryService } from "./delivery.ts";
 import type { InboxFeed } from "./inbox/inbox-feed.ts";
 import { closeItems, type InboxStore } from "./inbox/inbox-store.ts";
-import { type Notice, notify } from "./notice.ts";
+import { type Notice, notify, withdrawNotice } from "./notice.ts";
 import { recipientsOf } from "./recipients.ts";
 import type { Reminders } from "./requests/reminders.ts";
 import { routesOf } from "./routing.ts";
@@ -21,6 +22,7 @@ export interface JournalWatchOptions extends Pick<ModuleContext, "storage" | "ga
   readonly broadcaster: Pick<Broadcaster, "participants">;
   readonly sessions: Pick<BackgroundSessions, "summary">;
   readonly settings: Pick<NotificationSettingsStore, "read">;
+  readonly landings: Pick<LandingStore, "read">;
   readonly inbox: InboxStore;
   readonly feed: InboxFeed;
   readonly delivery: Pick<DeliveryService, "clear">;
@@ -100,6 +102,11 @@ export class JournalWatch {
       case "turn.completed":
       case "turn.failed":
         return isInterimEnd(entry) ? [] : this.#workEnded(tenantId, entry, data as TurnEndData, absent);
+      case "landing.held":
+        return this.#landingHeld(tenantId, entry, data as JournalData["landing.held"]);
+      case "landing.approved":
+      case "landing.stopped":
+        return this.#holdEnded(tenantId, entry);
       case "budget.exceeded":
         return this.#budgetExceeded(tenantId, subject, (data as JournalData["budget.exceeded"]).period, time);
       case "session.files_lost":
@@ -119,10 +126,13 @@ export class JournalWatch {
   }
 
   /** Notifies of the real end of work. A failure is also reported while the session is open, because people leave pages open. */
-  async #workEnded(tenantId: string, { type, subject, time }: StoredEntry, end: TurnEndData, absent?: Addressee): Promise<Statement[]> {
+  async #workEnded(tenantId: string, entry: StoredEntry, end: TurnEndData, absent?: Addressee): Promise<Statement[]> {
+    const { type, subject, time } = entry;
     const notice = { text: endingText(type as keyof typeof ENDINGS, end), subject, key: end.turnId };
     const failed =
       type === "turn.failed" || end.isEmpty ? await this.#userOfFailure(tenantId, subject.slice("sessions/".length), end) : undefined;
+    // A landing reports the result of its repair itself, but not a pause.
+    if ((failed ?? absent) !== undefined && end.pause === undefined && (await this.#isDuringLanding(tenantId, entry))) return [];
     if (failed === undefined) return absent === undefined ? [] : notify({ ...notice, ...absent, kind: "turnEnded" });
     if (failed.userId === absent?.userId) return notify({ ...notice, ...failed, kind: "turnEnded", secondKind: "turnFailed" });
     // Published conformance traces expect no `inbox_item` among the events that follow a failure.
@@ -137,6 +147,30 @@ export class JournalWatch {
     if (pause === undefined && session.copiedSeq === 0 && "automation" in session.metadata) return undefined;
     const userId = (await this.#waitingUser(tenantId, sessionId, turnId)) ?? session.turnUser ?? session.createdBy;
     return { userId, title: session.name };
+  }
+
+  async #landingHeld(tenantId: string, { id: key, subject }: StoredEntry, held: JournalData["landing.held"]): Promise<Statement[]> {
+    const landing = await this.#options.landings.read({ tenantId, landingId: held.landingId });
+    const session = landing && (await readSession(this.#options.storage, tenantId, landing.sessionId));
+    if (session === null || landing?.phase !== "held") return [];
+    return notify({ userId: held.approvedBy, kind: "landingHeld", title: session.name, text: landing.message ?? "", subject, key });
+  }
+
+  async #holdEnded(tenantId: string, entry: StoredEntry): Promise<Statement[]> {
+    const held = await this.#landingEntryBefore(tenantId, entry);
+    if (held?.type !== "landing.held") return [];
+    const { approvedBy: userId } = JSON.parse(held.data) as JournalData["landing.held"];
+    return withdrawNotice({ subject: entry.subject, key: held.id, userId });
+  }
+
+  async #isDuringLanding(tenantId: string, entry: StoredEntry): Promise<boolean> {
+    const last = await this.#landingEntryBefore(tenantId, entry);
+    return last?.type === "landing.created" || last?.type === "landing.approved";
+  }
+
+  async #landingEntryBefore(tenantId: string, { subject, sequence }: StoredEntry): Promise<StoredEntry | undefined> {
+    const sql = "SELECT * FROM journal WHERE subject = ? AND sequence < ? AND type LIKE 'landing.%' ORDER BY sequence DESC LIMIT 1";
+    return (await this.#options.storage.query<StoredEntry>({ kind: "registry", tenantId }, sql, [subject, sequence]))[0];
   }
 
   /** Withdraws the questions of a run that has ended before somebody has decided. */

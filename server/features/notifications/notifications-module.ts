@@ -1,6 +1,7 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import { permittedHost, restrictedFetch } from "../../core/security/restricted-fetch.ts";
 import type { People } from "../../identity/people/people-module.ts";
+import { LandingStore } from "../../repositories/landings/landing-store.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
 import type { Settings } from "../settings/settings-module.ts";
 import { EmailChannel } from "./channels/email-channel.ts";
@@ -47,6 +48,7 @@ export function notificationsModule({ storage, platform, config, gateways, encry
   const reminders = new Reminders({ sessions, members, delivery, delayMs: reminderMs });
   const feed = new InboxFeed(inbox, broadcaster);
   const watch = new JournalWatch({
+    landings: new LandingStore({ storage, now }),
     storage,
     members,
     broadcaster,

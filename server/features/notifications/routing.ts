@@ -23,6 +23,7 @@ export const DEFAULT_CHANNELS: Readonly<Record<ChosenKind, NotificationChannel[]
   automationFailed: ALL,
   budgetExceeded: ALL,
   approval: ALL,
+  landingHeld: ALL,
   report: ALL,
   filesLost: ALL,
 };

@@ -24,7 +24,8 @@ export function landingsModule(context: ModuleContext, { sessions, people, repos
   const [service, sessionTests] = [new Landings(parts), new SessionTests(parts)];
   return {
     service,
+    parts,
     operations: { landings: new LandingsOperations(store, service), sessionTests },
     jobs: [stepJob(parts), testJob(parts), admitJob(parts), announceJob(parts, service), sessionTests.job()],
-  } satisfies Module & { service: Landings };
+  } satisfies Module & { service: Landings; parts: LandingParts };
 }

@@ -44,6 +44,7 @@ const POLICY_OPTIONS = {
     choices: ["dismiss", "ask"],
   },
   git: { type: "string", value: "ACCESS", about: "read or write (default: write; with --event, read)", choices: ["read", "write"] },
+  land: { type: "string", value: "WAY", about: "land the work of each run, unreviewed", choices: ["folder", "remote", "pull-request"] },
   host: { type: "string", value: "HOST", about: "the only host that the agent reaches, or none; repeat it for several", multiple: true },
 } as const satisfies Options;
 
@@ -301,11 +302,12 @@ function githubPostText(post: GithubPost | undefined): string | undefined {
 }
 
 /** Reads the values of `POLICY_OPTIONS`. Pure. */
-function readPolicy({ permissions, questions, git, host }: OptionValues<typeof POLICY_OPTIONS>): AutomationPolicy {
+function readPolicy({ permissions, questions, git, host, land }: OptionValues<typeof POLICY_OPTIONS>): AutomationPolicy {
   return {
     ...(permissions && { permissions }),
     ...(questions && { questions }),
     ...(git && { git }),
+    ...(land && { land: { way: land === "pull-request" ? "pull_request" : land } }),
     ...(host.length > 0 && { hosts: [...host] }),
   };
 }

@@ -1195,6 +1195,21 @@ export interface Automation {
 /** ID of an automation, assigned by the gateway. */
 export type AutomationId = string;
 
+/** Choices for the landings of an automation. Repairs use `permissions` of its policy, and by default the cost limit of the run. */
+export interface AutomationLanding {
+  way: LandingWay;
+  /** Maximum number of the agent's turns, for conflicts, failures and comments together. */
+  maxRounds?: number;
+  /** Credits that these turns may cost together. Fails with `INVALID_MESSAGE` if the agent has no price. */
+  maxCost?: CreditAmount;
+  /** Only for a pull request: if true, it stays open once its checks have passed. */
+  stopBeforeMerge?: boolean;
+  /** Only for a pull request: if true, it is merged even if no check appears. That requires a test command. */
+  allowNoChecks?: boolean;
+  /** Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access. */
+  bots?: ReviewerName[];
+}
+
 /** Name of an automation. */
 export type AutomationName = string;
 
@@ -1267,6 +1282,11 @@ export interface AutomationPolicy {
    * operator does not permit, and if an agent of the automation has no sandbox.
    */
   hosts?: PermittedHosts;
+  /**
+   * Lands the changes of each successful run, without a review. Off by default. Saving, starting or resuming the automation then requires
+   * the permissions of that landing. It needs a project, and excludes `steps`, `review`, the session `own` and the post `pullRequest`.
+   */
+  land?: AutomationLanding;
 }
 
 /**
@@ -5954,7 +5974,7 @@ export interface NewLanding {
   /** Credits that these turns may cost together. Fails with `INVALID_MESSAGE` if the agent has no price. */
   maxCost?: CreditAmount;
   /** Answer to those requests for permission that the session's mode and rules leave open during a repair. `ask` waits for a person. */
-  permissions?: "ask" | "allow";
+  permissions?: "ask" | "allow" | "reject";
   /** Only for a pull request: if true, it stays open once its checks have passed. */
   stopBeforeMerge?: boolean;
   /** Only for a pull request: if true, it is merged even if no check appears. That requires a test command. */
@@ -6277,6 +6297,8 @@ export interface NotificationChannels {
    * of that kind, by the channels of both.
    */
   turnFailed?: NotificationChannel[];
+  /** A landing that the person has approved is held. */
+  landingHeld?: NotificationChannel[];
 }
 
 /** Data of entries about a notification. */
@@ -6285,7 +6307,7 @@ export interface NotificationData {
 }
 
 /** Kinds of events that people are notified of. New versions of the gateway add kinds. */
-export type NotificationKind = string | "request" | "turnEnded" | "turnFailed" | "filesLost" | "jobDead" | "webhookDisabled" | "automationFailed" | "budgetExceeded" | "approval" | "report" | "diskLow" | "test";
+export type NotificationKind = string | "request" | "turnEnded" | "turnFailed" | "filesLost" | "jobDead" | "webhookDisabled" | "automationFailed" | "budgetExceeded" | "approval" | "landingHeld" | "report" | "diskLow" | "test";
 
 /** Notification settings of a person. Stored as the preference `notifications`. */
 export interface NotificationSettings {

@@ -5,7 +5,7 @@ import { newToken } from "../../../core/security/tokens.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
 import { transactAsMember } from "../../../identity/people/members/holdings.ts";
 import type { Definition, StoredAutomation } from "../../automations/automation.ts";
-import { requireRetention } from "../../automations/automation-access.ts";
+import { requireLanding, requireRetention } from "../../automations/automation-access.ts";
 import { insertAutomation } from "../../automations/automation-store.ts";
 import { unlimitedAgents } from "../../automations/check-cost-limit.ts";
 import { checkDefinition } from "../../automations/check-definition.ts";
@@ -39,6 +39,7 @@ export const automations: ArchivePart<"automations"> = {
       for (const needed of ["session:create", "session:write"] as const)
         requirePermission(membership, needed, "An automation acts for its creator. ");
       requireRetention(item.definition.retention, membership);
+      requireLanding(item.definition.policy, membership);
       const id = canonicalId(item.id);
       if ((await store.read(tenantId, id)) !== null) return null;
       // The validator has filled in the defaults.
@@ -89,5 +90,6 @@ async function reasonToPause({ createdBy }: ArchivedAutomation, definition: Defi
   if (definition.triggers.some((trigger) => trigger.type === "webhook" && trigger.scheme !== "none")) {
     return "An archive contains no secrets. Enter the secret of its webhook, and resume it.";
   }
+  if (definition.policy?.land !== undefined) return "It lands its work without a review. Check it, and resume it.";
   return createdBy === by.userId ? null : "Another user has written it, and now it acts for you. Check it, and resume it.";
 }

@@ -12,6 +12,7 @@ const REASONS: Readonly<Partial<Record<NotificationKind, string>>> = {
   automationFailed: "An automation has failed",
   budgetExceeded: "A budget is spent",
   approval: "An automation waits for you",
+  landingHeld: "A landing waits for you",
   report: "Report",
   diskLow: "A disk is almost full",
   test: "Test",

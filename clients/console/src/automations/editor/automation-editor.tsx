@@ -14,7 +14,7 @@ import { Button } from "../../ui/button.tsx";
 import { ExampleCards } from "../../ui/example-cards.tsx";
 import { Failure } from "../../ui/failure.tsx";
 import { Choice, entriesOf, FieldRow, TextField } from "../../ui/fields.tsx";
-import { Problem, useAction } from "../../ui/form.tsx";
+import { Checkbox, Problem, useAction } from "../../ui/form.tsx";
 import { requested } from "../../ui/requested.ts";
 import { Skeleton } from "../../ui/status.tsx";
 import { useAgents, useProjects } from "../../ui/use-lists.ts";
@@ -266,6 +266,8 @@ interface PolicyFieldsProps {
 /** What the agents of an automation may do. */
 function PolicyFields({ policy, triggers, onChange }: PolicyFieldsProps): JSX.Element {
   const isExposed = triggers.some(({ type }) => type === "webhook" || type === "event");
+  const { land } = policy;
+  const { stopBeforeMerge: _stop, allowNoChecks: _allow, bots: _bots, ...limits } = land ?? {};
   return (
     <section>
       <h2>What may the agent do?</h2>
@@ -297,6 +299,23 @@ function PolicyFields({ policy, triggers, onChange }: PolicyFieldsProps): JSX.El
         onChange={(hosts) => onChange({ ...policy, hosts })}
         input={{ required: false, autocapitalize: "off", spellcheck: false }}
       />
+      <Choice
+        label="Land its work without a review"
+        value={land?.way ?? ""}
+        choices={entriesOf({ "": "No", folder: "Into the folder", remote: "At the git server", pull_request: "By pull request" })}
+        onChange={(way) => onChange({ ...policy, land: way === "" ? undefined : { ...limits, way } })}
+      />
+      {land?.way === "pull_request" && (
+        <Checkbox
+          checked={land.stopBeforeMerge === true}
+          onChange={(stopBeforeMerge) => onChange({ ...policy, land: { ...land, stopBeforeMerge } })}
+        >
+          Stop before the merge
+        </Checkbox>
+      )}
+      {isExposed && land && !land.stopBeforeMerge && (
+        <p class="soft">Whoever writes the text of a call or an event can get code into your branch.</p>
+      )}
     </section>
   );
 }

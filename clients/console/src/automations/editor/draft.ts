@@ -216,26 +216,29 @@ export interface PolicyDraft {
   readonly questions: Required<AutomationPolicy>["questions"] | "";
   readonly git: Required<AutomationPolicy>["git"] | "";
   readonly hosts: string;
+  readonly land: AutomationPolicy["land"];
 }
 
 /** Returns a policy for the editor. Pure. */
-function policyDraft({ permissions, questions, git, hosts }: AutomationPolicy = {}): PolicyDraft {
+function policyDraft({ permissions, questions, git, hosts, land }: AutomationPolicy = {}): PolicyDraft {
   return {
     permissions: permissions ?? "",
     questions: questions ?? "",
     git: git ?? "",
     hosts: hosts === undefined ? "" : hosts.join(", ") || "none",
+    land,
   };
 }
 
 /** Returns the policy for a request. Pure. */
-function enteredPolicy({ permissions, questions, git, hosts }: PolicyDraft): AutomationPolicy {
+function enteredPolicy({ permissions, questions, git, hosts, land }: PolicyDraft): AutomationPolicy {
   const entries = hosts.split(/[\s,]+/).filter((entry) => entry !== "");
   return {
     ...(permissions && { permissions }),
     ...(questions && { questions }),
     ...(git && { git }),
     ...(entries.length > 0 && { hosts: entries }),
+    ...(land && { land }),
   };
 }
 

@@ -5906,7 +5906,7 @@ class SyncLandingsOperations:
         way: Optional[LandingWay] = None,
         max_rounds: Optional[int] = None,
         max_cost: Optional[CreditAmount] = None,
-        permissions: Optional[Literal["ask", "allow"]] = None,
+        permissions: Optional[Literal["ask", "allow", "reject"]] = None,
         stop_before_merge: Optional[bool] = None,
         allow_no_checks: Optional[bool] = None,
         bots: Optional[Sequence[ReviewerName]] = None,

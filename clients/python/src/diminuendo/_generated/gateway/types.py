@@ -3970,6 +3970,36 @@ AutomationStep: TypeAlias = Union[
 AutomationSteps: TypeAlias = list[AutomationStep]
 """Steps of a workflow. Each follows all steps to which it refers."""
 
+LandingWay: TypeAlias = Literal[
+    "folder",
+    "remote",
+    "pull_request",
+]
+"""Way in which a landing reaches its base.
+- `folder`: the gateway merges into the branch of the repository's folder.
+- `remote`: it pushes the merge to the branch at the git server.
+- `pull_request`: it opens or updates a pull request, and merges that.
+"""
+
+ReviewerName: TypeAlias = str
+"""Name of an account at the server of a repository, or `ORGANIZATION/TEAM`."""
+
+
+class AutomationLanding(TypedDict):
+    """Choices for the landings of an automation. Repairs use `permissions` of its policy, and by default the cost limit of the run."""
+
+    way: LandingWay
+    maxRounds: NotRequired[int]
+    """Maximum number of the agent's turns, for conflicts, failures and comments together."""
+    maxCost: NotRequired[CreditAmount]
+    """Credits that these turns may cost together. Fails with `INVALID_MESSAGE` if the agent has no price."""
+    stopBeforeMerge: NotRequired[bool]
+    """Only for a pull request: if true, it stays open once its checks have passed."""
+    allowNoChecks: NotRequired[bool]
+    """Only for a pull request: if true, it is merged even if no check appears. That requires a test command."""
+    bots: NotRequired[list[ReviewerName]]
+    """Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access."""
+
 
 class AutomationPolicy(TypedDict):
     """Permissions of the agents of an automation. An automation with a webhook or event trigger reads text of strangers, so its defaults are
@@ -3989,6 +4019,10 @@ class AutomationPolicy(TypedDict):
     hosts: NotRequired[PermittedHosts]
     """The only hosts that the agent can reach. By default all that the operator permits. Fails with `INVALID_MESSAGE` for a host that the
     operator does not permit, and if an agent of the automation has no sandbox.
+    """
+    land: NotRequired[AutomationLanding]
+    """Lands the changes of each successful run, without a review. Off by default. Saving, starting or resuming the automation then requires
+    the permissions of that landing. It needs a project, and excludes `steps`, `review`, the session `own` and the post `pullRequest`.
     """
 
 
@@ -5400,18 +5434,6 @@ class DeliveryReceipt(TypedDict):
     """Reason why the hook `post-merge` of the folder did not run, or has failed. The merge is complete."""
 
 
-LandingWay: TypeAlias = Literal[
-    "folder",
-    "remote",
-    "pull_request",
-]
-"""Way in which a landing reaches its base.
-- `folder`: the gateway merges into the branch of the repository's folder.
-- `remote`: it pushes the merge to the branch at the git server.
-- `pull_request`: it opens or updates a pull request, and merges that.
-"""
-
-
 class DeliveryWays(TypedDict):
     """The ways in which the work of a session can leave its workspace."""
 
@@ -6709,6 +6731,7 @@ NotificationKind: TypeAlias = Union[
     Literal["automationFailed"],
     Literal["budgetExceeded"],
     Literal["approval"],
+    Literal["landingHeld"],
     Literal["report"],
     Literal["diskLow"],
     Literal["test"],
@@ -7885,10 +7908,6 @@ class NewKeyRotation(TypedDict):
     """Whether to rotate the key for all tenants of the gateway. Only operators can do this."""
 
 
-ReviewerName: TypeAlias = str
-"""Name of an account at the server of a repository, or `ORGANIZATION/TEAM`."""
-
-
 class NewLanding(TypedDict):
     """Request body for starting a landing."""
 
@@ -7900,7 +7919,7 @@ class NewLanding(TypedDict):
     """Maximum number of the agent's turns, for conflicts, failures and comments together."""
     maxCost: NotRequired[CreditAmount]
     """Credits that these turns may cost together. Fails with `INVALID_MESSAGE` if the agent has no price."""
-    permissions: NotRequired[Literal["ask", "allow"]]
+    permissions: NotRequired[Literal["ask", "allow", "reject"]]
     """Answer to those requests for permission that the session's mode and rules leave open during a repair. `ask` waits for a person."""
     stopBeforeMerge: NotRequired[bool]
     """Only for a pull request: if true, it stays open once its checks have passed."""
@@ -8393,6 +8412,8 @@ class NotificationChannels(TypedDict):
     """A turn of the person has failed, even if somebody has the session open. If `turnEnded` applies too, the person gets one notification
     of that kind, by the channels of both.
     """
+    landingHeld: NotRequired[list[NotificationChannel]]
+    """A landing that the person has approved is held."""
 
 
 QuietHours = TypedDict(

@@ -17,12 +17,15 @@ import java.util.List;
  * @param git Whether the agent can only fetch, or also push as in any other session. Values: {@code read}, {@code write}. Optional.
  * @param hosts The only hosts that the agent can reach. By default all that the operator permits. Fails with {@code INVALID_MESSAGE} for a host that the
  * operator does not permit, and if an agent of the automation has no sandbox. Optional.
+ * @param land Lands the changes of each successful run, without a review. Off by default. Saving, starting or resuming the automation then requires
+ * the permissions of that landing. It needs a project, and excludes {@code steps}, {@code review}, the session {@code own} and the post {@code pullRequest}. Optional.
  */
 public record AutomationPolicy(
     String permissions,
     String questions,
     String git,
-    List<String> hosts) {
+    List<String> hosts,
+    AutomationLanding land) {
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {
@@ -30,6 +33,7 @@ public record AutomationPolicy(
     private String questions;
     private String git;
     private List<String> hosts;
+    private AutomationLanding land;
 
     private Builder() {}
 
@@ -51,7 +55,12 @@ public record AutomationPolicy(
      * operator does not permit, and if an agent of the automation has no sandbox. Optional.
      */
     public Builder hosts(List<String> value) { this.hosts = value; return this; }
+    /**
+     * Lands the changes of each successful run, without a review. Off by default. Saving, starting or resuming the automation then requires
+     * the permissions of that landing. It needs a project, and excludes {@code steps}, {@code review}, the session {@code own} and the post {@code pullRequest}. Optional.
+     */
+    public Builder land(AutomationLanding value) { this.land = value; return this; }
 
-    public AutomationPolicy build() { return new AutomationPolicy(permissions, questions, git, hosts); }
+    public AutomationPolicy build() { return new AutomationPolicy(permissions, questions, git, hosts, land); }
   }
 }

@@ -10,7 +10,7 @@ import java.util.List;
  * @param way One of {@code landingWays} of the session's ways to deliver; by default the first. See {@link LandingWay}. Optional.
  * @param maxRounds Maximum number of the agent's turns, for conflicts, failures and comments together. Default: {@code 3}. Optional.
  * @param maxCost Credits that these turns may cost together. Fails with {@code INVALID_MESSAGE} if the agent has no price. Optional.
- * @param permissions Answer to those requests for permission that the session's mode and rules leave open during a repair. {@code ask} waits for a person. Values: {@code ask}, {@code allow}. Default: {@code "ask"}. Optional.
+ * @param permissions Answer to those requests for permission that the session's mode and rules leave open during a repair. {@code ask} waits for a person. Values: {@code ask}, {@code allow}, {@code reject}. Default: {@code "ask"}. Optional.
  * @param stopBeforeMerge Only for a pull request: if true, it stays open once its checks have passed. Default: {@code false}. Optional.
  * @param allowNoChecks Only for a pull request: if true, it is merged even if no check appears. That requires a test command. Default: {@code false}. Optional.
  * @param bots Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access. Optional.
@@ -61,7 +61,7 @@ public record NewLanding(
     public Builder maxRounds(long value) { this.maxRounds = value; return this; }
     /** Credits that these turns may cost together. Fails with {@code INVALID_MESSAGE} if the agent has no price. Optional. */
     public Builder maxCost(String value) { this.maxCost = value; return this; }
-    /** Answer to those requests for permission that the session's mode and rules leave open during a repair. {@code ask} waits for a person. Values: {@code ask}, {@code allow}. Default: {@code "ask"}. Optional. */
+    /** Answer to those requests for permission that the session's mode and rules leave open during a repair. {@code ask} waits for a person. Values: {@code ask}, {@code allow}, {@code reject}. Default: {@code "ask"}. Optional. */
     public Builder permissions(String value) { this.permissions = value; return this; }
     /** Only for a pull request: if true, it stays open once its checks have passed. Default: {@code false}. Optional. */
     public Builder stopBeforeMerge(boolean value) { this.stopBeforeMerge = value; return this; }

@@ -18,6 +18,7 @@ import java.util.List;
  * @param filesLost A session may have lost files. Optional.
  * @param turnFailed A turn of the person has failed, even if somebody has the session open. If {@code turnEnded} applies too, the person gets one notification
  * of that kind, by the channels of both. Optional.
+ * @param landingHeld A landing that the person has approved is held. Optional.
  */
 public record NotificationChannels(
     List<String> request,
@@ -29,7 +30,8 @@ public record NotificationChannels(
     List<String> approval,
     List<String> report,
     List<String> filesLost,
-    List<String> turnFailed) {
+    List<String> turnFailed,
+    List<String> landingHeld) {
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {
@@ -43,6 +45,7 @@ public record NotificationChannels(
     private List<String> report;
     private List<String> filesLost;
     private List<String> turnFailed;
+    private List<String> landingHeld;
 
     private Builder() {}
 
@@ -69,7 +72,9 @@ public record NotificationChannels(
      * of that kind, by the channels of both. Optional.
      */
     public Builder turnFailed(List<String> value) { this.turnFailed = value; return this; }
+    /** A landing that the person has approved is held. Optional. */
+    public Builder landingHeld(List<String> value) { this.landingHeld = value; return this; }
 
-    public NotificationChannels build() { return new NotificationChannels(request, turnEnded, jobDead, webhookDisabled, automationFailed, budgetExceeded, approval, report, filesLost, turnFailed); }
+    public NotificationChannels build() { return new NotificationChannels(request, turnEnded, jobDead, webhookDisabled, automationFailed, budgetExceeded, approval, report, filesLost, turnFailed, landingHeld); }
   }
 }

@@ -13,6 +13,7 @@ public final class NotificationKind {
   public static final String AUTOMATION_FAILED = "automationFailed";
   public static final String BUDGET_EXCEEDED = "budgetExceeded";
   public static final String APPROVAL = "approval";
+  public static final String LANDING_HELD = "landingHeld";
   public static final String REPORT = "report";
   public static final String DISK_LOW = "diskLow";
   public static final String TEST = "test";

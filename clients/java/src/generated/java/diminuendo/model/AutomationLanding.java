@@ -1,0 +1,63 @@
+// Generated from spec/main.tsp by `npm run generate`. Do not edit.
+
+package diminuendo.model;
+
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Choices for the landings of an automation. Repairs use {@code permissions} of its policy, and by default the cost limit of the run.
+ * @param way Way in which a landing reaches its base.
+ * <ul>
+ * <li>{@code folder}: the gateway merges into the branch of the repository's folder.
+ * <li>{@code remote}: it pushes the merge to the branch at the git server.
+ * <li>{@code pull_request}: it opens or updates a pull request, and merges that.
+ * </ul> See {@link LandingWay}.
+ * @param maxRounds Maximum number of the agent's turns, for conflicts, failures and comments together. Default: {@code 3}. Optional.
+ * @param maxCost Credits that these turns may cost together. Fails with {@code INVALID_MESSAGE} if the agent has no price. Optional.
+ * @param stopBeforeMerge Only for a pull request: if true, it stays open once its checks have passed. Default: {@code false}. Optional.
+ * @param allowNoChecks Only for a pull request: if true, it is merged even if no check appears. That requires a test command. Default: {@code false}. Optional.
+ * @param bots Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access. Optional.
+ */
+public record AutomationLanding(
+    String way,
+    Long maxRounds,
+    String maxCost,
+    Boolean stopBeforeMerge,
+    Boolean allowNoChecks,
+    List<String> bots) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String way;
+    private Long maxRounds;
+    private String maxCost;
+    private Boolean stopBeforeMerge;
+    private Boolean allowNoChecks;
+    private List<String> bots;
+
+    private Builder() {}
+
+    /**
+     * Way in which a landing reaches its base.
+     * <ul>
+     * <li>{@code folder}: the gateway merges into the branch of the repository's folder.
+     * <li>{@code remote}: it pushes the merge to the branch at the git server.
+     * <li>{@code pull_request}: it opens or updates a pull request, and merges that.
+     * </ul> See {@link LandingWay}.
+     */
+    public Builder way(String value) { this.way = value; return this; }
+    /** Maximum number of the agent's turns, for conflicts, failures and comments together. Default: {@code 3}. Optional. */
+    public Builder maxRounds(long value) { this.maxRounds = value; return this; }
+    /** Credits that these turns may cost together. Fails with {@code INVALID_MESSAGE} if the agent has no price. Optional. */
+    public Builder maxCost(String value) { this.maxCost = value; return this; }
+    /** Only for a pull request: if true, it stays open once its checks have passed. Default: {@code false}. Optional. */
+    public Builder stopBeforeMerge(boolean value) { this.stopBeforeMerge = value; return this; }
+    /** Only for a pull request: if true, it is merged even if no check appears. That requires a test command. Default: {@code false}. Optional. */
+    public Builder allowNoChecks(boolean value) { this.allowNoChecks = value; return this; }
+    /** Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access. Optional. */
+    public Builder bots(List<String> value) { this.bots = value; return this; }
+
+    public AutomationLanding build() { return new AutomationLanding(Objects.requireNonNull(way, "way is required"), maxRounds, maxCost, stopBeforeMerge, allowNoChecks, bots); }
+  }
+}

@@ -1,0 +1,140 @@
+import { readFile, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
+import { PATIENT } from "../../repositories/comparisons/testing/test-comparisons.ts";
+import { landingClient } from "../../repositories/landings/testing/test-landings.ts";
+import { AccessTenant } from "../../test/fixtures/access-tenant.ts";
+import { createRepository } from "../../test/fixtures/git-repository.ts";
+import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+
+const HOOKED = { name: "Tidy", prompt: "Go", triggers: [{ type: "webhook", scheme: "none" }] };
+const INTO_FOLDER = { land: { way: "folder" } };
+const AT_SERVER = { land: { way: "remote" } };
+
+/** Starts a gateway with a project whose tests fail if its notes say "broken". */
+async function openProject(settings: object = { testCommand: "! grep broken notes.txt" }) {
+  const agents = new ScriptedAgents();
+  const config = { repositoryRoots: [{ tenantId: null, path: tmpdir() }] };
+  const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue, config });
+  const [tenant, location] = [await AccessTenant.on(gateway), await createRepository({ "notes.txt": "old" })];
+  const { id: repositoryId } = await tenant.ok("ada", "POST repositories", { kind: "folder", location, ...settings });
+  const { id: projectId } = await tenant.ok("ada", "POST projects", { name: "Shop", source: { repositoryId } });
+  /** Starts a run of a new automation of Bob, whose agent has written the notes and is still working. */
+  async function begin(notes: string, policy: object = INTO_FOLDER) {
+    const path = `automations/${(await tenant.ok("bob", "POST automations", { ...HOOKED, agentType: "scripted", projectId, policy })).id}`;
+    const { id } = await tenant.ok("bob", `POST ${path}/run`);
+    const read = () => tenant.ok("ada", `GET automation-runs/${id}`);
+    const [turn, { sessionId }] = [await agents.next(), await read()];
+    await writeFile(join(new Layout(gateway.dataDir).workspace(sessionId), "notes.txt"), notes);
+    const end = async (outcome?: Parameters<typeof turn.end>[0]) => {
+      if (outcome === undefined) turn.succeed();
+      else turn.end(outcome);
+      await expect.poll(read, PATIENT).toHaveProperty("endedAt");
+      return read();
+    };
+    return { path, sessionId, end };
+  }
+  return { tenant, agents, location, begin, landings: landingClient(gateway, "acme~bob") };
+}
+
+test("the work of a run lands, although its agent cannot push", async () => {
+  const { begin, landings, location } = await openProject();
+  const { sessionId, end } = await begin("new");
+  expect(await end()).toMatchObject({ status: "succeeded" });
+  expect(await landings.until(sessionId)).toMatchObject({ state: "landed", subject: "Tidy", approvedBy: "bob", maxRounds: 3 });
+  expect(await readFile(join(location, "notes.txt"), "utf8")).toBe("new");
+});
+
+test("a repair follows the policy, and only the hold notifies, until it ends", async () => {
+  const { tenant, agents, begin, landings } = await openProject();
+  const { sessionId, end } = await begin("broken");
+  await end();
+  const repair = await agents.next();
+  const options = (["allow_once", "reject_once"] as const).map((kind) => ({ optionId: kind, name: kind, kind }));
+  expect(await repair.output.requestPermission({ title: "Run a command", options })).toMatchObject({ optionId: "reject_once" });
+  await tenant.ok("bob", "PUT me/notifications", { channels: { turnEnded: ["inbox"] } });
+  repair.succeed();
+  const inbox = async () => (await tenant.ok("bob", "GET inbox")).items;
+  const open = { kind: "landingHeld", sessionId, title: "Tidy", text: (await landings.until(sessionId)).message, closedAt: null };
+  const closed = { ...open, closedAt: expect.any(String) };
+  await expect.poll(inbox, PATIENT).toMatchObject([open]);
+  await landings.approve(sessionId);
+  (await agents.next()).succeed();
+  await expect.poll(inbox, PATIENT).toMatchObject([open, closed]);
+  await landings.stop(sessionId);
+  await expect.poll(inbox, PATIENT).toMatchObject([closed, closed]);
+});
+
+test("a run fails if its landing cannot start, and tries none without changes, success or consent", async () => {
+  const { tenant, begin } = await openProject({});
+  const failure = (code: string, text: string) => ({ status: "failed", error: { code, message: expect.stringContaining(text) } });
+  expect(await (await begin("new")).end()).toMatchObject(failure("INVALID_STATE", "could not start. The repository has no test command"));
+  expect(await (await begin("old")).end()).toMatchObject({ status: "succeeded" });
+  const broken = { kind: "failed", code: "AGENT_FAILED", message: "Broken." } as const;
+  expect(await (await begin("new")).end(broken)).toMatchObject(failure(broken.code, broken.message));
+  for (const [before, policy] of [
+    [INTO_FOLDER, {}],
+    [{}, INTO_FOLDER],
+  ]) {
+    const { path, end } = await begin("new", before);
+    await tenant.ok("bob", `PATCH ${path}`, { policy });
+    expect(await end()).toMatchObject({ status: "succeeded" });
+  }
+
+  const steered = await begin("new");
+  await (await tenant.gateway.connect("acme~eve")).request({ type: "steer", sessionId: steered.sessionId, content: "Also this" }, "ack");
+  expect(await steered.end()).toMatchObject(failure("FORBIDDEN", "Another member"));
+  for (const permission of ["credential:manage", "session:write"] as const) {
+    const { end } = await begin("new", AT_SERVER);
+    await tenant.limitBob(permission);
+    expect(await end()).toMatchObject(failure("FORBIDDEN", permission));
+    await tenant.limitBob();
+  }
+});
+
+test("whoever directs an automation must be allowed its landings", async () => {
+  const tenant = await AccessTenant.open();
+  const { id: projectId } = await tenant.ok("ada", "POST projects", { name: "Shop" });
+  const body = { ...HOOKED, projectId, policy: AT_SERVER };
+  const { id } = await tenant.expectNeeds(["session:read", "credential:manage"], ["POST automations", body], "automations");
+  const path = `automations/${id}`;
+  await tenant.limitBob("credential:manage");
+  await tenant.expectDenied("bob", [`PATCH ${path}`, { prompt: "Other" }], "credential:manage", path);
+  for (const action of ["run", "resume", "rotate-url"])
+    await tenant.expectDenied("bob", [`POST ${path}/${action}`], "credential:manage", path);
+  expect(await tenant.ok("bob", `GET ${path}`)).not.toHaveProperty("webhookUrl");
+  const policy = { land: { way: "pull_request", stopBeforeMerge: true } };
+  expect(await tenant.ok("bob", `PATCH ${path}`, { policy })).toMatchObject({
+    policy: { land: { maxRounds: 3 } },
+    webhookUrl: expect.any(String),
+  });
+  await tenant.expectDenied("bob", [`PATCH ${path}`, { policy: AT_SERVER }], "credential:manage", path);
+});
+
+test("settings that a landing would ignore are rejected", async () => {
+  const tenant = await AccessTenant.open({ catalogue: new ScriptedAgents().catalogue });
+  const { id: projectId } = await tenant.ok("ada", "POST projects", { name: "Shop" });
+  const landing = (fields: object) => ({ policy: { land: { way: "folder", ...fields } } });
+  for (const [path, fields] of [
+    ["/projectId", { projectId: undefined }],
+    ["/policy/land", { session: "own" }],
+    ["/policy/land", { prompt: undefined, steps: [{ type: "agent", name: "work", prompt: "Go" }] }],
+    ["/policy/land", { review: { repositoryId: projectId } }],
+    ["/policy/land", { github: { post: "pullRequest" } }],
+    ["/policy/land", landing({ permissions: "allow" })],
+    ["/policy/land/stopBeforeMerge", landing({ stopBeforeMerge: true })],
+    ["/policy/land/maxCost", landing({ maxCost: "1" })],
+  ] as const) {
+    const { status, text } = await tenant.call("ada", "POST automations", {
+      ...HOOKED,
+      agentType: "scripted",
+      projectId,
+      policy: INTO_FOLDER,
+      ...fields,
+    });
+    expect([status, text]).toEqual([400, expect.stringContaining(`"${path}"`)]);
+  }
+});
