@@ -158,3 +158,14 @@ test("a landing outlasts unreadable comments, rejected merges and a lost respons
   await lands();
   expect(merges).toBe(1);
 });
+
+test("work has landed if the base has it, although the host has failed to record the merge", async () => {
+  const { github, repository, pull, report, until } = await begin();
+  github.routes.push(({ method, path }) => {
+    if (method !== "PUT" || !path.endsWith("/merge")) return undefined;
+    repository.git("update-ref", "refs/heads/main", pull.commit);
+    return { status: 500, body: { message: "Timeout" } };
+  });
+  await report("success");
+  expect((await until(/^landed: .*still shows the pull request as open/)).commit).toBe(pull.commit);
+});

@@ -39,7 +39,12 @@ export const COMMANDS = [
       },
       rounds: { type: "string", value: "N", about: "maximum number of repairs for each session; may be 0 (default: 3)" },
       "max-cost": { type: "string", value: "CREDITS", about: "credits that the repairs of each session may cost" },
-      permissions: { type: "string", value: "ANSWER", about: "ask or allow, during repairs (default: ask)", choices: ["ask", "allow"] },
+      permissions: {
+        type: "string",
+        value: "ANSWER",
+        about: "ask, allow or reject, during repairs (default: ask)",
+        choices: ["ask", "allow", "reject"],
+      },
       message: { type: "string", short: "m", value: "TEXT", about: "message of the commit (default: the agent's, or the session's name)" },
       title: { type: "string", value: "TEXT", about: "title of the pull request" },
       body: { type: "string", value: "TEXT", about: "description of the pull request in Markdown" },

@@ -24,6 +24,12 @@ const PUSHER = `
     WHERE automation_steps.session_id = pushes.session_id
       AND pushed_at BETWEEN automation_runs.started_at AND coalesce(automation_runs.ended_at, pushed_at)) AS runs)`;
 
+// @reads landings, sessions: the pull request of a run's landing is its work too.
+const LANDER = `
+  SELECT automation_id AS "automationId", ancestors FROM landings INDEXED BY landings_open CROSS JOIN automation_runs
+  WHERE queue IS NOT NULL AND automation_runs.session_id = landings.session_id
+    AND (SELECT 'refs/heads/' || (pull_request ->> 'head') FROM sessions WHERE sessions.id = landings.session_id) = ? LIMIT 1`;
+
 type Posted = Readonly<Record<"automationId" | "ancestors" | "github", string>>;
 type PostTest = (post: StoredPost) => boolean;
 
@@ -75,8 +81,8 @@ function echoTest(body: unknown, action: string, isRecent: PostTest): PostTest |
 type Pusher = Readonly<Record<"automationId" | "ancestors", string>>;
 
 /**
- * Returns the run whose agent has made the push that a webhook is about; null for all other requests. What a person lets the agent push after
- * the run, or merges into another branch, is not the run's work.
+ * Returns the run whose agent or landing has made the push that a webhook is about; null for all other requests. What a person lets the agent
+ * push after the run, or merges into another branch, is not the run's work.
  *
  * @param now Unix milliseconds
  */
@@ -91,5 +97,5 @@ export async function findPushingRun(
   const { ref, commit } = push;
   const params = [commit, ref, now - PUSH_ECHO_MS, commit === null ? ref : null];
   const [run] = await storage.query<Pusher>({ kind: "registry", tenantId }, PUSHER, params);
-  return run ?? null;
+  return run ?? (await storage.query<Pusher>({ kind: "registry", tenantId }, LANDER, [ref]))[0] ?? null;
 }

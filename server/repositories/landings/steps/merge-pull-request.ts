@@ -16,7 +16,11 @@ const RECHECK_MS = 15_000;
 export async function mergePullRequest(step: Step): Promise<LandingEvent> {
   const { parts, key, landing, session, workspace } = step;
   const refresh = () => parts.pullRequests.refresh(key.tenantId, session);
-  const pullRequest = await refresh();
+  const pullRequest = await refresh().catch((error: unknown) => {
+    // A held landing could be stopped while the host's queue still merges it.
+    const mayBeQueued = error instanceof GatewayError && landing.isSent && landing.pushed?.usesQueue;
+    throw mayBeQueued ? new GatewayError("INTEGRATION_UNAVAILABLE", error.message, error.data) : error;
+  });
   const obstacle = (await hostedResult(step, pullRequest, landing.isSent)) ?? (await findObstacle(step, pullRequest));
   if (obstacle !== null) return obstacle;
   const { usesQueue, methods = [] } = pullRequest.merge ?? {};
@@ -58,6 +62,9 @@ async function hostedResult(step: Step, pullRequest: SessionPullRequest, isSent:
     return { type: "merged", commit, message: commit === undefined ? warning : undefined };
   }
   if (ended !== null) return ended;
+  // Gitea can write the base, and then fail to record the merge.
+  const commit = isSent && !landing.pushed?.usesQueue ? await testedCommit(step, (await workspace.fetchBase()).commit) : undefined;
+  if (commit !== undefined) return { type: "merged", commit, message: "The server still shows the pull request as open. Close it there." };
   if (status === undefined) return unmetRule(landing, pullRequest);
   if (status.blocker === "queued") {
     // Somebody else has queued it. A stop has to remove it all the same.

@@ -23,7 +23,8 @@ export async function prepare(step: Step): Promise<LandingEvent> {
   const isRepaired = approved !== null && (approved.tree !== tree || !approved.isClean);
   if (tree === candidate.baseTree) {
     if (isRepaired) throw new Hold("repair_failed", "The repair has undone all of the approved work.");
-    return { type: "merged", message: `Nothing was left to merge: ${base.name} already has these files.` };
+    const advice = landing.pushed === undefined ? "" : " Close the pull request.";
+    return { type: "merged", message: `Nothing was left to merge: ${base.name} already has these files.${advice}` };
   }
   const approvedTree = isRepaired && (await guardRepairs(step, approved, candidate)) ? approved.tree : undefined;
   // Another worker may test these trees.
