@@ -35,3 +35,7 @@ test("if mayContainSecrets is false, a text contains no secret, plain or escaped
   );
   expect(mayContainSecrets('{"level":"info","sessionId":"8c5f7a1e-24b1-4e0e-9f5e-0f6f1c1f6d9a","msg":"a turn ended"}')).toBe(false);
 });
+
+test("the name of a permission is no secret", () => {
+  expect(redactSecrets("It lacks credential:manage. Not credential:manager")).toBe("It lacks credential:manage. Not credential:[redacted]");
+});

@@ -1,3 +1,5 @@
+import { PERMISSIONS_OF } from "../../../generated/gateway/permissions.ts";
+
 const REDACTED = "[redacted]";
 /** Maximum length that is scanned, in UTF-16 units. A regular expression that matches megabytes runs out of stack. */
 export const MAX_SCANNED_UNITS = 64 * 1024;
@@ -64,9 +66,14 @@ export function redactSecrets(text: string): string {
     .replace(LOOSE_USER_INFO, `${REDACTED}@`)
     .replace(USER_INFO, `${REDACTED}@`)
     .replace(HEADER, (_match, header: string, quote = "") => `${header}${quote}${REDACTED}`)
-    .replace(PAIR, (_match, name: string, quote = "") => `${name}${quote}${REDACTED}`)
+    .replace(PAIR, (match, name: string, quote = "") => (isPermission(match) ? match : `${name}${quote}${REDACTED}`))
     .replace(CREDENTIAL, (word, scheme: string) => (isCredential(scheme, word) ? REDACTED : word))
     .replace(TOKEN, REDACTED);
+}
+
+/** Permissions such as `credential:manage` look like a name with its secret. */
+function isPermission(pair: string): boolean {
+  return PERMISSIONS_OF.owner.some((permission) => permission === pair.replace(/[.,]$/, ""));
 }
 
 function truncated(text: string): string {

@@ -15,7 +15,7 @@ const INTO_FOLDER = { land: { way: "folder" } };
 const AT_SERVER = { land: { way: "remote" } };
 
 /** Starts a gateway with a project whose tests fail if its notes say "broken". */
-async function openProject(settings: object = { testCommand: "! grep broken notes.txt" }) {
+async function openProject(settings: object = { testCommand: "! git grep broken notes.txt" }) {
   const agents = new ScriptedAgents();
   const config = { repositoryRoots: [{ tenantId: null, path: tmpdir() }] };
   const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue, config });
@@ -135,6 +135,6 @@ test("settings that a landing would ignore are rejected", async () => {
       policy: INTO_FOLDER,
       ...fields,
     });
-    expect([status, text]).toEqual([400, expect.stringContaining(`"${path}"`)]);
+    expect([status, text]).toEqual([400, expect.stringContaining(`"/body${path}"`)]);
   }
 });
