@@ -82,8 +82,8 @@ export function sessionPlace({ source, repository, cwd }: Session): SessionPlace
 }
 
 /** Returns the page on which a session opens: its changes if they wait for an approval. Pure. */
-export function firstPage({ id: sessionId, landing }: Session): Route {
-  return { page: landing?.state === "held" ? "changes" : "conversation", sessionId };
+export function firstPage({ id: sessionId, landing }: Pick<Session, "id" | "landing">): Route {
+  return landing?.state === "held" ? { page: "changes", sessionId } : { page: "conversation", sessionId };
 }
 
 /** Returns the ID of the automation that has created a session; undefined if none has. Pure. */

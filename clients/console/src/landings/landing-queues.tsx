@@ -5,6 +5,7 @@ import { visibleText } from "../content/visible-text.tsx";
 import { identity } from "../gateway/client.ts";
 import { mayChange } from "../gateway/may-change.ts";
 import { rest } from "../gateway/rest.ts";
+import { firstPage } from "../gateway/session-groups.ts";
 import { groups, sessions } from "../gateway/sessions.ts";
 import { recoveries } from "../page/reloading.ts";
 import { Button } from "../ui/button.tsx";
@@ -83,7 +84,7 @@ function landingRow(landing: Landing): JSX.Element {
   return (
     <li key={id} class="setting">
       <div>
-        <Link to={{ page: state === "held" ? "changes" : "conversation", sessionId }}>{visibleText(subject)}</Link>
+        <Link to={firstPage({ id: sessionId, landing })}>{visibleText(subject)}</Link>
         <p class={state === "landed" && message ? "needs-you" : "soft"}>{visibleText(landingDetail(landing))}</p>
       </div>
       <span class={state === "held" ? "needs-you" : "soft"}>{landingStep(landing)}</span>
