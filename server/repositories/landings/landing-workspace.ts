@@ -1,5 +1,5 @@
 import type { BranchUpdateReceipt, NewBranchUpdate } from "../../../generated/gateway/types.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
+import { GatewayError, shuttingDown } from "../../core/request/gateway-error.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { expectCloned, noRepository } from "../../sessions/changes/diffs.ts";
@@ -24,6 +24,11 @@ import type { StoredLanding, Work } from "./stored-landing.ts";
 
 type Target = Pick<StoredLanding, "way" | "base"> & { readonly options: SkippedSteps };
 
+/** @throws GatewayError SHUTTING_DOWN, after which the next owner of the session repeats the step */
+export function expectNoShutdown({ state: { closing } }: SessionRuntime): void {
+  if (closing === "shutdown" || closing === "suspended") throw shuttingDown();
+}
+
 /** The clone of a session and its base, as a landing uses them. Use it on the owner of the session. Throws GatewayError, GitError. */
 export class LandingWorkspace {
   readonly skipped: SkippedSteps;
@@ -41,6 +46,7 @@ export class LandingWorkspace {
 
   async store(): Promise<CheckpointStore> {
     const session = this.#session;
+    expectNoShutdown(session);
     expectCloned(session);
     await session.workspace.restoreFolder();
     return this.#parts.sessions.git.checkpoints.storeOf(session.log.tenantId, session.record);

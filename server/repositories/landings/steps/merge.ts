@@ -1,3 +1,4 @@
+/* Writes the base. Each attempt first asks whether an earlier one has succeeded, so that nothing is merged twice. */
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { isAncestor, LANDING_REFS } from "../../../sessions/git/store-queries.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";

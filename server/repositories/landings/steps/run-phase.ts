@@ -5,7 +5,7 @@ import { stopTurns } from "../../../sessions/runtime/stop-turns.ts";
 import { orElse } from "../../failures.ts";
 import type { LandingEvent } from "../landing-machine.ts";
 import type { LandingParts } from "../landing-parts.ts";
-import { LandingWorkspace } from "../landing-workspace.ts";
+import { expectNoShutdown, LandingWorkspace } from "../landing-workspace.ts";
 import type { Phase } from "../stored-landing.ts";
 import { mergeDirectly } from "./merge.ts";
 import { mergePullRequest } from "./merge-pull-request.ts";
@@ -40,6 +40,8 @@ export async function runPhase(
     const workspace = new LandingWorkspace(parts, session, landing);
     return await reportingGitErrors(() => run({ parts, key, landing, session, workspace, call, signal }));
   } catch (error) {
+    // A shutdown ends git and hooks, which says nothing about the work.
+    expectNoShutdown(session);
     if (error instanceof Hold) return { type: "held", reason: error.reason, message: error.message };
     throw error;
   } finally {
