@@ -72,6 +72,7 @@ const PROJECTS: Options[] = [
   ...withIsolated("slow", filesOf("e2e", "long", "conformance", "browser", "sandbox", "s3", "agent", "runtime")),
   { ...SHARED_PROCESS, name: "cluster", include: filesOf("cluster"), globalSetup: START_POSTGRES },
   { ...SHARED_PROCESS, name: "documents", include: filesOf("documents"), execArgv: [`--import=${QUICK_AJV}`] },
+  { ...SHARED_PROCESS, name: "manual", include: filesOf("manual"), testTimeout: 2_400_000 },
   { name: "python", include: filesOf("python") },
 ];
 

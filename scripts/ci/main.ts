@@ -1,6 +1,6 @@
 import { constants } from "node:os";
 import { readRunNumber, SHARDS, shardOfRun } from "../test/shards.ts";
-import { testFiles } from "../test/suites.ts";
+import { automaticTestFiles } from "../test/suites.ts";
 import { baseOfSubmission, changesSince } from "./changes.ts";
 import { testsOfChanges } from "./plan.ts";
 import { installPrograms } from "./programs.ts";
@@ -23,7 +23,7 @@ function readChanges(): string[] {
 }
 
 async function testChanges(): Promise<void> {
-  const [run, files] = [new TestRun(), testsOfChanges(readChanges(), testFiles())];
+  const [run, files] = [new TestRun(), testsOfChanges(readChanges(), automaticTestFiles())];
   if (files.length > 0) run.note(await installPrograms(files, run.folder));
   printSection("selected", files);
   await run.run(`test files: ${files.length}`, files);

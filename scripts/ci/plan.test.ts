@@ -3,11 +3,11 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { ROOT } from "../build/bundles.ts";
 import { ALWAYS, parseList, RELEASE_ONLY, shardOf, shardOfRun } from "../test/shards.ts";
-import { testFiles } from "../test/suites.ts";
+import { automaticTestFiles } from "../test/suites.ts";
 import { describeDuration, hasTimeFor, planRun, testsOfChanges } from "./plan.ts";
 import { batchesOf, resume } from "./release.ts";
 
-const ALL_FILES = testFiles();
+const ALL_FILES = automaticTestFiles();
 const FILES = [
   "server/a/a.test.ts",
   "server/sweep.e2e.test.ts",

@@ -1,6 +1,6 @@
 import { untestedDenials } from "../test/denials.ts";
 import { SHARDS } from "../test/shards.ts";
-import { testFiles } from "../test/suites.ts";
+import { automaticTestFiles } from "../test/suites.ts";
 import { installAndCheck } from "./checks.ts";
 import { describeDuration, hasTimeFor, MAX_MINUTES, planRun } from "./plan.ts";
 import { printSection } from "./steps.ts";
@@ -12,7 +12,7 @@ const FILES_SHOWN = 20;
 
 /** Runs everything that a submission has to pass. @param changes paths that it changes */
 export async function checkSubmission(shardNumber: number, changes: readonly string[]): Promise<void> {
-  const { unit, always, shard, changed } = planRun(shardNumber, testFiles(), changes);
+  const { unit, always, shard, changed } = planRun(shardNumber, automaticTestFiles(), changes);
   console.log(
     `Test files: ${unit.length} of npm test, ${always.length} that always run, ${shard.length} of shard ${shardNumber} of ${SHARDS}.`,
   );

@@ -44,11 +44,12 @@ const CHECKS = {
   DOCKER_COMPOSE: () => isSet("DOCKER_COMPOSE"),
   KUBERNETES: () => isSet("KUBERNETES"),
   GITEA: () => isSet("GITEA"),
+  TYPE_IS: () => isSet("TYPE_IS"),
   POSTGRES_WITH_PGVECTOR: () => isSet("POSTGRES_WITH_PGVECTOR"),
   SEAWEEDFS: () => isSet("SEAWEEDFS") || isOnPath("weed"),
 };
 
-/** A program, a property of the machine, or in capitals a variable that names a program. */
+/** A program, a property of the machine, or in capitals a variable that names a program or a folder. */
 export type Need = Program | keyof typeof CHECKS;
 
 /** Returns whether the machine meets a need. For hooks; a test uses `testWith`, so that it never drops out silently. */

@@ -2,7 +2,19 @@ import { globSync } from "node:fs";
 import { ROOT } from "../build/bundles.ts";
 
 /** Suites that a file names before `.test.ts`, as in `turns.e2e.test.ts`. */
-const NAMED_SUITES = ["e2e", "long", "conformance", "browser", "sandbox", "cluster", "s3", "agent", "documents", "runtime"] as const;
+const NAMED_SUITES = [
+  "e2e",
+  "long",
+  "conformance",
+  "browser",
+  "sandbox",
+  "cluster",
+  "s3",
+  "agent",
+  "documents",
+  "runtime",
+  "manual",
+] as const;
 
 export type Suite = "unit" | "python" | (typeof NAMED_SUITES)[number];
 
@@ -17,4 +29,9 @@ export function suiteOf(path: string): Suite {
 /** Returns all test files, relative to the repository. */
 export function testFiles(): string[] {
   return globSync(PATTERNS, { cwd: ROOT, exclude: (path) => /(^|\/)(node_modules|dist)$/.test(path) }).sort();
+}
+
+/** Returns the test files that CI and the check of a release choose from. */
+export function automaticTestFiles(): string[] {
+  return testFiles().filter((path) => suiteOf(path) !== "manual");
 }

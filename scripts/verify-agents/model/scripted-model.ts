@@ -76,7 +76,7 @@ export class ScriptedModel {
   readonly exchanges: Exchange[] = [];
   /** The accounts at the providers, for example `subscriptions.anthropic.reachLimit(20)`. Gemini has none. */
   readonly subscriptions = { anthropic: new Subscription(), openai: new Subscription() };
-  readonly #scripts: ((model: string) => Step | undefined)[] = [];
+  readonly #scripts: ((request: ModelRequest) => Step | undefined)[] = [];
   readonly #server = createServer((request, response) => {
     this.#serve(request, response).catch((error: Error) => {
       sendError(response, 400, error instanceof z.ZodError ? z.prettifyError(error) : error.message);
@@ -103,7 +103,11 @@ export class ScriptedModel {
   /** Like `script`, for agents that receive the same prompt. @param scripts by the prefix of the model's name */
   scriptByModel(scripts: Readonly<Record<string, readonly Step[]>>): string {
     const remaining = Object.entries(scripts).map(([prefix, steps]) => ({ prefix, steps: [...steps] }));
-    const next = (model: string) => remaining.find(({ prefix }) => model.startsWith(prefix))?.steps.shift();
+    return this.scriptByRequest(({ model }) => remaining.find(({ prefix }) => model.startsWith(prefix))?.steps.shift());
+  }
+
+  /** Like `script`, with a function that chooses each step. */
+  scriptByRequest(next: (request: ModelRequest) => Step | undefined): string {
     return `[script-${this.#scripts.push(next) - 1}]`;
   }
 
@@ -170,7 +174,7 @@ export class ScriptedModel {
         .matchAll(MARKER)
         .map(([, number]) => Number(number)),
     );
-    const step: Step = this.#scripts[latest]?.(model) ?? { say: "Done." };
+    const step: Step = this.#scripts[latest]?.({ model, body }) ?? { say: "Done." };
     onStep(step);
     const common = { usage: USAGE, afterMs: step.afterMs ?? this.pace.stepMs };
     if ("fail" in step) return { ...common, failure: step.fail };

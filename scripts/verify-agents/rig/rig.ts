@@ -17,8 +17,6 @@ import { ScriptedSession } from "./scripted-session.ts";
 
 const WIRETAP = fileURLToPath(new URL("wiretap.ts", import.meta.url));
 const KEYS = { ANTHROPIC_API_KEY: API_KEY, OPENAI_API_KEY: API_KEY, GEMINI_API_KEY: API_KEY };
-/** A sandbox does not show the programs that members name, such as the MCP server of the checks. */
-const SANDBOXED = { SANDBOX: "required", SANDBOX_READ: REVEAL_PROGRAM.args.join(",") };
 /** Time limit of a call. Some wait for an agent to start, or for the gateway to restart, on a busy machine. */
 const CALL_LIMIT_MS = 150_000;
 const POLL_MS = 100;
@@ -38,6 +36,8 @@ export interface RigOptions {
   /** An empty folder for the gateway's data and the agent's home. */
   readonly folder: string;
   readonly isSandboxed: boolean;
+  /** Further paths that sandboxes can read. */
+  readonly readablePaths?: readonly string[];
   /** Records the agent's messages in `messages.log` of its home folder. */
   readonly recordsMessages: boolean;
 }
@@ -66,13 +66,14 @@ export class Rig {
   }
 
   /** @throws Error if this process has a network */
-  static async start({ agent, folder, isSandboxed, recordsMessages }: RigOptions): Promise<Rig> {
+  static async start({ agent, folder, isSandboxed, recordsMessages, readablePaths = [] }: RigOptions): Promise<Rig> {
     if (!isIsolated()) throw new Error("Real agents must run without a network. Use npm run verify:agents.");
     const model = await ScriptedModel.start();
     const setup = AGENTS[agent](model.url);
     const env = {
       ...KEYS,
-      ...(isSandboxed ? SANDBOXED : { SANDBOX: "off" }),
+      // A sandbox does not show the programs that members name, such as the MCP server of the checks.
+      ...(isSandboxed ? { SANDBOX: "required", SANDBOX_READ: [...REVEAL_PROGRAM.args, ...readablePaths].join(",") } : { SANDBOX: "off" }),
       INTEGRATION_NETWORKS: "127.0.0.1",
       SHELL: "/bin/bash",
       HOME: join(folder, "home"),
@@ -138,8 +139,8 @@ export class Rig {
   }
 
   /** Creates a session with a clone of a repository. */
-  async createSessionOn(source: { repositoryId: string; pullRequest?: number }): Promise<ScriptedSession> {
-    return this.#join((await this.client.createSession({ agentType: this.#agent, source })).session.id);
+  async createSessionOn(source: { repositoryId: string; pullRequest?: number }, agentType: string = this.#agent): Promise<ScriptedSession> {
+    return this.#join((await this.client.createSession({ agentType, source })).session.id);
   }
 
   /** Creates a session as an editor does, for a new folder beside the gateway's data. */

@@ -15,7 +15,7 @@ const VITEST = [process.execPath, join(ROOT, "node_modules/vitest/vitest.mjs"), 
  * Declares a test that runs in a second Vitest, with a scratch home and its own loopback as the only network. So it can use fixed
  * ports, and all its processes end with it. Of the variables, it gets `PATH` and those among its needs.
  */
-export function testIsolated(needs: readonly Need[], name: string, run: () => Promise<void>): void {
+export function testIsolated(needs: readonly Need[], name: string, run: () => Promise<void>, { showsOutput = false } = {}): void {
   testWith("user namespaces", ...needs)(name, async ({ task }) => {
     if (process.env["ISOLATED_TEST"] === name) {
       expect(isIsolated()).toBe(true);
@@ -28,6 +28,7 @@ export function testIsolated(needs: readonly Need[], name: string, run: () => Pr
     const child = spawnIsolated(["sh", "-c", 'exec "$@" 2>&1', "sh", ...AS_USER, ...VITEST, task.file.filepath, "-t", pattern], env);
     const closed = once(child, "close");
     onTestFinished(async () => void (child.kill("SIGKILL") && (await closed)));
+    if (showsOutput) child.stdout.on("data", (chunk) => process.stdout.write(chunk));
     const output = await text(child.stdout);
     expect((await closed)[0], output).toBe(0);
     expect(output).toMatch(/Tests +1 passed/);
