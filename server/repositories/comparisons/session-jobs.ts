@@ -6,6 +6,7 @@ import { nullIfDeleted } from "../../sessions/api/background/background-sessions
 import { memberCall } from "../../sessions/api/background/member-call.ts";
 import { stopTurns } from "../../sessions/runtime/stop-turns.ts";
 import { SHORT_JOB } from "../jobs/job-kinds.ts";
+import { announcer } from "../jobs/job-parts.ts";
 import type { ComparisonParts } from "./comparison-parts.ts";
 import { ANNOUNCE_JOB, type ComparisonInput, END_JOB, type EndInput } from "./job-types.ts";
 import type { ComparisonKey } from "./stored-comparison.ts";
@@ -42,23 +43,19 @@ export function endJob(endAttempts: EndAttempts): JobDefinition<EndInput> {
   return { ...SHORT_JOB, type: END_JOB, run: (input, { tenantId, signal }) => endAttempts({ ...input, tenantId }, signal) };
 }
 
-export function announceJob({ store, sessions }: ComparisonParts): JobDefinition<ComparisonInput> {
-  const append = sessions.owners.define<ComparisonInput & Pick<Comparison, "state">, null>(
-    "comparison.announce",
-    async (session, { comparisonId, state }) => {
-      if (session.deletion !== null) return null;
-      session.append([{ type: "comparison.updated", comparisonId, state }]);
-      await session.log.whenPersisted();
-      return null;
-    },
-  );
+export function announceJob(parts: ComparisonParts): JobDefinition<ComparisonInput> {
+  type Update = ComparisonInput & Pick<Comparison, "sessionId" | "state">;
+  const announce = announcer<Update>(parts, ANNOUNCE_JOB, ({ comparisonId, state }) => ({
+    type: "comparison.updated",
+    comparisonId,
+    state,
+  }));
   return {
     ...SHORT_JOB,
     type: ANNOUNCE_JOB,
-    async run({ comparisonId }, { tenantId, signal }) {
-      const comparison = await store.read({ tenantId, comparisonId });
-      if (comparison === null) return;
-      await append({ tenantId, comparisonId, sessionId: comparison.sessionId, state: comparison.state }, signal).catch(nullIfDeleted);
+    async run({ comparisonId }, context) {
+      const comparison = await parts.store.read({ tenantId: context.tenantId, comparisonId });
+      if (comparison !== null) await announce({ comparisonId, sessionId: comparison.sessionId, state: comparison.state }, context);
     },
   };
 }

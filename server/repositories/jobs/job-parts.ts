@@ -1,5 +1,9 @@
+import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
+import type { JobContext } from "../../core/jobs/job.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
+import { nullIfDeleted } from "../../sessions/api/background/background-sessions.ts";
 import type { MemberCallParts } from "../../sessions/api/background/member-call.ts";
+import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
 
 /** Services with which a job acts for a member. */
@@ -19,4 +23,19 @@ export function abortUnless(
     if (!(await holds().catch(() => true))) ended.abort();
   };
   return { signal: ended.signal, close: storage.onEntries((changed) => void (changed === tenantId && check())) };
+}
+
+/** Returns the handler of a job that appends an event to a session, on its owner. It skips a session that was deleted. */
+export function announcer<Input extends { readonly sessionId: string }>(
+  { sessions }: JobParts,
+  name: string,
+  eventOf: (input: Input, session: SessionRuntime) => DurableEventBody | Promise<DurableEventBody>,
+): (input: Input, context: JobContext) => Promise<void> {
+  const append = sessions.owners.define<Input, null>(name, async (session, input) => {
+    const event = session.deletion === null && (await eventOf(input, session));
+    if (!event || session.deletion !== null) return null;
+    session.append([event]);
+    return session.log.whenPersisted().then(() => null);
+  });
+  return async (input, { tenantId, signal }) => void (await append({ ...input, tenantId }, signal).catch(nullIfDeleted));
 }

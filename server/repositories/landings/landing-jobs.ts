@@ -4,11 +4,10 @@ import { addJob } from "../../core/jobs/add-job.ts";
 import { type JobContext, type JobDefinition, LaterError } from "../../core/jobs/job.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
-import { nullIfDeleted } from "../../sessions/api/background/background-sessions.ts";
 import { lacksFiles } from "../../sessions/errors.ts";
 import { lastingFailure } from "../jobs/job-failure.ts";
 import { COMMAND_JOB, SHORT_JOB, TURN_JOB } from "../jobs/job-kinds.ts";
-import { abortUnless } from "../jobs/job-parts.ts";
+import { abortUnless, announcer } from "../jobs/job-parts.ts";
 import { onTestWorker } from "../test-runs/test-worker.ts";
 import type { LandingEvent } from "./landing-machine.ts";
 import type { LandingParts } from "./landing-parts.ts";
@@ -65,19 +64,12 @@ export function admitJob({ store }: LandingParts): JobDefinition<{ queue: string
   };
 }
 
-export function announceJob({ sessions }: LandingParts, landings: Landings): JobDefinition<{ sessionId: string; landing: LandingStatus }> {
-  const append = sessions.owners.define<{ landing: LandingStatus }, null>(ANNOUNCE_JOB, async (session, { landing }) => {
+export function announceJob(parts: LandingParts, landings: Landings): JobDefinition<{ sessionId: string; landing: LandingStatus }> {
+  const run = announcer<{ sessionId: string; landing: LandingStatus }>(parts, ANNOUNCE_JOB, async ({ landing }, session) => {
     await landings.updateRecord(session);
-    if (session.deletion !== null) return null;
-    session.append([{ type: "landing.updated", landing }]);
-    await session.log.whenPersisted();
-    return null;
+    return { type: "landing.updated", landing };
   });
-  return {
-    ...SHORT_JOB,
-    type: ANNOUNCE_JOB,
-    run: async (input, { tenantId, signal }) => void (await append({ ...input, tenantId }, signal).catch(nullIfDeleted)),
-  };
+  return { ...SHORT_JOB, type: ANNOUNCE_JOB, run };
 }
 
 /** Returns the handlers of a job that repeats its work until the landing has left the step. */

@@ -9,7 +9,7 @@ import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import { stopTurns } from "../../sessions/runtime/stop-turns.ts";
 import { lastingFailure } from "../jobs/job-failure.ts";
 import { COMMAND_JOB, SHORT_JOB, TURN_JOB } from "../jobs/job-kinds.ts";
-import { abortUnless } from "../jobs/job-parts.ts";
+import { abortUnless, announcer } from "../jobs/job-parts.ts";
 import { hasEnded } from "../landings/stored-landing.ts";
 import { onTestWorker } from "../test-runs/test-worker.ts";
 import { ANNOUNCE_JOB, ASK_JOB, FIX_JOB, type StepInput, TEST_JOB } from "./review-store.ts";
@@ -103,23 +103,12 @@ export function fixJob(parts: ReviewParts): JobDefinition<StepInput> {
   };
 }
 
-export function announceJob({ sessions, store }: ReviewParts): JobDefinition<StepInput & Pick<StoredReview, "state">> {
-  const append = sessions.owners.define<StepInput & Pick<StoredReview, "state">, null>(
-    "review.announce",
-    async (session, { reviewId, state }) => {
-      if (session.deletion !== null) return null;
-      const { tenantId, id } = session.log;
-      await sessions.git.setFields(tenantId, id, { reviewState: await store.runningState(tenantId, id) });
-      session.append([{ type: "review.updated", reviewId, state }]);
-      await session.log.whenPersisted();
-      return null;
-    },
-  );
-  return {
-    ...SHORT_JOB,
-    type: ANNOUNCE_JOB,
-    run: async (input, { tenantId, signal }) => void (await append({ ...input, tenantId }, signal).catch(nullIfDeleted)),
-  };
+export function announceJob(parts: ReviewParts): JobDefinition<StepInput & Pick<StoredReview, "state">> {
+  const run = announcer<StepInput & Pick<StoredReview, "state">>(parts, ANNOUNCE_JOB, async ({ reviewId, state }, { log }) => {
+    await parts.sessions.git.setFields(log.tenantId, log.id, { reviewState: await parts.store.runningState(log.tenantId, log.id) });
+    return { type: "review.updated", reviewId, state };
+  });
+  return { ...SHORT_JOB, type: ANNOUNCE_JOB, run };
 }
 
 /**
