@@ -5,6 +5,7 @@ import type { Membership, Person } from "../../core/request/membership.ts";
 import { found } from "../../core/request/resource.ts";
 import { withoutPrivate } from "../../core/storage/session-visibility.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import { writesServer } from "../../repositories/landings/landing-parts.ts";
 import { sessionMadePrivate } from "../../sessions/errors.ts";
 import type { StoredAutomation, StoredRun } from "./automation.ts";
 import type { AutomationStore } from "./automation-store.ts";
@@ -30,7 +31,7 @@ export function requireOwn({ createdBy, definition }: StoredAutomation, membersh
 /** Returns the permissions that the landings of a policy need in addition to those of any run. Pure. */
 export function landingPermissions({ land }: AutomationPolicy = {}): Permission[] {
   if (land === undefined) return [];
-  return land.way === "folder" || land.stopBeforeMerge ? ["session:read"] : ["session:read", "credential:manage"];
+  return writesServer(land.way, land) ? ["session:read", "credential:manage"] : ["session:read"];
 }
 
 /** @throws GatewayError FORBIDDEN */

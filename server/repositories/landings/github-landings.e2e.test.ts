@@ -44,6 +44,7 @@ test("one turn gets the failures and the comments of writers and named bots, and
   pull.comment("Unwanted comment", "reader");
   pull.startThread("lib/invoice.sh", "Unwanted report", { author: "other[bot]" });
   pull.comment("Wanted from a bot", "named[bot]");
+  pull.review("APPROVED", "", "visitor");
   await report("failure");
   await until(/^held: changed: .*for a comment/);
   expect(await head()).toBe(approved);

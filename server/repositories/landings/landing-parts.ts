@@ -15,6 +15,11 @@ export interface LandingParts extends JobParts, TestRuns, DeliveryServices {
   readonly store: LandingStore;
 }
 
+/** Whether a landing needs `credential:manage`. Pure. */
+export function writesServer(way: StoredLanding["way"], { stopBeforeMerge }: { readonly stopBeforeMerge?: boolean }): boolean {
+  return way !== "folder" && !stopBeforeMerge;
+}
+
 /** A landing needs the permissions of the merge that a person would do instead. @throws GatewayError FORBIDDEN */
 export async function requireMerger(
   { apiKeys }: LandingParts,
@@ -22,7 +27,7 @@ export async function requireMerger(
   { keyId }: Requester,
   { way, options }: Pick<StoredLanding, "way"> & { readonly options: { readonly stopBeforeMerge: boolean } },
 ): Promise<void> {
-  if (way === "folder" || options.stopBeforeMerge) return;
+  if (!writesServer(way, options)) return;
   const { tenantId, userId } = membership;
   requirePermission(membership, "credential:manage", "The landing writes the base at the server. ");
   if (keyId !== undefined && !(await apiKeys.permissionsOf({ tenantId, userId, keyId })).includes("credential:manage")) {

@@ -263,10 +263,10 @@ export class PullRequests {
     return { ...(await withChecks(host, found, found.commit, record.pullRequest)), ...omitUndefined({ pushRemote }) };
   }
 
-  /** Reads the comments and failed checks of the session's pull request. */
-  async feedback(tenantId: string, { record }: SessionRuntime): Promise<PullRequestFeedback> {
+  /** Reads the comments and failed checks of the session's pull request. @param needsWriter see `FeedbackReader.read` */
+  async feedback(tenantId: string, { record }: SessionRuntime, { needsWriter = false } = {}): Promise<PullRequestFeedback> {
     const { host, current, author } = await this.#current(tenantId, record, knownOf(record));
-    return (await this.#options.reader.read(tenantId, record, host, current, author)).feedback;
+    return (await this.#options.reader.read(tenantId, record, host, current, author, needsWriter)).feedback;
   }
 
   /** Runs a turn with feedback, and records that the agent has it. @param ids by default all that is new */

@@ -133,7 +133,7 @@ async function failureOfBase({ parts, key, landing, session, workspace }: Step, 
 export async function readFeedback(step: Step, { number }: SessionPullRequest): Promise<Repair | null> {
   const { parts, key, session } = step;
   // The pull request's own count of comments stays as it was if they cannot be read.
-  const feedback = await parts.pullRequests.feedback(key.tenantId, session);
+  const feedback = await parts.pullRequests.feedback(key.tenantId, session, { needsWriter: true });
   const threads = await trustedThreads(step, feedback.threads);
   const { text: prompt, ids } = feedbackPrompt(number, { threads, checks: feedback.checks }, MAX_FEEDBACK);
   if (ids.length === 0) return null;

@@ -5,7 +5,7 @@ import { OBJECT_ID } from "../../../sessions/git/checkpoint.ts";
 import type { Checkpoints } from "../../../sessions/git/checkpoints.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { nullIfUnusable, orElse } from "../../failures.ts";
-import type { CodeHost, HostedCheck } from "../../hosts/code-host.ts";
+import type { CodeHost, HostedCheck, HostedThread } from "../../hosts/code-host.ts";
 import { failureLines } from "./failure-lines.ts";
 import { checkId, relocate, type Thread, toThreadView, visibleThreads } from "./feedback.ts";
 
@@ -31,16 +31,22 @@ export class FeedbackReader {
     this.#checkpoints = checkpoints;
   }
 
-  /** Throws like a `CodeHost`. */
+  /** Throws like a `CodeHost`. @param needsWriter whether an approval settles earlier comments only if its author has write access */
   async read(
     tenantId: string,
     record: SessionRecord,
     host: CodeHost,
     pullRequest: SessionPullRequest,
     author: string,
+    needsWriter = false,
   ): Promise<ReadFeedback> {
     const sent = pullRequest.feedback?.sent ?? [];
-    const threads = visibleThreads(await host.threads(pullRequest).catch(orElse([], "INTEGRATION_REFUSED")), author);
+    const counted: HostedThread[] = [];
+    for (const thread of await host.threads(pullRequest).catch(orElse([], "INTEGRATION_REFUSED"))) {
+      const approver = needsWriter && thread.review === "approved" ? thread.comments[0]?.author : undefined;
+      if (approver === undefined || (await host.canWrite(approver).catch(orElse(false, "INTEGRATION_REFUSED")))) counted.push(thread);
+    }
+    const threads = visibleThreads(counted, author);
     const failed = pullRequest.checks.filter(({ state }) => state === "failed");
     const hosted = failed.length === 0 ? [] : (await host.checks(pullRequest)).checks;
     const checks = failed.map(async (check, index): Promise<FailedCheck> => {
