@@ -1,6 +1,7 @@
 import type { Command } from "./command.ts";
 import { COMMANDS } from "./commands.ts";
 import { EXIT_MEANINGS } from "./exit-codes.ts";
+import { wrap } from "./style.ts";
 
 /** Columns that a description has at least. In narrower terminals, it begins below its subject. */
 const MIN_COLUMNS = 30;
@@ -105,15 +106,4 @@ function rows(cells: readonly (readonly [string, string])[], width: number): str
       return isNarrow ? `  ${subject}\n${" ".repeat(indent)}${lines}` : `${`  ${subject}`.padEnd(first)}${lines}`;
     })
     .join("\n");
-}
-
-/** Breaks a text into lines of limited length. Words are not divided. */
-function wrap(text: string, width: number): string[] {
-  const lines: string[] = [];
-  for (const word of text.split(" ")) {
-    const last = lines.at(-1);
-    if (last === undefined || last.length + 1 + word.length > width) lines.push(word);
-    else lines[lines.length - 1] = `${last} ${word}`;
-  }
-  return lines;
 }

@@ -46,3 +46,14 @@ export function utcSecond(instant: string): string {
 export function utcMinute(instant: string): string {
   return utcSecond(instant).slice(0, 16);
 }
+
+/** Breaks a text into lines of limited length. Words are not divided. */
+export function wrap(text: string, width: number): string[] {
+  const lines: string[] = [];
+  for (const word of text.split(" ")) {
+    const last = lines.at(-1);
+    if (last === undefined || last.length + 1 + word.length > width) lines.push(word);
+    else lines[lines.length - 1] = `${last} ${word}`;
+  }
+  return lines;
+}

@@ -4119,6 +4119,8 @@ type CommitCreated struct {
 	Subject string `json:"subject"`
 	// User who made the commit.
 	UserID string `json:"userId"`
+	// `gateway` if the gateway has done it on behalf of `userId`, as in a landing or an automation.
+	DoneBy *string `json:"doneBy,omitzero"`
 }
 
 func (v *CommitCreated) GetType() string { return v.Type }
@@ -4169,6 +4171,8 @@ type BranchUpdated struct {
 	HasConflicts bool `json:"hasConflicts"`
 	// User who made the update.
 	UserID string `json:"userId"`
+	// `gateway` if the gateway has done it on behalf of `userId`, as in a landing or an automation.
+	DoneBy *string `json:"doneBy,omitzero"`
 }
 
 func (v *BranchUpdated) GetType() string { return v.Type }
@@ -6914,7 +6918,7 @@ type NewLanding struct {
 	AllowNoChecks *bool `json:"allowNoChecks,omitzero"`
 	// Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access.
 	Bots []string `json:"bots,omitzero"`
-	// Message of the commits. By default that of the session's last commit if all files are committed, else the name of the session.
+	// Message of the commits. By default the gateway drafts one without asking the agent, in the style of the repository.
 	CommitMessage *string `json:"commitMessage,omitzero"`
 	// Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit.
 	Title *string `json:"title,omitzero"`

@@ -125,6 +125,8 @@ const schema_3b104feb6af1 = {"type":"object","required":["type"],"properties":{"
 
 const schema_40217a52c100 = {"type":"object","properties":{"content":{"type":"string"},"priority":{"type":"string","enum":["high","medium","low"]},"status":{"type":"string","enum":["pending","in_progress","completed"]}},"required":["content","priority","status"]};
 
+const schema_4985628509a5 = {"type":"object","properties":{"type":{"type":"string","const":"branch.updated"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["merge","rebase","continue","abort"]},"branch":{"type":"string"},"hasConflicts":{"type":"boolean"},"userId":{"$ref":"spec://protocol/#/$defs/UserId"},"doneBy":{"type":"string","const":"gateway"}},"required":["type","sessionId","seq","ts","commit","how","hasConflicts","userId"]};
+
 const schema_4c678271dd69 = {"type":"object","properties":{"permissions":{"type":"string","enum":["reject","allow","ask"]},"questions":{"type":"string","enum":["dismiss","ask"]},"git":{"type":"string","enum":["read","write"]},"hosts":{"$ref":"spec://protocol/#/$defs/PermittedHosts"},"land":{"$ref":"spec://protocol/#/$defs/AutomationLanding"}},"required":[]};
 
 const schema_50882e1c0414 = {"type":"object","properties":{"type":{"type":"string","const":"context.restored"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"how":{"type":"string","enum":["loaded","retold","lost"]},"messages":{"$ref":"spec://protocol/#/$defs/Count"},"leftOut":{"$ref":"spec://protocol/#/$defs/Count"},"reason":{"$ref":"spec://protocol/#/$defs/ErrorMessage"},"isIntended":{"type":"boolean"}},"required":["type","sessionId","seq","ts","turnId","how","messages"]};
@@ -170,8 +172,6 @@ const schema_a5873c7a46a0 = {"type":"string","enum":["draft","conflict","behind"
 const schema_ae2666ce0fee = {"type":"string","enum":["comment","review","pullRequest"]};
 
 const schema_b9c66a000f75 = {"type":"string","enum":["reviewing","waiting","testing","ready","fixing","confirming","stopped","failed"]};
-
-const schema_c2780b0cd047 = {"type":"object","properties":{"type":{"type":"string","const":"branch.updated"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["merge","rebase","continue","abort"]},"branch":{"type":"string"},"hasConflicts":{"type":"boolean"},"userId":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","commit","how","hasConflicts","userId"]};
 
 const schema_c4ffc34e39a6 = {"type":"object","properties":{"number":{"type":"integer","minimum":1},"url":{"type":"string"},"title":{"type":"string"},"state":{"type":"string","enum":["open","closed","merged"]},"draft":{"type":"boolean"},"head":{"type":"string"},"base":{"type":"string"},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"checks":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/PullRequestCheck"}},"checksProblem":{"type":"string"},"canDeleteBranch":{"type":"boolean"},"pushRemote":{"type":"string"},"feedback":{"$ref":"spec://protocol/#/$defs/FeedbackSummary"},"merge":{"$ref":"spec://protocol/#/$defs/MergeStatus"}},"required":["number","url","title","state","draft","head","base","commit","checks"]};
 
@@ -5105,7 +5105,7 @@ validate_type_BranchUpdated.errors = [{instancePath:instancePath+"/how",schemaPa
 return false;
 }
 if(!((((data5 === "merge") || (data5 === "rebase")) || (data5 === "continue")) || (data5 === "abort"))){
-validate_type_BranchUpdated.errors = [{instancePath:instancePath+"/how",schemaPath:"#/properties/how/enum",keyword:"enum",params:{allowedValues: schema_c2780b0cd047.properties.how.enum},message:"must be equal to one of the allowed values"}];
+validate_type_BranchUpdated.errors = [{instancePath:instancePath+"/how",schemaPath:"#/properties/how/enum",keyword:"enum",params:{allowedValues: schema_4985628509a5.properties.how.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs15 === errors;
@@ -5164,6 +5164,24 @@ var valid0 = _errs21 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.doneBy !== undefined){
+let data9 = data.doneBy;
+const _errs24 = errors;
+if(typeof data9 !== "string"){
+validate_type_BranchUpdated.errors = [{instancePath:instancePath+"/doneBy",schemaPath:"#/properties/doneBy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if("gateway" !== data9){
+validate_type_BranchUpdated.errors = [{instancePath:instancePath+"/doneBy",schemaPath:"#/properties/doneBy/const",keyword:"const",params:{allowedValue: "gateway"},message:"must be equal to constant"}];
+return false;
+}
+var valid0 = _errs24 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }
@@ -6592,6 +6610,24 @@ var valid0 = _errs17 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.doneBy !== undefined){
+let data7 = data.doneBy;
+const _errs20 = errors;
+if(typeof data7 !== "string"){
+validate_type_CommitCreated.errors = [{instancePath:instancePath+"/doneBy",schemaPath:"#/properties/doneBy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if("gateway" !== data7){
+validate_type_CommitCreated.errors = [{instancePath:instancePath+"/doneBy",schemaPath:"#/properties/doneBy/const",keyword:"const",params:{allowedValue: "gateway"},message:"must be equal to constant"}];
+return false;
+}
+var valid0 = _errs20 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }

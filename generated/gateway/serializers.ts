@@ -3280,12 +3280,15 @@ function logChangesRestored(value: LogBody<ChangesRestored>, head: string): stri
 }
 
 function logCommitCreated(value: LogBody<CommitCreated>, head: string): string {
-  return "{\"type\":\"commit.created\"" + head + ",\"commit\":" + JSON.stringify(value.commit) + ",\"subject\":" + JSON.stringify(value.subject) + ",\"userId\":" + JSON.stringify(value.userId) + "}";
+  let json = "{\"type\":\"commit.created\"" + head + ",\"commit\":" + JSON.stringify(value.commit) + ",\"subject\":" + JSON.stringify(value.subject) + ",\"userId\":" + JSON.stringify(value.userId);
+  if (value.doneBy !== undefined) json += ",\"doneBy\":\"gateway\"";
+  return json + "}";
 }
 
 function logBranchUpdated(value: LogBody<BranchUpdated>, head: string): string {
   let json = "{\"type\":\"branch.updated\"" + head + ",\"commit\":" + JSON.stringify(value.commit) + ",\"how\":\"" + value.how + "\",\"hasConflicts\":" + value.hasConflicts + ",\"userId\":" + JSON.stringify(value.userId);
   if (value.branch !== undefined) json += ",\"branch\":" + JSON.stringify(value.branch);
+  if (value.doneBy !== undefined) json += ",\"doneBy\":\"gateway\"";
   return json + "}";
 }
 

@@ -2097,6 +2097,8 @@ export interface BranchUpdated {
   hasConflicts: boolean;
   /** User who made the update. */
   userId: UserId;
+  /** `gateway` if the gateway has done it on behalf of `userId`, as in a landing or an automation. */
+  doneBy?: "gateway";
 }
 
 /** Budget of a tenant. It applies to the turns of agents that have a price, whether or not they are charged. */
@@ -2383,6 +2385,8 @@ export interface CommitCreated {
   subject: string;
   /** User who made the commit. */
   userId: UserId;
+  /** `gateway` if the gateway has done it on behalf of `userId`, as in a landing or an automation. */
+  doneBy?: "gateway";
 }
 
 /** A user has brought a commit into the repository's folder, or pushed it. A rewind does not undo that. */
@@ -7125,7 +7129,7 @@ export interface NewLanding {
   allowNoChecks?: boolean;
   /** Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access. */
   bots?: ReviewerName[];
-  /** Message of the commits. By default that of the session's last commit if all files are committed, else the name of the session. */
+  /** Message of the commits. By default the gateway drafts one without asking the agent, in the style of the repository. */
   commitMessage?: string;
   /** Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit. */
   title?: GithubTitle;

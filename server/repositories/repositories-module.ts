@@ -76,6 +76,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
   const services = { ...basics, trust, diffs: changes.diffs, conventions, registration, hostGrants, hosts };
   const commits = new CommitsOperations(context, parts, remotes, conventions, names);
   const questions = new SideQuestions({ ...context, ...parts });
+  const drafts = new DraftsOperations({ ...services, questions, hooks: needs.hooks });
   const permissionRules = new PermissionRules(context);
 
   const [pusher, branch, ways] = [new Pusher(services), new BranchOperations(services), new DeliveryWaysOperations(services)];
@@ -107,7 +108,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     /** The services that bring work into its base. */
     delivery: {
       ...{ repositories: store, remotes, gitAccess, mirrors, diffs: changes.diffs, hooksPath: bases.hooksPath },
-      ...{ ways, commits, conventions, branch, pusher, pullRequests },
+      ...{ ways, drafts, commits, conventions, branch, pusher, pullRequests },
     },
     proposals: unattendedProposals({ ...services, commits, pullRequests, members: needs.people.members }),
     operations: {
@@ -120,7 +121,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
       sessionChanges: changes.operations,
       sessionCommits: commits,
       sessionDiscards: new DiscardsOperations(storage, git),
-      sessionDrafts: new DraftsOperations({ ...services, questions, hooks: needs.hooks }),
+      sessionDrafts: drafts,
       sessionBranch: branch,
       sessionBranchNames: names,
       sessionPullRequests: new PullRequestsOperations(pullRequests),

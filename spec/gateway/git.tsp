@@ -507,6 +507,9 @@ model CommitCreated {
 
   /** User who made the commit. */
   userId: UserId;
+
+  /** `gateway` if the gateway has done it on behalf of `userId`, as in a landing or an automation. */
+  doneBy?: "gateway";
 }
 
 /** A user has updated the session's branch from another one, or has continued or aborted an unfinished operation of git. */
@@ -530,6 +533,9 @@ model BranchUpdated {
 
   /** User who made the update. */
   userId: UserId;
+
+  /** `gateway` if the gateway has done it on behalf of `userId`, as in a landing or an automation. */
+  doneBy?: "gateway";
 }
 
 /** A user has brought a commit into the repository's folder, or pushed it. A rewind does not undo that. */

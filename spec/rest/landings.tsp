@@ -122,7 +122,7 @@ model NewLanding {
   ...LandingApproval;
   ...LandingOptions;
 
-  /** Message of the commits. By default that of the session's last commit if all files are committed, else the name of the session. */
+  /** Message of the commits. By default the gateway drafts one without asking the agent, in the style of the repository. */
   @minLength(1)
   @maxLength(65536)
   commitMessage?: string;

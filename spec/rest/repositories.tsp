@@ -43,7 +43,7 @@ model TestPaths is CopyFilePattern[];
 @maxValue(3600000)
 scalar TestTimeLimit extends safeint;
 
-/** The tests of a repository, which comparisons and reviews run. */
+/** The tests of a repository, which landings, comparisons and reviews run. */
 model RepositoryTests {
   /** Command that runs the tests and exits with 0 if they pass, such as `npm test`. */
   testCommand?: SetupCommand;

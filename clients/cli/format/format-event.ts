@@ -194,9 +194,12 @@ function eventLines(
     case "changes.restored":
       return style("dim", `  ${harmless(`${event.userId} restored the changes of ${event.path}`)}`);
     case "commit.created":
-      return style("dim", `  ${harmless(event.userId)} committed ${event.commit.slice(0, 7)} ${oneLine(event.subject, TITLE_LENGTH)}`);
+      return style(
+        "dim",
+        `  ${harmless(event.doneBy ?? event.userId)} committed ${event.commit.slice(0, 7)} ${oneLine(event.subject, TITLE_LENGTH)}`,
+      );
     case "branch.updated":
-      return style("dim", `  ${harmless(`${event.userId} ${updateText(event)}`)}`);
+      return style("dim", `  ${harmless(`${event.doneBy ?? event.userId} ${updateText(event)}`)}`);
     case "commit.delivered":
       return style(
         "dim",

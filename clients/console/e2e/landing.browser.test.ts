@@ -84,11 +84,11 @@ test("a landing opens its pull request after the set-up, keeps its choices after
   await page.getByLabel("Bots").fill("@lint[bot], helper");
   await page.getByLabel("Commit message").fill("Add the login");
   await page.getByLabel("Title").fill("Log in");
-  await page.getByLabel("Rounds").fill("2");
-  await page.getByLabel("Cost limit").fill("5");
+  await page.getByLabel("Rounds").fill("99");
+  expect(await page.getByLabel("Cost limit").count()).toBe(0);
   await button("Land").click();
-  await page.getByRole("alert").getByText("price").waitFor();
-  await page.getByLabel("Cost limit").fill("");
+  await page.getByRole("dialog").getByRole("alert").waitFor();
+  await page.getByLabel("Rounds").fill("2");
   const [request] = await Promise.all([page.waitForRequest("**/landings"), button("Try again").click()]);
   const { to: tree } = await call<{ to: string }>("GET", `/sessions/${id}/changes`);
   const choices = { maxRounds: 2, permissions: "ask", stopBeforeMerge: true, allowNoChecks: true, bots: ["lint[bot]", "helper"] };

@@ -109,6 +109,11 @@ export class Call<Session = SessionRef, Connection = unknown> {
     return this.#context.isAutomatic === true;
   }
 
+  /** Whether a job makes the call, instead of a client. */
+  get isOfJob(): boolean {
+    return this.connection === null && this.#context.http === null;
+  }
+
   get session(): Session {
     if (this.#context.session === null) throw new Error("The call does not refer to a session.");
     return this.#context.session;

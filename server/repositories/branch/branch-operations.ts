@@ -132,7 +132,8 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
     const receipt = { ...result, ...omitUndefined({ warning: warningOf([warning, ...outdated]) }) };
     if (event === undefined) return receipt;
     const hasConflicts = receipt.outcome === "conflicts";
-    session.append([{ type: "branch.updated", commit: receipt.head, ...event, hasConflicts, userId: membership.userId }]);
+    const actor = { userId: membership.userId, ...(call.isOfJob && { doneBy: "gateway" as const }) };
+    session.append([{ type: "branch.updated", commit: receipt.head, ...event, hasConflicts, ...actor }]);
     session.log.storeResponseToChange(call.responseToStore({ status: 200, body: receipt }));
     return receipt;
   }

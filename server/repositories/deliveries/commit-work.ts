@@ -23,8 +23,8 @@ interface WorkCommit extends SkippedSteps {
   readonly isPublished: boolean;
 }
 
-export function needsReview(cause: string): GatewayError {
-  return new GatewayError("INVALID_STATE", safeMessage(`${cause} Review the changes of the session, and deliver them yourself.`));
+export function needsReview(cause: string, advice = "Review the changes of the session, and deliver them yourself."): GatewayError {
+  return new GatewayError("INVALID_STATE", safeMessage(`${cause} ${advice}`));
 }
 
 /**
@@ -47,7 +47,10 @@ export async function commitWork({ diffs, commits }: CommitWorkParts, call: Sess
   const isCommitted = (await changedPaths(store.git, headTree, tree)).every(({ path }) => uncommitted.has(path));
   if (isCommitted && headTree === from) return null;
   if (isPublished && unpushed !== undefined && reviewed === undefined)
-    throw needsReview("The work builds on commits of the folder that are not pushed.");
+    throw needsReview(
+      "The work builds on commits of the folder that are not pushed.",
+      "Push those first, or review what would be published.",
+    );
   if (isCommitted) return head;
   const body = { ...fields, tree: reviewed ?? tree, omitPersonal: true };
   const { commit, expectedTree } = (await commits.create({ sessionId: session.record.id, body }, call)).body;

@@ -73,7 +73,8 @@ export class Committer {
       ...(committed === plan.tree ? {} : { expectedTree: plan.tree }),
       ...(omitted.length > 0 && { omitted: omitted.slice(0, MAX_NAMED_PATHS) }),
     };
-    session.append([{ type: "commit.created", commit, subject: summary?.subject ?? commitSubject(message), userId }]);
+    const subject = summary?.subject ?? commitSubject(message);
+    session.append([{ type: "commit.created", commit, subject, userId, ...(call.isOfJob && { doneBy: "gateway" }) }]);
     session.log.storeResponseToChange(call.responseToStore({ status: 200, body: receipt }));
     return receipt;
   }

@@ -122,7 +122,7 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
       landing.candidate = event.candidate;
       if (event.conflicts.length === 0) proceed(landing);
       else
-        beginRepair(landing, { summary: `The work conflicts with ${landing.base} in ${abbreviatedPaths(event.conflicts)}.`, prompt: "" });
+        beginRepair(landing, { summary: `The work conflicted with ${landing.base} in ${abbreviatedPaths(event.conflicts)}.`, prompt: "" });
       break;
     case "tests_passed":
       landing.testedTree = candidateOf(landing).tree;

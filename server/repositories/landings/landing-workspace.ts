@@ -7,7 +7,7 @@ import { turnInProgress } from "../../sessions/errors.ts";
 import { absentPaths } from "../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
 import { GitError } from "../../sessions/git/git.ts";
-import { resolveRevisions, treeOf } from "../../sessions/git/store-queries.ts";
+import { resolveRevisions } from "../../sessions/git/store-queries.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { isWorking } from "../../sessions/state/session-state.ts";
@@ -66,13 +66,6 @@ export class LandingWorkspace {
       unfinished: await findUnfinished(store, storage.layout.workspace(session.record.id), checkpoint),
       absent: absentPaths(checkpoint.skipped),
     };
-  }
-
-  async defaultMessage(): Promise<string> {
-    const [{ work }, { git }] = [await this.read(), await this.store()];
-    const isCommitted = (await treeOf(git, work.head)) === work.files;
-    const own = isCommitted ? await git.text(["log", "-1", "--first-parent", "--no-merges", "--format=%B", work.head, "--"]) : "";
-    return own.trim() || this.#session.record.name || "Add the work of a session";
   }
 
   /** Commits the files that a person approves. @param tree the one that they have reviewed, if any */

@@ -41,6 +41,7 @@ test("a repair that passes only by a weaker test is held, shows what it has chan
     `/sessions/${id}/changes?scope=since&checkpoint=${held.approvedCheckpoint}`,
   );
   expect(items.map(({ path }) => path)).toEqual(["tests/invoice.sh"]);
+  expect((await api.events(id, "commit.created")).at(-1)).toMatchObject({ subject: "Work (repair 1)", doneBy: "gateway" });
   expect(await api.approve(id, { tree: from })).toMatchObject({ code: "CONFLICT" });
   expect(await api.approve(id, { tree: to })).toMatchObject({ round: 0 });
   expect(await api.until(id)).toMatchObject({ state: "landed", repairs: 1 });
@@ -131,6 +132,16 @@ test("edits during a landing, and a rewritten base, need another approval", asyn
   const watched = client.heard.flatMap((event) => (event.type === "session_activity" ? event.session.id : []));
   expect(watched.filter((id) => id !== newer)).toEqual(expect.arrayContaining([edited, outdated]));
   expect(await subjects(folder)).toEqual([]);
+});
+
+test("the default message follows the conventions of the repository", async () => {
+  const { folder, ...api } = await startLanding();
+  await sh(folder, 'for each in a b; do git commit -q --allow-empty -m "fix: $each"; done');
+  const id = await api.work(ADD_CALLER);
+  await api.call("PATCH", `/sessions/${id}`, { name: "Add invoices" });
+  await api.post(`/sessions/${id}/landings`, {});
+  await api.until(id);
+  expect(await sh(folder, "git log -2 --format=%s")).toBe("feat: add invoices\nfix: b");
 });
 
 test("a rejected landing commits nothing", async () => {

@@ -49,8 +49,7 @@ export class Landings {
         throw new GatewayError("INVALID_STATE", "The session is already landing. Stop that first.");
       const way = await this.#wayFor(call, request);
       const base = way === "pull_request" && pullRequest?.state === "open" ? pullRequest.base : (source?.ref ?? "");
-      const workspace = new LandingWorkspace(this.#parts, session, { way, base, options: chosen });
-      const options = { ...chosen, commitMessage: chosen.commitMessage ?? (await workspace.defaultMessage()) };
+      const options = { ...chosen, commitMessage: chosen.commitMessage ?? (await this.#draftMessage(call)) };
       const terms = { id: randomUUID(), repositoryId: source?.repositoryId ?? "", way, base, options };
       const landing = beginLanding({ ...terms, sessionId, approval: await this.#approvalOf(call, terms, tree, true) }, now());
       await store.insert(membership.tenantId, landing, { actor, ...(also && { also }) });
@@ -72,7 +71,7 @@ export class Landings {
 
   async stop(call: SessionCall, landingId: string, cause: Cause): Promise<StoredLanding> {
     await this.find(call, landingId);
-    const event = { type: "stop_requested", message: "The landing was stopped.", stopsTurn: true } as const;
+    const event = { type: "stop_requested", message: "It was stopped on request.", stopsTurn: true } as const;
     const landing = found(await this.#parts.store.apply({ tenantId: call.membership.tenantId, landingId }, event, cause), "landing");
     await this.updateRecord(call.session);
     return landing;
@@ -130,6 +129,12 @@ export class Landings {
     if (commitMessage?.trim() === "" || commitMessage?.includes("\0"))
       throw invalidField("/commitMessage", "must contain text, and no NUL character");
     return way;
+  }
+
+  /** A plain draft follows the conventions of the repository, and costs no turn. Only its title describes the whole work. */
+  async #draftMessage(call: SessionCall): Promise<string> {
+    const { body } = await this.#parts.drafts.create({ sessionId: call.session.record.id, body: { plain: true } }, call);
+    return body.source === "agent" ? body.message : body.title;
   }
 
   /** Checks that the caller may land on these terms, and commits the files. */

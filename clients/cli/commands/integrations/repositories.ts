@@ -29,7 +29,7 @@ const SETTINGS = {
   setup: { type: "string", value: "COMMAND", about: "command that runs in each new clone, for example npm ci" },
   copy: { type: "string", value: "PATTERN", about: "ignored files of a folder that clones get; repeat it for several", multiple: true },
   run: { type: "string", value: "COMMAND", about: "command that starts the application for a preview, for example npm start" },
-  test: { type: "string", value: "COMMAND", about: "command that runs the tests in comparisons and reviews, for example npm test" },
+  test: { type: "string", value: "COMMAND", about: "command that runs the tests, for example npm test" },
   "test-path": { type: "string", value: "PATTERN", about: "test files; repeat it for several (default: common layouts)", multiple: true },
   "test-time-limit": { type: "string", value: "SECONDS", about: "time after which a test run is stopped (default: 600)" },
   "branch-pattern": { type: "string", value: "PATTERN", about: "names of new sessions' branches, with {user}, {slug} and {id}" },

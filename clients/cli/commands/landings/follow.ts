@@ -7,7 +7,7 @@ import { follow } from "../../gateway/follow.ts";
 import type { Result } from "../../output.ts";
 import { shortId } from "../../session-reference.ts";
 import { harmless } from "../../style.ts";
-import { landingRow, landingsResult } from "./report.ts";
+import { landingRows, landingsResult } from "./report.ts";
 
 const INTERRUPTED = "\nThe landings that have begun continue. List them with: diminuendo landings";
 
@@ -59,10 +59,11 @@ export async function startAndFollow(
     isRunning: (all) => waits && all.some((each) => isOpenLanding(each) && each.state !== "held"),
     progressOf: (all) => harmless(landingSummary(all)),
     notesOf: (all) => [
-      ...all.map((each) => landingRow(each).join("  ").trimEnd()),
+      ...landingRows(all, ({ message }) => message),
       ...asking.map((id) => `A repair needs an answer: diminuendo chat --session ${shortId(id)}`),
     ],
   });
+  if (waits) process.stderr.write("\n");
   const isDone = !waits || landings.every(({ state }) => state === "landed" || state === "ready");
   const [exitCode = isDone ? EXIT.done : EXIT.unfinished] = failures.values();
   if (landings.length === 0) return { json: [], exitCode };

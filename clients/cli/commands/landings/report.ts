@@ -3,19 +3,27 @@ import { columns } from "../../../../packages/text-files/columns.ts";
 import { landingDetail, landingStep, landingSummary } from "../../../shared/landing.ts";
 import type { Result } from "../../output.ts";
 import { shortId } from "../../session-reference.ts";
-import { harmless, oneLine, utcSecond } from "../../style.ts";
+import { harmless, oneLine, utcSecond, wrap } from "../../style.ts";
 
 const SUBJECT_LENGTH = 40;
+const INDENT = " ".repeat(10);
+const DETAIL_WIDTH = 80 - INDENT.length;
 
-export function landingRow(landing: Landing): string[] {
-  const detail = [landingDetail(landing), landing.pullRequestUrl].filter(Boolean).join(" ");
-  return [shortId(landing.sessionId), oneLine(landing.subject, SUBJECT_LENGTH), landingStep(landing), harmless(detail)];
+/** Returns a row for each landing, with its details on indented lines below it. */
+export function landingRows(landings: readonly Landing[], detailOf: (landing: Landing) => string | undefined = landingDetail): string[] {
+  const rows = columns(landings.map((each) => [shortId(each.sessionId), oneLine(each.subject, SUBJECT_LENGTH), landingStep(each)])).split(
+    "\n",
+  );
+  return landings.map((landing, index) => {
+    const detail = harmless([detailOf(landing), landing.pullRequestUrl].filter(Boolean).join(" ")).replace(/\s+/g, " ");
+    return [rows[index], ...(detail === "" ? [] : wrap(detail, DETAIL_WIDTH))].join(`\n${INDENT}`);
+  });
 }
 
-/** Returns a table of landings with their summary. Lines are not shortened, because they end with the reasons. */
+/** Returns a table of landings with their summary. */
 export function landingsResult(landings: readonly Landing[]): Result {
   if (landings.length === 0) return { json: [], note: "No landings." };
-  const table = columns([["SESSION", "WORK", "STATE", "DETAIL"], ...landings.map(landingRow)]);
+  const table = landingRows(landings).join("\n");
   const held = landings.filter(({ state }) => state === "held");
   const footer = held.map(({ sessionId }) => `Review it with: diminuendo landings show ${shortId(sessionId)}`).join("\n");
   return { json: landings, text: `${table}\n\n${harmless(landingSummary(landings))}`, ...(footer !== "" && { footer }) };
@@ -27,7 +35,7 @@ export async function landingResult(rest: RestClient, landing: Landing): Promise
   const steps = landing.steps.map(({ at, kind, text, output = "" }) =>
     `${utcSecond(at)}  ${kind.padEnd(8)}  ${text}\n${output}`.trimEnd().replaceAll("\n", "\n    "),
   );
-  const history = [landingRow(landing).join("  "), "", ...steps.map(harmless)].join("\n");
+  const history = [...landingRows([landing]), "", ...steps.map(harmless)].join("\n");
   try {
     const { from, to } = (await rest.sessionChanges.list({ sessionId, scope: "since", checkpoint, limit: 1 })).body;
     const patch = await (await rest.sessionChanges.patch({ sessionId, from, to })).body.text();

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import type { DeliveryWays, LandingWay, NewLanding, Session } from "#sdk";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
+import { agents } from "../gateway/agents.ts";
 import { may } from "../gateway/client.ts";
 import { Choice, FieldRow } from "../ui/fields.tsx";
 import { Checkbox, Field } from "../ui/form.tsx";
@@ -34,20 +35,24 @@ interface LandingFieldsProps {
   readonly way: LandingWay;
   readonly ways: readonly LandingWay[];
   readonly hasTests: boolean;
+  readonly sessions: readonly Session[];
   /** The request of an earlier attempt. */
   readonly preset?: NewLanding | undefined;
   readonly onWay: (way: LandingWay) => void;
 }
 
 /** The way and the limits of a landing. */
-export function LandingFields({ way, ways, hasTests, preset = {}, onWay }: LandingFieldsProps): JSX.Element {
+export function LandingFields({ way, ways, hasTests, sessions, preset = {}, onWay }: LandingFieldsProps): JSX.Element {
   const { maxRounds = 3, maxCost, permissions, stopBeforeMerge = !may("credential:manage"), allowNoChecks, bots } = preset;
+  const hasPrice = agents.value?.some(({ agentType, pricing }) => pricing && sessions.some((each) => each.agentType === agentType));
   return (
     <>
       <FieldRow>
         <Choice label="Way" value={way} choices={ways.map((each) => [each, WAYS[each]])} onChange={onWay} />
         <Field label="Rounds of repair" name="maxRounds" type="number" min={0} defaultValue={String(maxRounds)} />
-        <Field label="Cost limit in credits" name="maxCost" required={false} defaultValue={maxCost} {...SCALARS.CreditAmount} />
+        {hasPrice && (
+          <Field label="Cost limit in credits" name="maxCost" required={false} defaultValue={maxCost} {...SCALARS.CreditAmount} />
+        )}
       </FieldRow>
       <Checkbox name="allow" defaultChecked={permissions === "allow"}>
         Let the agent repair without asking for permission

@@ -47,7 +47,7 @@ export function SeveralDialog({ sessions, onClose }: { sessions: readonly Sessio
               </Checkbox>
             ))}
           </div>
-          <LandingFields way={way} ways={ways} hasTests={known?.testCommand !== undefined} onWay={setWay} />
+          <LandingFields sessions={left} way={way} ways={ways} hasTests={known?.testCommand !== undefined} onWay={setWay} />
         </Form>
       )}
     </Dialog>

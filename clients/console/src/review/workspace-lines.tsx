@@ -63,7 +63,7 @@ function Line({ event, events }: { event: Exclude<ShownEvent, ProcessStarted>; e
         <p class="note">
           <GitIcon name="commit" />
           <span>
-            {sentence(`${nameInSentence(event.userId)} committed`)} <code>{shortHash(event.commit)}</code> {visibleText(event.subject)}
+            {sentence(`${actorOf(event)} committed`)} <code>{shortHash(event.commit)}</code> {visibleText(event.subject)}
           </span>
         </p>
       );
@@ -71,7 +71,7 @@ function Line({ event, events }: { event: Exclude<ShownEvent, ProcessStarted>; e
       return (
         <p class="note">
           <GitIcon name="branch" />
-          <span>{visibleText(sentence(`${nameInSentence(event.userId)} ${updateText(event)}`))}</span>
+          <span>{visibleText(sentence(`${actorOf(event)} ${updateText(event)}`))}</span>
         </p>
       );
     case "commit.delivered":
@@ -184,4 +184,8 @@ function eventsBetween(events: readonly WorkspaceEvent[], previous: TurnLimits, 
     const limitOf = event.type === "process.started" ? endOf : startOf;
     return event.seq > limitOf(previous, 0) && event.seq < limitOf(next, Number.POSITIVE_INFINITY);
   });
+}
+
+function actorOf({ userId, doneBy }: { userId: string; doneBy?: "gateway" }): string {
+  return doneBy === undefined ? nameInSentence(userId) : "the gateway";
 }

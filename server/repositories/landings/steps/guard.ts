@@ -49,7 +49,8 @@ export async function guardRepairs(step: Step, approved: MergedTree, candidate: 
   const inline = await describeTestChanges(key.tenantId, sources.flatMap(inlineTests));
   const named = (kind: "removedTests" | "skippedTests") => [...ofTests, ...inline].flatMap((file) => file[kind].map((name) => `"${name}"`));
   const deleted = changes.flatMap(({ path, after }) => (after === null && isRestored(path) ? path : []));
-  holdFor("tests_changed", "The repair has deleted", [...deleted, ...named("removedTests")]);
+  holdFor("tests_changed", "The repair has deleted", named("removedTests"));
+  holdFor("tests_changed", "The repair has deleted", deleted);
   holdFor("tests_changed", "The repair has skipped", named("skippedTests"));
   // A check can run other tests than the test command does.
   const canRun = approval.tests.command !== null && landing.failedChecks.length === 0;

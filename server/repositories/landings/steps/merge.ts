@@ -52,7 +52,8 @@ async function createCommit({ parts, key, landing, session, workspace }: Step, c
   const [{ base, tree }, { head }] = [candidateOf(landing), landing.work];
   const [{ git, path }, { remote }] = [await workspace.store(), await workspace.place()];
   const message = `${landing.options.commitMessage.trim()}\n`;
-  if ((await git.text(["log", "-1", "--format=%P %T %B", head, "--"])).trim() === `${base.commit} ${tree} ${message}`.trim()) return head;
+  const described = await git.text(["log", "-1", "--format=%P %T %B", head, "--"]);
+  if (`${described}\n`.startsWith(`${base.commit} ${tree} ${message}`)) return head;
   const conventions = await parts.conventions.of(key.tenantId, session, workspace.skipped);
   const input = (await conventions?.checkMerge(message)) ?? message;
   const environment = authorVariables(await authorOf(call, remote.isOwn ? remote.location : null));

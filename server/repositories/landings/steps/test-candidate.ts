@@ -35,7 +35,7 @@ export function testCandidate(parts: LandingParts, tenantId: string, landing: St
       notes.push({ kind: second === null ? "flaky" : "failed", text, output });
       return second && { ...second, text };
     };
-    const own = await test(`The tests fail after the merge with ${base.name}`, tree);
+    const own = await test(`Tests failed together with ${base.name}`, tree);
     if (own !== null) {
       const ofBase = await test(`The tests of ${base.name} fail without this work`, baseTree);
       if (ofBase !== null) return { type: "held", reason: ofBase.isError ? "blocked" : "base_fails", message: ofBase.text, notes };
@@ -47,7 +47,7 @@ export function testCandidate(parts: LandingParts, tenantId: string, landing: St
     const subject = approvedTree === undefined ? "The tests" : "The changed tests and the approved ones";
     return {
       type: "tests_passed",
-      notes: [...notes, { kind: "passed", text: `${subject} pass with ${base.name} at ${base.commit.slice(0, 10)}.` }],
+      notes: [...notes, { kind: "passed", text: `${subject} passed on top of ${base.name} at ${base.commit.slice(0, 10)}.` }],
     };
   });
 }

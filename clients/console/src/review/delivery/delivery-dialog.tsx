@@ -171,7 +171,14 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
             <FileChoice uncommitted={loaded?.uncommitted} ticked={ticked} onChange={isLanding ? undefined : setTicked} />
           )}
           {isLanding && (
-            <LandingFields way={landingWay} ways={landingWays} hasTests={!lacksTests} preset={run?.plan.landing} onWay={setLandingWay} />
+            <LandingFields
+              sessions={[session]}
+              way={landingWay}
+              ways={landingWays}
+              hasTests={!lacksTests}
+              preset={run?.plan.landing}
+              onWay={setLandingWay}
+            />
           )}
           {isLanding && needed.map((text) => text !== "message" && <DraftField key={text} name={text} texts={texts} />)}
           {step === "pull_request" && (

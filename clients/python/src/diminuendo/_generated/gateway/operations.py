@@ -5939,7 +5939,7 @@ class LandingsOperations:
         - stop_before_merge: Only for a pull request: if true, it stays open once its checks have passed.
         - allow_no_checks: Only for a pull request: if true, it is merged even if no check appears. That requires a test command.
         - bots: Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access.
-        - commit_message: Message of the commits. By default that of the session's last commit if all files are committed, else the name of the session.
+        - commit_message: Message of the commits. By default the gateway drafts one without asking the agent, in the style of the repository.
         - title: Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit.
         - body: Only for a pull request: its description in Markdown.
         - skip_hooks: If true, no hook runs.

@@ -2464,6 +2464,8 @@ class CommitCreated(TypedDict):
     """First line of the commit's message."""
     userId: UserId
     """User who made the commit."""
+    doneBy: NotRequired[Literal["gateway"]]
+    """`gateway` if the gateway has done it on behalf of `userId`, as in a landing or an automation."""
 
 
 class CommitDelivered(TypedDict):
@@ -2501,6 +2503,8 @@ class BranchUpdated(TypedDict):
     """Whether files have conflicts afterwards."""
     userId: UserId
     """User who made the update."""
+    doneBy: NotRequired[Literal["gateway"]]
+    """`gateway` if the gateway has done it on behalf of `userId`, as in a landing or an automation."""
 
 
 class PullRequestUpdated(TypedDict):
@@ -7928,7 +7932,7 @@ class NewLanding(TypedDict):
     bots: NotRequired[list[ReviewerName]]
     """Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access."""
     commitMessage: NotRequired[str]
-    """Message of the commits. By default that of the session's last commit if all files are committed, else the name of the session."""
+    """Message of the commits. By default the gateway drafts one without asking the agent, in the style of the repository."""
     title: NotRequired[GithubTitle]
     """Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit."""
     body: NotRequired[GithubText]

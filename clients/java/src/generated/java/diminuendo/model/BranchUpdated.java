@@ -14,6 +14,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * @param branch The other branch, with the name of its remote if it has one. Absent for {@code continue} and {@code abort}. Optional.
  * @param hasConflicts Whether files have conflicts afterwards.
  * @param userId User who made the update.
+ * @param doneBy {@code gateway} if the gateway has done it on behalf of {@code userId}, as in a landing or an automation. Optional.
  */
 public record BranchUpdated(
     String sessionId,
@@ -23,7 +24,8 @@ public record BranchUpdated(
     String how,
     String branch,
     boolean hasConflicts,
-    String userId) implements DurableEvent, SessionStreamEvent {
+    String userId,
+    String doneBy) implements DurableEvent, SessionStreamEvent {
   /** Always {@code branch.updated}. */
   @JsonProperty("type") public String type() { return "branch.updated"; }
 }

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * @param commit Full hash of a commit or tree.
  * @param subject First line of the commit's message.
  * @param userId User who made the commit.
+ * @param doneBy {@code gateway} if the gateway has done it on behalf of {@code userId}, as in a landing or an automation. Optional.
  */
 public record CommitCreated(
     String sessionId,
@@ -19,7 +20,8 @@ public record CommitCreated(
     long ts,
     String commit,
     String subject,
-    String userId) implements DurableEvent, SessionStreamEvent {
+    String userId,
+    String doneBy) implements DurableEvent, SessionStreamEvent {
   /** Always {@code commit.created}. */
   @JsonProperty("type") public String type() { return "commit.created"; }
 }

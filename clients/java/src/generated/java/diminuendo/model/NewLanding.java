@@ -14,7 +14,7 @@ import java.util.List;
  * @param stopBeforeMerge Only for a pull request: if true, it stays open once its checks have passed. Default: {@code false}. Optional.
  * @param allowNoChecks Only for a pull request: if true, it is merged even if no check appears. That requires a test command. Default: {@code false}. Optional.
  * @param bots Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access. Optional.
- * @param commitMessage Message of the commits. By default that of the session's last commit if all files are committed, else the name of the session. Optional.
+ * @param commitMessage Message of the commits. By default the gateway drafts one without asking the agent, in the style of the repository. Optional.
  * @param title Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit. Optional.
  * @param body Only for a pull request: its description in Markdown. Optional.
  * @param skipHooks If true, no hook runs. Optional.
@@ -69,7 +69,7 @@ public record NewLanding(
     public Builder allowNoChecks(boolean value) { this.allowNoChecks = value; return this; }
     /** Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access. Optional. */
     public Builder bots(List<String> value) { this.bots = value; return this; }
-    /** Message of the commits. By default that of the session's last commit if all files are committed, else the name of the session. Optional. */
+    /** Message of the commits. By default the gateway drafts one without asking the agent, in the style of the repository. Optional. */
     public Builder commitMessage(String value) { this.commitMessage = value; return this; }
     /** Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit. Optional. */
     public Builder title(String value) { this.title = value; return this; }
