@@ -6968,10 +6968,12 @@ type Landing struct {
 	Way LandingWay `json:"way"`
 	// Branch that gets the work.
 	Base string `json:"base"`
-	// Checkpoint of the last approval. The scope `since` of the session's changes shows what has changed since then.
+	// Checkpoint of the last approval. Until the merge, the scope `since` of the session's changes shows what has changed since.
 	ApprovedCheckpoint string `json:"approvedCheckpoint"`
 	// Commit of the base that has the tested files. Present once it has landed, unless others have merged the work.
 	Commit *string `json:"commit,omitzero"`
+	// Present if it has landed with repairs since the last approval: the trees without and with them, for a diff or patch of the session.
+	Repaired *LandingRepaired `json:"repaired,omitzero"`
 	// Page of its pull request.
 	PullRequestURL *string `json:"pullRequestUrl,omitzero"`
 	// Number of all its repairs.
@@ -6986,6 +6988,14 @@ type Landing struct {
 	CreatedAt time.Time `json:"createdAt"`
 	// Time of the last change.
 	UpdatedAt time.Time `json:"updatedAt"`
+}
+
+// LandingRepaired: Present if it has landed with repairs since the last approval: the trees without and with them, for a diff or patch of the session.
+type LandingRepaired struct {
+	// The approved work, merged with the base. It has markers where they conflict.
+	From string `json:"from"`
+	// The tested files.
+	To string `json:"to"`
 }
 
 // LandingStep: An entry in the history of a landing.

@@ -160,6 +160,7 @@ import type {
   GatewayPage,
   GatewayReference,
   GatewayStatus,
+  GitObjectId,
   GithubBranch,
   GithubBranchPage,
   GithubComment,
@@ -1119,6 +1120,7 @@ export function serializeLanding(value: Landing): string {
   if (value.reason !== undefined) json += ",\"reason\":\"" + value.reason + "\"";
   if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
   if (value.commit !== undefined) json += ",\"commit\":" + JSON.stringify(value.commit);
+  if (value.repaired !== undefined) json += ",\"repaired\":" + writeLandingRepaired(value.repaired);
   if (value.pullRequestUrl !== undefined) json += ",\"pullRequestUrl\":" + JSON.stringify(value.pullRequestUrl);
   if (value.usage !== undefined) json += ",\"usage\":" + serializeTurnUsage(value.usage);
   return json + "}";
@@ -2958,6 +2960,13 @@ function writeComparisonBase(value: {
   tests: readonly TestRun[];
 }): string {
   return "{\"tests\":" + `[${value.tests.map(serializeTestRun).join(",")}]` + "}";
+}
+
+function writeLandingRepaired(value: {
+  from: GitObjectId;
+  to: GitObjectId;
+}): string {
+  return "{\"from\":" + JSON.stringify(value.from) + ",\"to\":" + JSON.stringify(value.to) + "}";
 }
 
 function writeTrustRequestAcceptance(value: {

@@ -165,11 +165,20 @@ model Landing {
   /** Branch that gets the work. */
   base: string;
 
-  /** Checkpoint of the last approval. The scope `since` of the session's changes shows what has changed since then. */
+  /** Checkpoint of the last approval. Until the merge, the scope `since` of the session's changes shows what has changed since. */
   approvedCheckpoint: GitObjectId;
 
   /** Commit of the base that has the tested files. Present once it has landed, unless others have merged the work. */
   commit?: GitObjectId;
+
+  /** Present if it has landed with repairs since the last approval: the trees without and with them, for a diff or patch of the session. */
+  repaired?: {
+    /** The approved work, merged with the base. It has markers where they conflict. */
+    from: GitObjectId;
+
+    /** The tested files. */
+    to: GitObjectId;
+  };
 
   /** Page of its pull request. */
   pullRequestUrl?: string;

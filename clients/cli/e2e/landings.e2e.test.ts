@@ -20,6 +20,7 @@ test("sessions land in their order, although one cannot start, and a held one is
   expect(landed).toMatchObject({ code: 1, errors: expect.stringContaining(`${empty}  The session has no changes to land.`) });
   expect(landed.output).toMatch(/rename +landed\n.*invoice +landed\n +1 repair.*express +held\n.*\n\n2 of 3 landed, 1 after repairs/s);
   expect(landed.output).not.toMatch(/.{81}/);
+  expect((await run("landings", "show", invoice)).output).toContain("-invoice() { fee; }\n+invoice() { price; }");
   const shown = await run("landings", "show", express);
   expect(shown.output).toMatch(/\n {4}.*not found.*Changes since the approval:.*\n\+true #\n$/s);
   const approval = /diminuendo (landings approve .*)/.exec(shown.errors)?.[1] ?? "";

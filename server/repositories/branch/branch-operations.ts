@@ -29,6 +29,12 @@ export interface BranchOperationsOptions extends BranchTipsOptions, UpdateWorksp
   readonly trust: Pick<RepositoryTrust, "restrictedFiles">;
 }
 
+/** Choices for an update that only the gateway can make. */
+interface UpdateOverrides extends Pick<UpdateSituation, "message"> {
+  /** The commit of the base to update from, which the store has. By default the newest one is fetched. */
+  readonly base?: Tip | undefined;
+}
+
 type Counts = Pick<BranchComparison, "ahead" | "behind" | "conflicts">;
 
 const SIDES = ["base", "folder", "pushed"] as const;
@@ -78,8 +84,7 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
     });
   }
 
-  /** @param base the commit of the base to update from, which the store has; by default the newest one is fetched */
-  async update({ body }: rest.SessionBranchUpdateInput, call: SessionCall, base?: Tip) {
+  async update({ body }: rest.SessionBranchUpdateInput, call: SessionCall, overrides: UpdateOverrides = {}) {
     for (const field of (body.action ?? "start") === "start" ? [] : (["from", "method"] as const)) {
       if (body[field] !== undefined) throw invalidField(`/${field}`, "is only allowed for the action start");
     }
@@ -92,7 +97,7 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
     // The commits can bring settings that a running agent would load.
     const isRestricted = await this.#options.trust.restrictedFiles(call.membership.tenantId, session.record);
     await session.betweenTurns(isRestricted !== null, async () => {
-      receipt = await reportingGitErrors(() => this.#update(body, call, isRestricted, base));
+      receipt = await reportingGitErrors(() => this.#update(body, call, isRestricted, overrides));
     });
     await session.log.whenPersisted();
     return { status: 200, body: receipt } as const;
@@ -102,7 +107,7 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
     request: NewBranchUpdate,
     call: SessionCall,
     isRestricted: UpdateSituation["isRestricted"],
-    base: Tip | undefined,
+    { base, message }: UpdateOverrides,
   ): Promise<BranchUpdateReceipt> {
     const { session, membership } = call;
     const isStart = (request.action ?? "start") === "start";
@@ -117,6 +122,7 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
     const update = new BranchUpdate({
       record: session.record,
       isRestricted,
+      message,
       workspace,
       store,
       checkpoint,

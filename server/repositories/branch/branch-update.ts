@@ -27,6 +27,8 @@ export interface UpdateSituation {
   readonly checkpoint: Committed;
   readonly personal: PersonalFiles["uncommitted"];
   readonly author: Author;
+  /** Replaces the usual message of a merge commit. */
+  readonly message?: string | undefined;
   readonly conventions: SessionConventions | null;
   /** See `RepositoryTrust.restrictedFiles`. */
   readonly isRestricted: ((path: string) => boolean) | null;
@@ -126,7 +128,7 @@ export class BranchUpdate {
     const exposed = isMerging ? files.conflicts.filter((path) => personal.has(path)) : [];
     const obstacles = [...exposed, ...(await workspace.obstacles(changes))];
     if (obstacles.length > 0) return { kind: "blocked", conflicts: obstacles };
-    const message = `Merge ${name} into ${before.branch ?? "HEAD"}\n`;
+    const message = this.#situation.message ?? `Merge ${name} into ${before.branch ?? "HEAD"}\n`;
     const { head, rewritten } = isMerging ? { head: before.head, rewritten: "" } : await this.#commit(plan, message);
     const after = await storeState(store, await stateAfter(store, before, plan, files, head));
     if (!files.isClean) await recordStopped(store, { before: before.id, after, message });

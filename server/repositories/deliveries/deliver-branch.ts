@@ -38,7 +38,7 @@ export async function deliverBranch(staging: Staging, branch: string, commit: st
   return true;
 }
 
-async function isCheckedOut({ git, commonDir }: Staging, ref: string): Promise<boolean> {
+export async function isCheckedOut({ git, commonDir }: Staging, ref: string): Promise<boolean> {
   if ((await git.records(["worktree", "list", "--porcelain", "-z"])).includes(`branch ${ref}`)) return true;
   const linked = (await namesIn(join(commonDir, "worktrees"))).map((name) => join(commonDir, "worktrees", name));
   const files = [commonDir, ...linked].flatMap((gitDir) => REBASE_FILES.map((name) => join(gitDir, name)));

@@ -8,7 +8,7 @@ import { EMPTY_TREE } from "../../sessions/git/checkpoint.ts";
 import { configVariables, decodePath, splitBytes } from "../../sessions/git/git.ts";
 import { mergeBase, resolveRevisions } from "../../sessions/git/store-queries.ts";
 import { NO_PROGRAMS, OPERATIONS } from "../git-commands.ts";
-import { deliverBranch } from "./deliver-branch.ts";
+import { deliverBranch, isCheckedOut } from "./deliver-branch.ts";
 import { FolderFiles } from "./folder-files.ts";
 import type { SessionConventions } from "./git-conventions.ts";
 import { copyLfsContent } from "./lfs-objects.ts";
@@ -55,6 +55,8 @@ export async function deliverMerge(
   // The members of a team may only merge into the branch that the operator has checked out.
   if (isElsewhere && conventions === null)
     throw new GatewayError("INVALID_STATE", `The branch ${branch} is not checked out in the folder.`);
+  if (isElsewhere && (await isCheckedOut(staging, `refs/heads/${branch}`)))
+    throw new GatewayError("INVALID_STATE", `The branch ${branch} is being rebased, or is checked out in another worktree. Free it first.`);
   if (isElsewhere) return { branch, commit, isChanged: await deliverBranch(staging, branch, commit, undefined) };
   const merged = head === null ? commit : await merge(staging, { branch, head, source, commit }, conventions);
   if (merged === head) return { branch, commit: merged, isChanged: false };

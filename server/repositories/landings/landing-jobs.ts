@@ -111,7 +111,9 @@ function eventFor(error: unknown, context: JobContext, parts: LandingParts): Lan
     return { type: "waiting", message: known.message };
   }
   // These details have the files that are in the way, and the output of a hook.
-  const lines = details.filter(({ path }) => path === "/how" || path === "").map(({ message }) => message);
+  const lines = details
+    .filter(({ path }) => path === "/how" || path === "")
+    .map(({ path, message }) => (path === "" ? message : `In the way: ${message}`));
   const reason = known?.code === "INSUFFICIENT_CREDITS" || known?.code === "BUDGET_EXCEEDED" ? "limit" : "blocked";
   return { type: "held", reason, message: [lastingFailure(error, context, parts), ...lines.slice(-5)].join("\n") };
 }

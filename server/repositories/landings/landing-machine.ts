@@ -22,7 +22,7 @@ export type Note = Omit<LandingStep, "at">;
 export type LandingEvent = { readonly notes?: readonly Note[] } & (
   | { readonly type: "approved"; readonly approval: Approval }
   | { readonly type: "admitted" }
-  | { readonly type: "prepared"; readonly candidate: Candidate; readonly conflicts: readonly string[] }
+  | { readonly type: "prepared"; readonly candidate: Candidate; readonly conflicts: readonly string[]; readonly areCommitted?: true }
   | { readonly type: "tests_passed" }
   | { readonly type: "needs_repair"; readonly repair: Repair }
   | { readonly type: "repair_paused"; readonly message: string | undefined }
@@ -121,8 +121,7 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
     case "prepared":
       landing.candidate = event.candidate;
       if (event.conflicts.length === 0) proceed(landing);
-      else
-        beginRepair(landing, { summary: `The work conflicted with ${landing.base} in ${abbreviatedPaths(event.conflicts)}.`, prompt: "" });
+      else resolveConflicts(landing, event);
       break;
     case "tests_passed":
       landing.testedTree = candidateOf(landing).tree;
@@ -219,6 +218,14 @@ function proceed(landing: StoredLanding): void {
   // Without a test command, only the checks can test a new merge.
   else if (!isPushed || (testedTree !== tree && pushed.tree !== tree)) enter(landing, "push");
   else enter(landing, pushed.result === "passed" ? "merge" : "watch");
+}
+
+function resolveConflicts(landing: StoredLanding, { conflicts, areCommitted }: LandingEvent & { type: "prepared" }): void {
+  landing.conflicted = [...new Set([...(landing.conflicted ?? []), ...conflicts])];
+  const cause = areCommitted ? "Conflict markers were committed" : `The work conflicted with ${landing.base}`;
+  const named = abbreviatedPaths(conflicts.map((path) => JSON.stringify(path)));
+  const prompt = areCommitted ? `Resolve the conflicts whose markers are still in ${named}. Keep the intent of both sides.` : "";
+  beginRepair(landing, { summary: `${cause} in ${abbreviatedPaths(conflicts)}.`, prompt });
 }
 
 function beginRepair(landing: StoredLanding, repair: Repair): void {

@@ -20,9 +20,9 @@ import { upstreamOf } from "../pull-requests/host-access/upstream.ts";
 import { pushFailure } from "../pull-requests/push/remote-branches.ts";
 import type { Remote } from "../remotes/remote.ts";
 import type { LandingParts } from "./landing-parts.ts";
-import type { StoredLanding, Work } from "./stored-landing.ts";
+import { type StoredLanding, subjectWith, type Work } from "./stored-landing.ts";
 
-type Target = Pick<StoredLanding, "way" | "base"> & { readonly options: SkippedSteps };
+type Target = Pick<StoredLanding, "way" | "base" | "options">;
 
 /** @throws GatewayError SHUTTING_DOWN, after which the next owner of the session repeats the step */
 export function expectNoShutdown({ state: { closing } }: SessionRuntime): void {
@@ -99,7 +99,8 @@ export class LandingWorkspace {
   /** Updates the session's branch. @param base replaces the newest commit of the base */
   async update(call: SessionCall, request: NewBranchUpdate, base?: Tip): Promise<BranchUpdateReceipt> {
     const body = { action: "start", ...request, ...this.skipped } as const;
-    return (await this.#parts.branch.update({ sessionId: this.#session.record.id, body }, call, base)).body;
+    const message = `${subjectWith(this.#target.options.commitMessage, "update")}\n`;
+    return (await this.#parts.branch.update({ sessionId: this.#session.record.id, body }, call, { base, message })).body;
   }
 
   /** Returns the repository, and the remote of its folder if the base is there. */

@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import type { ChangedFilePage, Session, SessionTestRun } from "../../../generated/gateway/types.ts";
 import { PATIENT } from "../comparisons/testing/test-comparisons.ts";
 import { sh } from "../deliveries/testing/test-review.ts";
+import { writeHooks } from "./testing/gates.ts";
 import { ADD_CALLER, RENAME, startLanding, TEST_COMMAND, USE_NEW_NAME } from "./testing/test-landings.ts";
 
 const subjects = async (folder: string) => (await sh(folder, "git log --first-parent --reverse --format=%s main")).split("\n").slice(1);
@@ -134,14 +135,21 @@ test("edits during a landing, and a rewritten base, need another approval", asyn
   expect(await subjects(folder)).toEqual([]);
 });
 
-test("the default message follows the conventions of the repository", async () => {
+test("all messages follow the conventions of the repository, and no approval lands conflict markers", async () => {
   const { folder, ...api } = await startLanding();
+  writeHooks(join(folder, ".git"), { "commit-msg": 'grep -qE "^(fix|feat): " "$1"' });
   await sh(folder, 'for each in a b; do git commit -q --allow-empty -m "fix: $each"; done');
-  const id = await api.work(ADD_CALLER);
+  const id = await api.work(
+    "echo Two >> notes.txt",
+    `case $PROMPT in *"are still in"*) sed -i '/^[<=>]/d' notes.txt;; *) git add .;; esac`,
+  );
+  await sh(folder, "echo One >> notes.txt; git commit -qam 'fix: c'");
   await api.call("PATCH", `/sessions/${id}`, { name: "Add invoices" });
-  await api.post(`/sessions/${id}/landings`, {});
-  await api.until(id);
-  expect(await sh(folder, "git log -2 --format=%s")).toBe("feat: add invoices\nfix: b");
+  await api.post(`/sessions/${id}/landings`, { maxRounds: 1 });
+  expect(await api.until(id)).toMatchObject({ state: "held", message: expect.stringContaining("notes.txt") });
+  await api.approve(id);
+  expect(await api.until(id)).toMatchObject({ state: "landed", repairs: 2 });
+  expect(await sh(folder, "git log --first-parent -2 --format=%s; cat notes.txt")).toBe("feat: add invoices\nfix: c\nNotes\nTwo\nOne");
 });
 
 test("a rejected landing commits nothing", async () => {

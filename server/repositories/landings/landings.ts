@@ -43,6 +43,7 @@ export class Landings {
     const { session, membership, actor } = call;
     const { tree, way: _way, ...chosen } = request;
     return this.#approving(session, async () => {
+      session.assertChangeable();
       const { id: sessionId, source, pullRequest } = session.record;
       const latest = await store.latest(membership.tenantId, sessionId);
       if (latest !== null && !hasEnded(latest.phase))
@@ -109,7 +110,6 @@ export class Landings {
 
   #approving(session: SessionRuntime, approve: () => Promise<StoredLanding>): Promise<StoredLanding> {
     return this.#approvals.run(session.record.id, async () => {
-      session.assertChangeable();
       const landing = await reportingGitErrors(approve);
       await this.updateRecord(session);
       return landing;

@@ -8,12 +8,16 @@ import type {
   LandingWay,
   TurnUsage,
 } from "../../../generated/gateway/types.ts";
+import { truncate } from "../../core/security/error-message.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { isoTime } from "../../core/util/text.ts";
 import type { Requester } from "../../sessions/api/background/member-call.ts";
 import { commitSubject } from "../../sessions/git/store-queries.ts";
 import type { Tip } from "../branch/branch-tips.ts";
 import type { TestSettings } from "../test-runs/test-settings.ts";
+
+/** Length of a subject that the strictest convention accepts. */
+const SHORT_SUBJECT = 50;
 
 /** The state that clients see in each phase. */
 const STATES = {
@@ -54,8 +58,10 @@ export interface Candidate {
   readonly base: Tip;
   readonly baseTree: string;
   readonly tree: string;
-  /** The approved work, merged with the same commit. Set only if it has other tests than `tree`. */
-  readonly approvedTree?: string | undefined;
+  /** The approved work, merged with the same commit. Set only if a repair has made `tree` differ from it. */
+  readonly approvedTree?: string;
+  /** Whether the tests of `approvedTree` or their settings differ. */
+  readonly hasOtherTests?: boolean;
 }
 
 /** A task for the session's agent. */
@@ -107,6 +113,8 @@ export interface StoredLanding extends Pick<Landing, "id" | "sessionId" | "repos
   pullRequestUrl?: string;
   /** Checks that were sent to the agent since the approval. They must pass, so that it cannot make them disappear. */
   failedChecks: readonly string[];
+  /** Files that have had conflicts. Even an approval does not let their markers land. */
+  conflicted?: readonly string[];
   sentComments: readonly string[];
   /** Whether the merge may have been sent. A stop then has to wait for its result. */
   isSent: boolean;
@@ -130,6 +138,12 @@ export function queueOf({ repositoryId, way, base }: StoredLanding): string {
   return `${repositoryId}/${way === "folder" ? "folder" : "server"}/${base}`;
 }
 
+/** Returns the subject of a further commit. It begins like the approved one and is as short, because a hook may demand both. */
+export function subjectWith(commitMessage: string, label: string): string {
+  const [subject, suffix] = [commitSubject(commitMessage), ` (${label})`];
+  return truncate(subject, Math.max(SHORT_SUBJECT, subject.length) - suffix.length) + suffix;
+}
+
 export function candidateOf({ candidate }: StoredLanding): Candidate {
   if (candidate === undefined) throw new Error("The landing has not been prepared.");
   return candidate;
@@ -140,11 +154,12 @@ export function statusOf({ id, phase, reason, message, round, options }: StoredL
 }
 
 export function presentLanding(landing: StoredLanding): Landing {
-  const { sessionId, repositoryId, way, base, approval, commit, pullRequestUrl, repairs, usage } = landing;
+  const { sessionId, repositoryId, way, base, approval, commit, pullRequestUrl, repairs, usage, phase, candidate } = landing;
   return {
     ...statusOf(landing),
     ...{ sessionId, repositoryId, subject: commitSubject(landing.options.commitMessage), way, base, repairs },
     ...omitUndefined({ commit, pullRequestUrl, usage }),
+    ...(phase === "landed" && candidate?.approvedTree && { repaired: { from: candidate.approvedTree, to: candidate.tree } }),
     approvedCheckpoint: approval.checkpoint,
     approvedBy: approval.requester.userId,
     steps: [...landing.steps],

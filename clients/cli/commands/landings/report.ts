@@ -24,9 +24,10 @@ export function landingRows(landings: readonly Landing[], detailOf: (landing: La
 export function landingsResult(landings: readonly Landing[]): Result {
   if (landings.length === 0) return { json: [], note: "No landings." };
   const table = landingRows(landings).join("\n");
+  const latest = landings.filter((each) => each === landings.find(({ sessionId }) => sessionId === each.sessionId));
   const held = landings.filter(({ state }) => state === "held");
   const footer = held.map(({ sessionId }) => `Review it with: diminuendo landings show ${shortId(sessionId)}`).join("\n");
-  return { json: landings, text: `${table}\n\n${harmless(landingSummary(landings))}`, ...(footer !== "" && { footer }) };
+  return { json: landings, text: `${table}\n\n${harmless(landingSummary(latest))}`, ...(footer !== "" && { footer }) };
 }
 
 /** Returns the steps of a landing, and the changes since its approval as a patch. */
@@ -37,7 +38,9 @@ export async function landingResult(rest: RestClient, landing: Landing): Promise
   );
   const history = [...landingRows([landing]), "", ...steps.map(harmless)].join("\n");
   try {
-    const { from, to } = (await rest.sessionChanges.list({ sessionId, scope: "since", checkpoint, limit: 1 })).body;
+    // After the merge, the scope `since` would count the repairs as changes of the base.
+    if (state === "landed" && landing.repaired === undefined) return { json: landing, text: history };
+    const { from, to } = landing.repaired ?? (await rest.sessionChanges.list({ sessionId, scope: "since", checkpoint, limit: 1 })).body;
     const patch = await (await rest.sessionChanges.patch({ sessionId, from, to })).body.text();
     const text = `${history}\n\nChanges since the approval:\n${harmless(patch).trimEnd() || "None."}`;
     const id = shortId(sessionId);

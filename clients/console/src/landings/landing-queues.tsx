@@ -63,11 +63,11 @@ export function LandingQueues(): JSX.Element {
   );
 }
 
-/** Reads the newest landings and all open ones, oldest first. */
+/** Reads the newest landings and all open ones, oldest first. Of each session, only the latest counts. */
 async function readLandings(): Promise<Landing[]> {
   const { items, nextCursor } = (await rest.landings.list({ limit: NEWEST })).body;
   const open = nextCursor === null ? [] : await Array.fromAsync(rest.landings.list({ open: true }));
-  return [...new Map([...items, ...open].map((landing) => [landing.id, landing])).values()].reverse();
+  return [...Map.groupBy([...items, ...open], ({ sessionId }) => sessionId).values()].flatMap((all) => all.slice(0, 1)).reverse();
 }
 
 function hasWorkToLand(session: Session): boolean {

@@ -45,7 +45,6 @@ test.for<[string, string, boolean | string, { work?: string; base?: string; comm
   ["adds a plugin, with only checks", "echo pass > conftest.py", "cannot run: conftest.py", CHECKS_ONLY],
   ["resolves a test file", OURS, "conflicts in tests or their settings: test/fee.js", both("echo // SIDE >> test/fee.js")],
   ["changes the test script while it resolves", `${OURS}; ${NO_TESTS}`, "conflicts in tests or their settings: package.json", VERSIONS],
-  ["commits markers", "true", "repair_failed: The repair has left conflict markers in fee.js.", both("echo // SIDE >> fee.js")],
   ["edits a script of the test script", "echo true > run-tests.sh", "protected_files"],
   ["adds an install script", `sed -i 's/"test":/"prepare": "rm test\\/*", &/' package.json`, "protected_files"],
   ["replaces the runner", "mkdir -p node_modules/.bin; echo true > node_modules/.bin/mocha", "protected_files"],

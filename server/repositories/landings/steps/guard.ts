@@ -7,7 +7,6 @@ import { isHook } from "../../../sessions/changes/changes-operations.ts";
 import type { MergedTree } from "../../../sessions/changes/trees.ts";
 import type { Git } from "../../../sessions/git/git.ts";
 import { resolvePaths } from "../../../sessions/git/store-queries.ts";
-import { markedPaths } from "../../branch/unfinished.ts";
 import { abbreviatedPaths } from "../../git-commands.ts";
 import { CheckpointDiff, readTexts } from "../../test-runs/checkpoint-diff.ts";
 import { isRunnerFile, mayAffectRunner, scriptsOf, settingsMerge } from "../../test-runs/runner-settings.ts";
@@ -33,9 +32,8 @@ type Role = "test" | "settings" | "protected" | "code";
  * @throws Hold for a change that no test run can justify
  */
 export async function guardRepairs(step: Step, approved: MergedTree, candidate: Candidate): Promise<boolean> {
-  const { parts, landing, workspace, key } = step;
+  const { parts, landing, key } = step;
   const [{ sessionId, approval }, { tree }] = [landing, candidate];
-  holdFor("repair_failed", "The repair has left conflict markers in", await markedPaths(await workspace.store(), tree, approved.conflicts));
   const diff = await CheckpointDiff.open(parts.storage.layout, { sessionId, checkpoint: approved.tree }, { sessionId, checkpoint: tree });
   const changes = await diff.paths();
   const roles = await rolesOf(step, approved, candidate, new Set([...changes.map(({ path }) => path), ...approved.conflicts]));

@@ -1,5 +1,6 @@
 import { mergeTree } from "../../../sessions/changes/trees.ts";
 import { mergeBase, treeOf } from "../../../sessions/git/store-queries.ts";
+import { markedPaths } from "../../branch/unfinished.ts";
 import type { LandingEvent } from "../landing-machine.ts";
 import { guardRepairs } from "./guard.ts";
 import { endedElsewhere } from "./pull-request.ts";
@@ -19,6 +20,8 @@ export async function prepare(step: Step): Promise<LandingEvent> {
   const { tree, isClean, conflicts } = await mergeTree(git, work.head, base.commit);
   const candidate = { base, baseTree: await treeOf(git, base.commit), tree };
   if (!isClean) return { type: "prepared", candidate, conflicts: conflicts.length > 0 ? conflicts : ["a folder"] };
+  const marked = await markedPaths(await workspace.store(), tree, landing.conflicted ?? []);
+  if (marked.length > 0) return { type: "prepared", candidate, conflicts: marked, areCommitted: true };
   const approved = work.head === approval.head ? null : await mergeTree(git, approval.head, base.commit);
   const isRepaired = approved !== null && (approved.tree !== tree || !approved.isClean);
   if (tree === candidate.baseTree) {
@@ -26,10 +29,10 @@ export async function prepare(step: Step): Promise<LandingEvent> {
     const advice = landing.pushed === undefined ? "" : " Close the pull request.";
     return { type: "merged", message: `Nothing was left to merge: ${base.name} already has these files.${advice}` };
   }
-  const approvedTree = isRepaired && (await guardRepairs(step, approved, candidate)) ? approved.tree : undefined;
+  const repairs = isRepaired && { approvedTree: approved.tree, hasOtherTests: await guardRepairs(step, approved, candidate) };
   // Another worker may test these trees.
   await session.workspace.storeFolder();
-  return { type: "prepared", candidate: { ...candidate, approvedTree }, conflicts: [] };
+  return { type: "prepared", candidate: { ...candidate, ...repairs }, conflicts: [] };
 }
 
 /** The merge must not bring back commits that somebody has removed from the base, for example because they had a secret. */

@@ -1,16 +1,13 @@
 import { withoutFileMentions } from "../../../agents/runtime/file-mentions.ts";
-import { truncate } from "../../../core/security/error-message.ts";
 import { type JobTurnResult, runJobTurn } from "../../../sessions/api/background/job-turn.ts";
 import { costOf } from "../../../sessions/api/background/turn-outcome.ts";
-import { commitSubject, isAncestor, treeOf } from "../../../sessions/git/store-queries.ts";
+import { isAncestor, treeOf } from "../../../sessions/git/store-queries.ts";
 import { commitWork } from "../../deliveries/commit-work.ts";
 import { abbreviatedPaths } from "../../git-commands.ts";
 import { costLimit, type LandingEvent } from "../landing-machine.ts";
-import { candidateOf, type StoredLanding } from "../stored-landing.ts";
+import { candidateOf, subjectWith } from "../stored-landing.ts";
 import { expectUnchanged, Hold, type Step } from "./step.ts";
 
-/** Length of a subject that the strictest convention accepts. */
-const SHORT_SUBJECT = 50;
 const RULES =
   "The user has approved this work, and the gateway is landing it. Change only what is necessary, and do not push. Do not delete, skip or " +
   "weaken tests, and leave their settings, hooks and CI files as they are: the approved tests run again. If you cannot do that, say why.";
@@ -32,20 +29,14 @@ export async function repair(step: Step): Promise<LandingEvent | null> {
   if (unfinished?.view.hasMarkers)
     throw new Hold("repair_failed", `The repair has left conflicts in ${abbreviatedPaths(unfinished.marked)}.`);
   if (unfinished !== null) await workspace.update(call, { action: "continue" });
-  const commit = await commitWork(parts, call, { message: repairMessage(landing), isPublished: false, ...workspace.skipped });
+  const message = `${subjectWith(landing.options.commitMessage, `repair ${landing.repairs}`)}\n\nRepair by the agent, after the approval.`;
+  const commit = await commitWork(parts, call, { message, isPublished: false, ...workspace.skipped });
   if (commit === null) throw new Hold("repair_failed", "The repair has undone all of the approved work.");
   const [work, { git }] = [await workspace.seal(), await workspace.store()];
   if (!(await isAncestor(git, candidateOf(landing).base.commit, work.head))) {
     throw new Hold("repair_failed", `The agent has not completed the merge with ${landing.base}.`);
   }
   return { type: "repaired", work, tree: await treeOf(git, work.head) };
-}
-
-/** Keeps the start of the approved subject and stays as short, because a hook may demand both. Pure. */
-function repairMessage({ options, repairs }: StoredLanding): string {
-  const [subject, suffix] = [commitSubject(options.commitMessage), ` (repair ${repairs})`];
-  const start = truncate(subject, Math.max(SHORT_SUBJECT, subject.length) - suffix.length);
-  return `${start}${suffix}\n\nRepair by the agent, after the approval.`;
 }
 
 async function runTurn(step: Step): Promise<JobTurnResult> {

@@ -21,7 +21,7 @@ interface Failure {
 /** Tests the merge of the work with the base, on any worker. After a failure, tests the base alone. */
 export function testCandidate(parts: LandingParts, tenantId: string, landing: StoredLanding, signal: AbortSignal): Promise<LandingEvent> {
   const { id, step, sessionId, work, approval } = landing;
-  const { base, baseTree, tree, approvedTree } = candidateOf(landing);
+  const { base, baseTree, tree, approvedTree, hasOtherTests } = candidateOf(landing);
   const request = { tenantId, sessionId, checkpoint: work.checkpoint, settings: approval.tests, group: `${id}.${step}`, signal };
   const notes: Note[] = [];
   return withTestRuns(parts, request, async (run): Promise<LandingEvent> => {
@@ -42,9 +42,9 @@ export function testCandidate(parts: LandingParts, tenantId: string, landing: St
       return { type: "needs_repair", repair: { summary: own.text, prompt: failurePrompt(landing, own) }, notes };
     }
     const approved =
-      approvedTree && (await test("The repair has changed tests or their settings, and the approved tests fail", tree, approvedTree));
+      hasOtherTests && (await test("The repair has changed tests or their settings, and the approved tests fail", tree, approvedTree));
     if (approved) return { type: "held", reason: "tests_changed", message: approved.text, notes };
-    const subject = approvedTree === undefined ? "The tests" : "The changed tests and the approved ones";
+    const subject = hasOtherTests ? "The changed tests and the approved ones" : "The tests";
     return {
       type: "tests_passed",
       notes: [...notes, { kind: "passed", text: `${subject} passed on top of ${base.name} at ${base.commit.slice(0, 10)}.` }],

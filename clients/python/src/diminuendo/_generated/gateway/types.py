@@ -7161,9 +7161,11 @@ class Landing(TypedDict):
     base: str
     """Branch that gets the work."""
     approvedCheckpoint: GitObjectId
-    """Checkpoint of the last approval. The scope `since` of the session's changes shows what has changed since then."""
+    """Checkpoint of the last approval. Until the merge, the scope `since` of the session's changes shows what has changed since."""
     commit: NotRequired[GitObjectId]
     """Commit of the base that has the tested files. Present once it has landed, unless others have merged the work."""
+    repaired: NotRequired[dict[str, Any]]
+    """Present if it has landed with repairs since the last approval: the trees without and with them, for a diff or patch of the session."""
     pullRequestUrl: NotRequired[str]
     """Page of its pull request."""
     repairs: Count

@@ -34,8 +34,9 @@ import java.util.List;
  * <li>{@code pull_request}: it opens or updates a pull request, and merges that.
  * </ul> See {@link LandingWay}.
  * @param base Branch that gets the work.
- * @param approvedCheckpoint Checkpoint of the last approval. The scope {@code since} of the session's changes shows what has changed since then.
+ * @param approvedCheckpoint Checkpoint of the last approval. Until the merge, the scope {@code since} of the session's changes shows what has changed since.
  * @param commit Commit of the base that has the tested files. Present once it has landed, unless others have merged the work. Optional.
+ * @param repaired Present if it has landed with repairs since the last approval: the trees without and with them, for a diff or patch of the session. Optional.
  * @param pullRequestUrl Page of its pull request. Optional.
  * @param repairs Number of all its repairs.
  * @param usage Tokens and cost of all its repairs. Absent if the agent has reported none. Optional.
@@ -58,6 +59,7 @@ public record Landing(
     String base,
     String approvedCheckpoint,
     String commit,
+    LandingRepaired repaired,
     String pullRequestUrl,
     long repairs,
     TurnUsage usage,
