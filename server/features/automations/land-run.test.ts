@@ -58,7 +58,8 @@ test("a repair follows the policy, and only the hold notifies, until it ends", a
   await tenant.ok("bob", "PUT me/notifications", { channels: { turnEnded: ["inbox"] } });
   repair.succeed();
   const inbox = async () => (await tenant.ok("bob", "GET inbox")).items;
-  const open = { kind: "landingHeld", sessionId, title: "Tidy", text: (await landings.until(sessionId)).message, closedAt: null };
+  const text = `The landing is held. ${(await landings.until(sessionId)).message}`;
+  const open = { kind: "landingHeld", sessionId, title: "Tidy", text, closedAt: null };
   const closed = { ...open, closedAt: expect.any(String) };
   await expect.poll(inbox, PATIENT).toMatchObject([open]);
   await landings.approve(sessionId);

@@ -153,7 +153,8 @@ export class JournalWatch {
     const landing = await this.#options.landings.read({ tenantId, landingId: held.landingId });
     const session = landing && (await readSession(this.#options.storage, tenantId, landing.sessionId));
     if (session === null || landing?.phase !== "held") return [];
-    return notify({ userId: held.approvedBy, kind: "landingHeld", title: session.name, text: landing.message ?? "", subject, key });
+    const text = `The landing is held. ${landing.message}`;
+    return notify({ userId: held.approvedBy, kind: "landingHeld", title: session.name, text, subject, key });
   }
 
   async #holdEnded(tenantId: string, entry: StoredEntry): Promise<Statement[]> {
