@@ -54,6 +54,7 @@ export function withoutEffect(value: Fields, field: string): Fields {
     withOneSession,
     withUnknownAgent,
     withoutReview,
+    withoutLanding,
     withItsWork,
     withItsScope,
   ];
@@ -93,6 +94,14 @@ function withoutReview(value: Fields, field: string): Fields {
   if (!field.startsWith("/review")) return others;
   const { steps: _steps, session: _session, github: _github, ...compatible } = value;
   return compatible;
+}
+
+/** `land` in the policy of an automation excludes some of its other fields. */
+function withoutLanding(value: Fields, field: string): Fields {
+  const { land, ...policy } = Object(value["policy"]) as Fields;
+  if (land === undefined) return value;
+  const { steps: _steps, session: _session, github: _github, ...compatible } = value;
+  return field.startsWith("/policy/land") ? compatible : { ...value, policy };
 }
 
 /** An automation has either a prompt or steps. With settings, it would require them of each step that names another agent. */
