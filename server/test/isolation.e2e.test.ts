@@ -71,7 +71,7 @@ test("every endpoint answers another tenant's session like one that does not exi
     for (const id of [sessionId, randomUUID()]) {
       const url = path
         .replace("{sessionId}", id)
-        .replace(/\{(turnId|processId|discardId|reviewId|grantId)\}/, turnId)
+        .replace(/\{(turnId|processId|discardId|reviewId|landingId|grantId)\}/, turnId)
         .replace("{iteration}", "1")
         .replace("{hash}", "0".repeat(64))
         .replace("{name}", "tickets");

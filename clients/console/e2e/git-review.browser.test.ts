@@ -88,6 +88,9 @@ test("the changes follow an edit from outside, a commit of the same files, and a
   const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/?repository=${id}`);
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.clock.install();
+  const pending = new Set<object>();
+  page.on("request", (request) => request.url().includes("/api/") && pending.add(request));
+  page.on("response", (response) => pending.delete(response.request())).on("requestfailed", (request) => pending.delete(request));
   const send = async (command: string) => {
     await page.locator("textarea").first().fill(command);
     await page.keyboard.press("Enter");
@@ -107,7 +110,8 @@ test("the changes follow an edit from outside, a commit of the same files, and a
   await changes.getByText("Keep the edit").waitFor({ state: "attached" });
 
   await git(folder, "pull", "--ff-only", workspace, "HEAD");
-  const afterPolling = () => page.clock.fastForward(30_000).then(() => changes.innerText());
-  await expect.poll(afterPolling, { interval: 1000, timeout: 20_000 }).toContain("1 changed file");
+  // A jump of the clock would make a running request time out.
+  const afterPolling = () => page.clock.fastForward(pending.size === 0 ? 30_000 : 0).then(() => changes.innerText());
+  await expect.poll(afterPolling, { interval: 1000 }).toContain("1 changed file");
   expect(complaints).toEqual([]);
 });

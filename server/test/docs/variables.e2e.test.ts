@@ -18,6 +18,7 @@ const COMPLETE: Env = {
 /** The variables of a provider are read only if it is selected. */
 const ASSISTANTS: Env[] = [
   {},
+  { ANTHROPIC_API_KEY: "k" },
   { ASSISTANT_PROVIDER: "openai", OPENAI_API_KEY: "k" },
   { ASSISTANT_PROVIDER: "gemini", GOOGLE_GENERATIVE_AI_API_KEY: "k" },
   { ASSISTANT_PROVIDER: "azure", AZURE_OPENAI_API_KEY: "k", AZURE_OPENAI_ENDPOINT: "https://b.example" },

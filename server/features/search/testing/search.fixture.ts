@@ -5,7 +5,7 @@ export default {
   requests: {
     Search: async (tenant) => {
       const query = { q: "login" };
-      await tenant.call("Sessions.create", { body: { name: "Login" } });
+      await tenant.call("Sessions.create", { body: { agentType: "echo", name: "Login" } });
       await expect.poll(async () => (await tenant.call("Search.find", { query })).items).not.toEqual([]);
       return { query };
     },
