@@ -1,0 +1,39 @@
+import { expect, test, vi } from "vitest";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Member } from "../../core/request/membership.ts";
+import { memberWithout, outcomeOf, pass, stub } from "../../core/request/testing/access-checks.ts";
+import { Landings } from "./landings.ts";
+import { beginWrite } from "./steps/merge.ts";
+
+const work = { head: "head", files: "files" };
+const LANDING = { sessionId: "id", repositoryId: "shop", phase: "held", way: "remote", options: { permissions: "allow" }, work };
+const deny = () => Promise.reject(new GatewayError("FORBIDDEN", "Denied."));
+
+test("an approval needs the rights to merge, to allow requests, and to direct the session", async () => {
+  const approve = (membership: Member, { admitApprover = vi.fn(), admit = vi.fn() }: Record<string, unknown> = {}) => {
+    const parts = {
+      store: { read: async () => LANDING },
+      repositories: { read: async () => ({ testCommand: "true" }) },
+      members: { current: pass },
+    };
+    const session = { record: { id: "id" }, log: {}, turn: { admitApprover }, scope: { admit } };
+    return outcomeOf(() => new Landings(stub(parts)).approve(stub({ membership, session }), "landing", undefined, stub({})));
+  };
+  expect(await approve(memberWithout())).toBe("passed");
+  expect(await approve(memberWithout("credential:manage"))).toMatch(/^FORBIDDEN.*credential:manage/);
+  for (const check of ["admitApprover", "admit"]) expect(await approve(memberWithout(), { [check]: deny })).toMatch(/^FORBIDDEN/);
+});
+
+test("a merge is not sent for a member who has lost the right to it", async () => {
+  const apply = vi.fn(async () => ({ isSent: true }));
+  const step = {
+    parts: { store: { apply } },
+    landing: { ...LANDING, approval: { requester: {} } },
+    workspace: { read: async () => ({ work }) },
+  };
+  const write = (membership: Member) => beginWrite(stub({ ...step, call: async () => ({ membership }) }));
+  await expect(write(memberWithout("credential:manage"))).rejects.toThrow("can no longer merge");
+  expect(apply).not.toHaveBeenCalled();
+  await write(memberWithout());
+  expect(apply).toHaveBeenCalledOnce();
+});
