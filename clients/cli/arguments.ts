@@ -12,7 +12,7 @@ export interface Option {
   readonly about: string;
   /** Possible values. Others are invalid. */
   readonly choices?: readonly string[];
-  /** Whether the value is the ID of a session. People may give a prefix; handlers get the whole ID. */
+  /** Whether the value is a session. People may give its name, or a prefix of its ID; handlers get the whole ID. */
   readonly isSession?: boolean;
   /** Whether the value is a positive integer. */
   readonly isCount?: boolean;

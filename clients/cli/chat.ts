@@ -4,6 +4,7 @@ import { checkUrl } from "./arguments.ts";
 import { Conversation } from "./chat/conversation.ts";
 import { type ChatOptions, readChatOptions } from "./chat/options.ts";
 import { Terminal } from "./chat/terminal.ts";
+import { isInteractive } from "./confirmation.ts";
 import { UsageError } from "./errors.ts";
 import { failureOf } from "./failure.ts";
 import { formatHeading } from "./format/listings.ts";
@@ -16,7 +17,7 @@ import { prepareNetwork } from "./gateway/proxy.ts";
 import { noteMissingSandbox } from "./options/agent-settings.ts";
 import { defaultAgent } from "./options/default-agent.ts";
 import { readMcpConfig } from "./options/mcp-config.ts";
-import { readTaskSource } from "./options/repository-options.ts";
+import { readTaskSource, withCurrentSource } from "./options/repository-options.ts";
 import { styleOf } from "./output.ts";
 import { findSession, latestSession } from "./session-reference.ts";
 
@@ -57,7 +58,7 @@ async function main(): Promise<number> {
 
 async function optionsOrUsage(): Promise<ChatOptions | number> {
   try {
-    const options = readChatOptions(process.argv.slice(2), withLocalGateway(process.env));
+    const options = readChatOptions(process.argv.slice(2), withLocalGateway(process.env), isInteractive());
     if (options !== null) return options;
     const { helpOf } = await import("./help.ts");
     process.stdout.write(helpOf("chat", process.stdout.columns));
@@ -71,7 +72,7 @@ async function optionsOrUsage(): Promise<ChatOptions | number> {
 }
 
 async function enter(client: DiminuendoClient, options: ChatOptions): Promise<JoinedSession> {
-  const { sessionId: given, continues, agentType, name, repository, settings } = options;
+  const { sessionId: given, continues, agentType, name, repository, settings, source = {} } = options;
   const { rest } = clientsOf(options);
   if (given !== null || continues) {
     const sessionId = await (given === null ? latestSession(rest) : findSession(rest, given));
@@ -82,7 +83,7 @@ async function enter(client: DiminuendoClient, options: ChatOptions): Promise<Jo
     agentType: agentType ?? (await defaultAgent(rest)),
     ...(name === null ? {} : { name }),
     ...(repository === null ? {} : { repository }),
-    ...(await readTaskSource(rest, options.source ?? {})),
+    ...(await readTaskSource(rest, isInteractive() && repository === null ? await withCurrentSource(rest, source) : source)),
     ...(settings === undefined ? {} : { settings }),
     ...readMcpConfig(options.mcpConfig),
   };

@@ -42,9 +42,8 @@ test.each([
   ["run", ["x", "--aprove"], /--aprove/],
   ["sessions list", ["s"], /Unexpected argument 's'/],
   ["sessions export", [ID, "--format", "pdf"], /--format must be one of markdown, jsonl/],
-  ["sessions show", ["s"], /SESSION must be the ID of a session/],
-  ["run", ["x", "--session", `${ID}0`], /--session must be the ID of a session/],
-  ["sessions show", [ID.slice(0, 3)], /at least its first 4 characters/],
+  ["sessions show", [""], /SESSION must be the ID of a session/],
+  ["run", ["x", "--session", " "], /--session must be the ID of a session/],
   ["completion", ["tcsh"], /SHELL must be one of bash, zsh, fish/],
 ])("%s %j is rejected", (name, args, message) => {
   expect(() => read(name, ...args)).toThrow(UsageError);

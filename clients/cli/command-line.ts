@@ -1,6 +1,6 @@
 import { type Option, type Options, parseArguments } from "./arguments.ts";
 import { UsageError } from "./errors.ts";
-import { checkSessionReference } from "./session-reference.ts";
+import { isIdPrefix } from "./session-reference.ts";
 
 /** An argument of a command. */
 export interface Argument extends Pick<Option, "choices" | "isSession"> {
@@ -32,10 +32,14 @@ export interface CommandLine<Own extends Options = Options, Known extends readon
 export function readCommandLine(
   { options, arguments: known = [] }: { readonly options: Options; readonly arguments?: readonly Argument[] },
   words: readonly string[],
+  isInteractive = false,
 ): CommandLine | null {
   const { values, positionals } = parseArguments(words, options, known.length > 0);
   if (values["help"] === true) return null;
-  for (const [index, argument] of known.entries()) checkArgument(argument, positionals[index]);
+  const isShort = positionals.length < known.filter(({ isOptional }) => !isOptional).length;
+  const omitsSession = isInteractive && hasDefaultSession(known) && isShort && !isIdPrefix(positionals[0] ?? "");
+  for (const [index, argument] of known.slice(omitsSession ? 1 : 0).entries()) checkArgument(argument, positionals[index]);
+  if (omitsSession) positionals.unshift("");
   const superfluous = known.at(-1)?.isRest ? undefined : positionals[known.length];
   if (superfluous !== undefined) throw new UsageError(`Unexpected argument: ${superfluous}. Quote texts that contain spaces.`);
   return {
@@ -44,17 +48,9 @@ export function readCommandLine(
   } as CommandLine;
 }
 
-/** Replaces each short ID of a session in a command line by the whole one. */
-export async function withSessionIds(
-  { options, arguments: known = [] }: { readonly options: Options; readonly arguments?: readonly Argument[] },
-  line: CommandLine,
-  find: (text: string) => Promise<string>,
-): Promise<CommandLine> {
-  const resolved = async (definition: Pick<Option, "isSession"> | undefined, value: unknown) =>
-    definition?.isSession && typeof value === "string" && value !== "" ? find(value) : value;
-  const args = await Promise.all(line.args.map((value, index) => resolved(known[index] ?? known.at(-1), value)));
-  const values = Object.entries(line.options).map(async ([name, value]) => [name, await resolved(options[name], value)]);
-  return { args, options: Object.fromEntries(await Promise.all(values)) } as CommandLine;
+/** Whether the first argument is a session that a person may omit. Pure. */
+export function hasDefaultSession([first]: readonly Argument[] = []): boolean {
+  return first?.isSession === true && !first.isOptional;
 }
 
 function optionValue(name: string, option: Option, value: unknown): unknown {
@@ -73,5 +69,6 @@ function checkArgument(argument: Argument, value: string | undefined): void {
 
 function checkValue(name: string, { choices, isSession = false }: Pick<Option, "choices" | "isSession">, value: string): void {
   if (choices !== undefined && !choices.includes(value)) throw new UsageError(`${name} must be one of ${choices.join(", ")}.`);
-  if (isSession) checkSessionReference(name, value);
+  // An unset variable of the shell must not select the default.
+  if (isSession && value.trim() === "") throw new UsageError(`${name} must be the ID of a session, or its name.`);
 }

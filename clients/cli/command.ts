@@ -21,6 +21,8 @@ export interface Command<Own extends Options = Options, Known extends readonly A
   readonly options: Own;
   /** Whether it changes the files of the session in its first argument, and so has to warn if they are only on one disk. */
   readonly changesFiles?: true;
+  /** Whether it destroys or publishes something, and so asks before it uses a session that the user has not named. */
+  readonly confirmsDefault?: true | ((line: CommandLine<Own, Known>) => boolean);
   /** Returns the module that takes over the process, relative to the repository and without an extension; null to call `run`. */
   program?(line: CommandLine<Own, Known>): string | null;
   /** Does the work, and returns what to print. */

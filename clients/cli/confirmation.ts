@@ -14,6 +14,11 @@ export function hasTerminal(): boolean {
   return process.stdin.isTTY && process.stderr.isTTY;
 }
 
+/** Whether no standard stream is redirected. Otherwise the command is part of a script, and the current folder selects nothing. */
+export function isInteractive(): boolean {
+  return Boolean(hasTerminal() && process.stdout.isTTY);
+}
+
 /** Asks a question in the terminal. Returns whether the answer is yes. @throws UsageError without a terminal */
 export async function isConfirmed(question: string): Promise<boolean> {
   return isYes(await askToConfirm(`${question} [y/N]`, "--yes"));

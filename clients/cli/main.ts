@@ -1,8 +1,9 @@
 import { UNSTORED_WARNING } from "../../packages/text-files/unstored-warnings.ts";
 import { checkUrl, gatewayOf } from "./arguments.ts";
 import { type Command, groupsOf } from "./command.ts";
-import { type CommandLine, readCommandLine, withSessionIds } from "./command-line.ts";
+import { type CommandLine, readCommandLine } from "./command-line.ts";
 import { COMMANDS } from "./commands.ts";
+import { isInteractive } from "./confirmation.ts";
 import { UsageError } from "./errors.ts";
 import { EXIT, type ExitCode } from "./exit-codes.ts";
 import type { Clients } from "./gateway/clients.ts";
@@ -10,7 +11,7 @@ import { guardLocalGateway, userDataFolder, withLocalGateway, workingTreeOf } fr
 import { prepareNetwork } from "./gateway/proxy.ts";
 import { helpHint, helpOf, helpOfAll, overview } from "./help.ts";
 import { endAfter, printResult } from "./output.ts";
-import { findSession } from "./session-reference.ts";
+import { withSessionIds } from "./session-arguments.ts";
 
 const HELP_WORDS: readonly string[] = ["--help", "-h", "help"];
 /** Flags of the command that opens a repository, with the value of `SANDBOX` that it remembers. */
@@ -51,7 +52,7 @@ async function main(args: readonly string[]): Promise<string | null> {
     return null;
   }
   try {
-    const line = readCommandLine(command, args.slice(command.name.split(" ").length));
+    const line = readCommandLine(command, args.slice(command.name.split(" ").length), isInteractive());
     if (line === null) {
       process.stdout.write(helpOf(command.name, process.stdout.columns));
       return null;
@@ -79,7 +80,7 @@ async function run(command: Command, line: CommandLine): Promise<ExitCode> {
   try {
     // Loading the SDK takes longer than everything else, so only commands that use a gateway do it.
     const clients = usesGateway ? (await import("./gateway/clients.ts")).clientsOf(gateway) : null;
-    const input = clients === null ? line : await withSessionIds(command, line, (text) => findSession(clients.rest, text));
+    const input = clients === null ? line : await withSessionIds(clients.rest, command, line);
     const result = (await command.run?.(Object.assign(clients ?? {}, input, { commands: COMMANDS }))) ?? {};
     printResult(result, Boolean(line.options["json"]));
     if (clients !== null && command.changesFiles) await warnOfUnstoredFiles(clients.rest, String(input.args[0]));

@@ -1,6 +1,8 @@
-import type { RestClient } from "#sdk";
+import type { Repository, RestClient, Session } from "#sdk";
 import type { Options } from "./arguments.ts";
+import { isInteractive } from "./confirmation.ts";
 import { CommandError, UsageError } from "./errors.ts";
+import { currentRepository } from "./options/repository-options.ts";
 import { oneLine } from "./style.ts";
 
 export const FULL_ID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
@@ -14,7 +16,7 @@ const NAME_LENGTH = 60;
 const STARTERS = ["automation", "review", "room", "github", "slack", "linear"];
 
 export const CONTINUE_OPTION = {
-  continue: { type: "boolean", short: "c", about: "use your most recently used session" },
+  continue: { type: "boolean", short: "c", about: "use your most recently used session; on a terminal, that of this repository" },
 } as const satisfies Options;
 
 /** Returns the prefix of a session's ID that lists show to people. */
@@ -22,12 +24,9 @@ export function shortId(sessionId: string): string {
   return sessionId.slice(0, SHORT_LENGTH);
 }
 
-/** Checks that a text is the ID of a session, or a prefix of one. Pure. @throws UsageError */
-export function checkSessionReference(name: string, text: string): void {
-  if (text.length >= MIN_ID_PREFIX_LENGTH && FULL_ID.test(text + ZEROS.slice(text.length))) return;
-  throw new UsageError(
-    `${name} must be the ID of a session, or at least its first ${MIN_ID_PREFIX_LENGTH} characters. diminuendo sessions list shows them.`,
-  );
+/** Whether a text has the form of a session's ID, or of a prefix of one. Pure. */
+export function isIdPrefix(text: string): boolean {
+  return text.length >= MIN_ID_PREFIX_LENGTH && FULL_ID.test(text + ZEROS.slice(text.length));
 }
 
 /** Returns the option that selects an existing session; null if there is none. Pure. @throws UsageError if both are given */
@@ -39,26 +38,52 @@ export function sessionOptionOf(options: {
   return options.continue ? "--continue" : options.session === undefined ? null : "--session";
 }
 
-/** Returns the ID of the session whose ID begins with a text. @throws UsageError, CommandError */
-export async function findSession(rest: RestClient, text: string): Promise<string> {
-  if (FULL_ID.test(text)) return text;
-  checkSessionReference(text, text);
-  const idPrefix = text.toLowerCase();
+/** Lists the sessions whose ID begins with a text, or else those whose whole name it is. Case does not matter. */
+export async function matchingSessions(rest: RestClient, text: string): Promise<Session[]> {
+  const wanted = text.toLowerCase();
+  const list = (filter: { idPrefix: string } | { query: string }) =>
+    Array.fromAsync(rest.sessions.list({ ...filter, includeArchived: true }));
   // An older gateway ignores the parameter.
-  const all = (await Array.fromAsync(rest.sessions.list({ idPrefix, includeArchived: true }))).filter(({ id }) => id.startsWith(idPrefix));
-  const [found, other] = all;
-  if (found === undefined)
-    throw new CommandError(`No session has an ID that begins with ${text}. List them with: diminuendo sessions list`);
-  if (other === undefined) return found.id;
-  const lines = all.map(({ id, name }) => `\n  ${id}  ${oneLine(name, NAME_LENGTH)}`);
-  throw new UsageError(`Several sessions have an ID that begins with ${text}:${lines.join("")}`);
+  const byId = isIdPrefix(text) ? (await list({ idPrefix: wanted })).filter(({ id }) => id.startsWith(wanted)) : [];
+  if (byId.length > 0 || text.trim() === "") return byId;
+  return (await list({ query: [...text].slice(0, NAME_LENGTH).join("") })).filter(({ name }) => name.toLowerCase() === wanted);
 }
 
-/** Returns the ID of the most recently used session that the caller has started and not archived. @throws CommandError */
-export async function latestSession(rest: RestClient): Promise<string> {
-  const { userId } = (await rest.me.read()).body;
-  for await (const { id, createdBy, metadata } of rest.sessions.list()) {
-    if (createdBy === userId && !STARTERS.some((key) => key in metadata)) return id;
+/** Returns the ID of the session that a text names by its ID, a prefix of that, or its name. @throws UsageError, CommandError */
+export async function findSession(rest: RestClient, text: string): Promise<string> {
+  if (FULL_ID.test(text)) return text;
+  const all = await matchingSessions(rest, text);
+  const [found, other] = all;
+  if (found === undefined) {
+    const advice = "List them with: diminuendo sessions list";
+    if (isIdPrefix(text)) throw new CommandError(`No session has an ID that begins with ${text}. ${advice}`);
+    throw new UsageError(`No session is named "${text}". An ID needs at least its first ${MIN_ID_PREFIX_LENGTH} characters. ${advice}`);
   }
-  throw new CommandError("You have no session to continue. Omit --continue to create one.");
+  if (other === undefined) return found.id;
+  const lines = all.map(({ id, name }) => `\n  ${id}  ${oneLine(name, NAME_LENGTH)}`);
+  throw new UsageError(`Several sessions ${isIdPrefix(text) ? "have an ID that begins with" : "are named"} ${text}:${lines.join("")}`);
+}
+
+/** Returns the ID of the session for `--continue`. @throws CommandError */
+export async function latestSession(rest: RestClient): Promise<string> {
+  return newestSession(rest, isInteractive() ? await currentRepository(rest) : null, "to continue. Omit --continue to create one.");
+}
+
+/** Returns the ID of the session for an omitted argument. @throws UsageError, CommandError */
+export async function defaultSession(rest: RestClient): Promise<string> {
+  const repository = await currentRepository(rest);
+  if (repository === null) throw new UsageError("SESSION is missing. It can be omitted only in a registered repository.");
+  return newestSession(rest, repository, "yet. Start one with: diminuendo chat");
+}
+
+/** Returns the ID of the most recently used session that the caller has started and not archived. A terminal shows which one it is. */
+async function newestSession(rest: RestClient, repository: Repository | null, advice: string): Promise<string> {
+  const { userId } = (await rest.me.read()).body;
+  for await (const { id, name, createdBy, metadata, source, attemptOf } of rest.sessions.list()) {
+    if (createdBy !== userId || STARTERS.some((key) => key in metadata)) continue;
+    if (repository !== null && (source?.repositoryId !== repository.id || attemptOf !== undefined)) continue;
+    if (isInteractive()) process.stderr.write(`Session ${shortId(id)}: ${oneLine(name, NAME_LENGTH)}\n`);
+    return id;
+  }
+  throw new CommandError(`You have no session ${repository === null ? "" : `in ${repository.name} `}${advice}`);
 }

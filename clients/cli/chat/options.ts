@@ -10,7 +10,7 @@ import { sessionOptionOf } from "../session-reference.ts";
 export interface ChatOptions {
   url: string;
   token: string | null;
-  /** ID of the session to join, or a prefix of it; null if none is named. */
+  /** Name or ID of the session to join, or a prefix of its ID; null if none is named. */
   sessionId: string | null;
   /** True to join the most recently used session. */
   continues?: boolean;
@@ -33,7 +33,11 @@ export interface ChatOptions {
  * @returns null if help was requested
  * @throws UsageError
  */
-export function readChatOptions(args: readonly string[], env: Readonly<Record<string, string | undefined>>): ChatOptions | null {
+export function readChatOptions(
+  args: readonly string[],
+  env: Readonly<Record<string, string | undefined>>,
+  isInteractive = false,
+): ChatOptions | null {
   const { values } = parseArguments(args, CHAT_OPTIONS);
   if (values.help) return null;
   const chosenBy = sessionOptionOf(values);
@@ -44,12 +48,14 @@ export function readChatOptions(args: readonly string[], env: Readonly<Record<st
     throw new UsageError("--mcp-config applies only to new sessions. Use: diminuendo mcp add");
   }
   const { source, uncommitted } = values;
-  checkSource(values);
-  if (chosenBy !== null && source !== undefined) {
+  // On a terminal, --uncommitted may refer to the current repository.
+  checkSource({ ...values, uncommitted: uncommitted && !isInteractive });
+  const hasSource = source !== undefined || uncommitted;
+  if (chosenBy !== null && hasSource) {
     throw new UsageError(`--source and --uncommitted apply only to new sessions. Omit them with ${chosenBy}.`);
   }
   return {
-    ...(source !== undefined && { source: { source, uncommitted } }),
+    ...(hasSource && { source: { source, uncommitted } }),
     ...gatewayOf(values, env),
     sessionId: values.session ?? null,
     ...(values.continue && { continues: true }),

@@ -1,6 +1,7 @@
 import { realpath } from "node:fs/promises";
 import type { Repository, RepositoryReference, RestClient, SourceReference } from "#sdk";
 import { upstreamText } from "../../shared/upstream-text.ts";
+import { isInteractive } from "../confirmation.ts";
 import { CommandError, UsageError } from "../errors.ts";
 import { workingTreeOf } from "../gateway/local-gateway.ts";
 import { harmless } from "../style.ts";
@@ -60,6 +61,32 @@ export async function findRepository(rest: RestClient, text: string): Promise<st
   if (other !== undefined) throw new UsageError(`Several repositories are named ${text}. Give the ID.`);
   if (found === undefined) throw new CommandError(`${text} is not a registered repository. List them with: diminuendo repositories list`);
   return found.id;
+}
+
+/** Returns the registered repository that contains the current folder; null if there is none, or the caller cannot list them. */
+export async function currentRepository(rest: RestClient): Promise<Repository | null> {
+  const all = await Array.fromAsync(rest.repositories.list()).catch((error) =>
+    [403, 404].includes(error.status) ? [] : Promise.reject(error),
+  );
+  return (await matchingRepositories(all, "."))[0] ?? null;
+}
+
+/** Adds the current repository to options that name none, and reports it. A script only gets the advice to name it. */
+export async function withCurrentSource<Values extends SourceValues & { readonly project?: string | undefined }>(
+  rest: RestClient,
+  values: Values,
+): Promise<Values> {
+  if ((values.source ?? values.repository ?? values.project) !== undefined) return values;
+  const current = await currentRepository(rest).catch((error) => (isInteractive() ? Promise.reject(error) : null));
+  if (current === null) return values;
+  const name = harmless(current.name);
+  if (!isInteractive()) {
+    process.stderr.write(`The agent starts in an empty folder. To give it the repository ${name}, add: --source .\n`);
+    return values;
+  }
+  const omits = !values.uncommitted && (await rest.repositories.read({ repositoryId: current.id })).body.uncommittedFiles;
+  process.stderr.write(`Working on a copy of ${name}.${omits ? " --uncommitted would add your uncommitted files." : ""}\n`);
+  return { ...values, source: current.id };
 }
 
 async function matchingRepositories(all: readonly Repository[], text: string): Promise<Repository[]> {

@@ -24,6 +24,7 @@ export const COMMANDS = [
     example: "diminuendo hosts permit $ID registry.example.com:443",
     arguments: [SESSION, { name: "HOST" }],
     options: { "for-repository": { type: "boolean", about: "permit it in all sessions of the session's repository" }, ...COMMON },
+    confirmsDefault: true,
     async run({ args: [sessionId, host], options, rest }) {
       const scope = options["for-repository"] ? "repository" : "session";
       const { body } = await rest.sessionHostGrants.create({ sessionId, body: { host, scope } });
@@ -36,6 +37,7 @@ export const COMMANDS = [
     example: "diminuendo hosts revoke $ID 7d0c6f0e-3b1a-4c55-9a47-2f6e8b1d5c90",
     arguments: [SESSION, { name: "ID" }],
     options: COMMON,
+    confirmsDefault: true,
     async run({ args: [sessionId, grantId], rest }) {
       const { grants } = (await rest.sessionHostGrants.read({ sessionId })).body;
       const isOfRepository = grants.some(({ id, scope }) => id === grantId.toLowerCase() && scope === "repository");

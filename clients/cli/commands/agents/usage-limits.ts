@@ -41,6 +41,7 @@ export const COMMANDS = [
       stop: { type: "boolean", about: "withdraw the interrupted work and the queued turns instead" },
       ...COMMON,
     },
+    confirmsDefault: ({ options }) => options.stop,
     async run({ args: [sessionId], options: { agent, stop }, rest }) {
       if (stop && agent !== undefined) throw new UsageError("Use either --agent or --stop.");
       if (stop) await rest.sessionPauses.stop({ sessionId });

@@ -39,6 +39,7 @@ export const COMMANDS = [
       back: { type: "boolean", about: "push to the remote branch or pull request that the session began from" },
       ...COMMON,
     },
+    confirmsDefault: true,
     async run({ args: [sessionId], options, rest }) {
       const { commit, replaces, back } = options;
       const pushed = await push({ rest, sessionId, commit, replaces }, (body) =>
@@ -75,6 +76,8 @@ export const COMMANDS = [
       ...PUSH_OPTIONS,
       ...COMMON,
     },
+    confirmsDefault: ({ options: { title, body, base, commit, replaces, draft, ready } }) =>
+      draft || ready || (title ?? body ?? base ?? commit ?? replaces) !== undefined,
     async run({ args: [sessionId], options, rest }) {
       const { title, body, base, draft, ready, commit, replaces } = options;
       if (draft && ready) throw new UsageError("Use either --draft or --ready.");
@@ -131,6 +134,7 @@ export const COMMANDS = [
       resolve: { type: "boolean", about: "resolve the thread" },
       ...COMMON,
     },
+    confirmsDefault: true,
     async run({ args: [sessionId, threadId], options: { message, resolve }, rest }) {
       if (message === undefined && !resolve) throw new UsageError("Use --message, --resolve or both.");
       const body = { threadId, ...(message !== undefined && { body: message }), ...(resolve && { resolve }) };
@@ -144,6 +148,7 @@ export const COMMANDS = [
     example: "diminuendo sessions request-review $ID acme/backend,acme/security",
     arguments: [SESSION, { name: "REVIEWERS" }],
     options: COMMON,
+    confirmsDefault: true,
     async run({ args: [sessionId, names], rest }) {
       const body = { reviewers: reviewerNames(names) };
       const { body: json } = await withLogin(rest, sessionId, () => rest.sessionPullRequests.requestReview({ sessionId, body }));
@@ -156,6 +161,7 @@ export const COMMANDS = [
     example: "diminuendo sessions rerun $ID",
     arguments: [SESSION],
     options: { check: { type: "string", value: "NAME", about: "only this check, and those that its server runs with it" }, ...COMMON },
+    confirmsDefault: true,
     async run({ args: [sessionId], options: { check }, rest }) {
       const body = check === undefined ? {} : { names: [check] };
       const { body: json } = await withLogin(rest, sessionId, () => rest.sessionPullRequests.rerunChecks({ sessionId, body }));
@@ -181,6 +187,7 @@ export const COMMANDS = [
       "disable-auto": { type: "boolean", about: "turn off auto-merge, and merge nothing" },
       ...COMMON,
     },
+    confirmsDefault: true,
     async run({ args: [sessionId], options, rest }) {
       const { method, auto, archive, "delete-branch": deletes } = options;
       if (options["disable-auto"]) {
@@ -241,6 +248,7 @@ export const COMMANDS = [
     example: "diminuendo sessions delete-branch $ID",
     arguments: [SESSION],
     options: COMMON,
+    confirmsDefault: true,
     async run({ args: [sessionId], rest }) {
       const { body: json } = await withLogin(rest, sessionId, () => rest.sessionPullRequests.deleteBranch({ sessionId }));
       return { json, note: `The branch ${harmless(json.head)} is deleted.` };

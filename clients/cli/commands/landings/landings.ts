@@ -54,6 +54,7 @@ export const COMMANDS = [
       ...SKIP_OPTIONS,
       ...APPROVAL,
     },
+    confirmsDefault: true,
     run({ args, options, rest, gateway }) {
       const { way, rounds, "max-cost": maxCost, permissions, message: commitMessage, title, body, tree, bot } = options;
       const sessionIds = [...new Set(args)];
@@ -87,6 +88,7 @@ export const COMMANDS = [
     example: "diminuendo landings approve $ID",
     arguments: [SESSION],
     options: APPROVAL,
+    confirmsDefault: true,
     run({ args, options: { tree, "no-wait": detaches }, rest, gateway }) {
       const approve = async (id: string) =>
         rest.landings.approve({ ...(await latest(rest, id)), body: tree === undefined ? {} : { tree } });

@@ -15,6 +15,7 @@ export const COMMANDS = [
       summary: { type: "string", value: "TEXT", about: "text that the agent receives in place of the earlier turns" },
       ...COMMON,
     },
+    confirmsDefault: true,
     async run({ args: [sessionId], options, rest }) {
       const { agent, summary } = options;
       const wanted = { ...readSettings(options), ...(agent === undefined ? {} : { agentType: agent }), ...(summary ? { summary } : {}) };

@@ -20,6 +20,7 @@ export const COMMANDS = [
       turn: { type: "string", value: "ID", about: "only what this turn has changed" },
       ...COMMON,
     },
+    confirmsDefault: true,
     async run({ args: [sessionId, given], options, rest }) {
       const { turn: turnId, uncommitted } = options;
       if (uncommitted && turnId !== undefined) throw new UsageError("Use either --uncommitted or --turn.");
@@ -52,6 +53,7 @@ export const COMMANDS = [
     changesFiles: true,
     arguments: [SESSION, { name: "DISCARD" }],
     options: { overwrite: { type: "boolean", about: "first discard later edits of the file that are in the way" }, ...COMMON },
+    confirmsDefault: ({ options }) => options.overwrite,
     async run({ args: [sessionId, discardId], options, rest }) {
       const { body: receipt } = await rest.sessionDiscards
         .undo({ sessionId, discardId, body: { overwrite: options.overwrite } })

@@ -18,6 +18,8 @@ export const COMMANDS = [
       yes: { type: "boolean", short: "y", about: "do not ask; required if there is no terminal" },
       ...COMMON,
     },
+    // Without --yes, it asks its own question.
+    confirmsDefault: ({ options }) => options.yes && !options["dry-run"],
     async run({ args: [sessionId], options, rest, withSocket }) {
       const turnId = options.turn ?? (await withSocket((client) => lastTurnOf(client, sessionId)));
       const { body: preview } = await rest.sessionRewinds.preview({ sessionId, turnId });

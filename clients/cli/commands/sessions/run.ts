@@ -7,8 +7,9 @@ import { UsageError } from "../../errors.ts";
 import { ATTACH_OPTION, uploadAttachments } from "../../local-file.ts";
 import { noteMissingSandbox, readSettings } from "../../options/agent-settings.ts";
 import { NEW_SESSION_OPTIONS, newSession } from "../../options/new-session.ts";
-import { COMMON } from "../../options/shared-options.ts";
-import { CONTINUE_OPTION, latestSession, sessionOptionOf } from "../../session-reference.ts";
+import { withCurrentSource } from "../../options/repository-options.ts";
+import { COMMON, DETACH_OPTION } from "../../options/shared-options.ts";
+import { CONTINUE_OPTION, latestSession, sessionOptionOf, shortId } from "../../session-reference.ts";
 import { harmless } from "../../style.ts";
 import { readPipedInput, withInput } from "./piped-input.ts";
 
@@ -23,6 +24,7 @@ const RUN_OPTIONS = {
   stdin: { type: "boolean", about: "wait for standard input beside PROMPT, however late it begins" },
   approve: { type: "boolean", about: "grant all permissions that the agent requests (default: reject them)" },
   wait: { type: "boolean", about: "at a usage limit, wait for its reset and continue (default: fail)" },
+  detach: { ...DETACH_OPTION.detach, about: "print the session's ID and exit; requests of the agent wait for sessions answer" },
   ...COMMON,
 } as const satisfies Options;
 
@@ -52,6 +54,8 @@ export const COMMANDS = [
       if (chosenBy !== null && options["mcp-config"] !== undefined) {
         throw new UsageError("--mcp-config applies only to new sessions. Use: diminuendo mcp add");
       }
+      if (options.detach && options.approve)
+        throw new UsageError("--approve cannot answer after --detach. Choose a --mode that asks less.");
       const isPiped = given === "-" || (given === "" && !process.stdin.isTTY);
       const prompt = isPiped ? await textOf(process.stdin) : given;
       if (prompt.trim() === "") throw new UsageError("The prompt is empty.");
@@ -65,13 +69,23 @@ export const COMMANDS = [
         const attachments = await uploadAttachments(rest, options.attach);
         if (file !== undefined) attachments.push({ fileId: (await rest.uploadFile(file)).id });
         if (sessionId !== undefined && settings !== undefined) await rest.sessionSettings.update({ sessionId, body: settings });
-        const create = async () => client.createSession({ ...(await newSession(rest, options)), ...branchHintOf(prompt, options) });
+        const create = async () => {
+          const values = await withCurrentSource(rest, options);
+          return client.createSession({ ...(await newSession(rest, values)), ...branchHintOf(prompt, values) });
+        };
         const session = await client.join(sessionId ?? (await create()).session.id);
         const choice = sessionChoice(session.snapshot.session.agentType, session.snapshot.settings, settings);
         await noteMissingSandbox(rest, [choice], options.approve);
+        const attached = attachments.length === 0 ? {} : { attachments };
+        if (options.detach) {
+          const body = { text, ...attached, whenBusy: "queue", whenLimited: options.wait ? "wait" : "fail" } as const;
+          const { turnId } = (await rest.sessions.runTurn({ sessionId: session.id, body })).body;
+          const footer = `Wait for it with: diminuendo sessions wait ${shortId(session.id)}`;
+          return { json: { sessionId: session.id, turnId }, text: session.id, footer };
+        }
         const turn = new ScriptedTurn(client, session, { isJson: options.json, approves: options.approve, waits: options.wait });
         const exitCode = await Promise.race([
-          turn.play(text, attachments.length === 0 ? {} : { attachments }),
+          turn.play(text, attached),
           unreachableFor(client, RECONNECT_TIMEOUT_MS, (text) => turn.report(text)),
         ]);
         // A failed clone is the error of the turn. One that only lacks something would go unnoticed.

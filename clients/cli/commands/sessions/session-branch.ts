@@ -59,6 +59,7 @@ export const COMMANDS = [
       ...SKIP_OPTIONS,
       ...COMMON,
     },
+    confirmsDefault: ({ options }) => options.abort,
     async run({ args: [sessionId], options, rest }) {
       const { from, method, resolve, abort } = options;
       const chosen = { ...(from !== undefined && { from }), ...(method !== undefined && { method }) };

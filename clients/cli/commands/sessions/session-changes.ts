@@ -115,6 +115,7 @@ export const COMMANDS = [
       ...SKIP_OPTIONS,
       ...COMMON,
     },
+    confirmsDefault: true,
     async run({ args: [sessionId], options, rest }) {
       const { how = "branch", commit, replaces, "expected-base": expectedBase } = options;
       if (expectedBase !== undefined && how !== "merge") throw new UsageError("--expected-base is only for --how merge.");

@@ -18,6 +18,7 @@ export const COMMANDS = [
     example: "diminuendo sessions access $ID --visibility private",
     arguments: [SESSION],
     options: { visibility: { ...VISIBILITY_OPTION, about: "the whole tenant, or only its creator and those invited" }, ...COMMON },
+    confirmsDefault: ({ options }) => options.visibility !== undefined,
     async run({ args: [sessionId], options: { visibility }, rest }) {
       const { sessions } = rest;
       const answer = visibility === undefined ? sessions.read({ sessionId }) : sessions.update({ sessionId, body: { visibility } });
@@ -30,6 +31,7 @@ export const COMMANDS = [
     example: "diminuendo sessions invite $ID jonas@acme.example",
     arguments: [SESSION, USER],
     options: COMMON,
+    confirmsDefault: true,
     async run({ args: [sessionId, userId], rest }) {
       return access(rest, (await rest.sessionInvitations.invite({ sessionId, userId })).body);
     },
@@ -40,6 +42,7 @@ export const COMMANDS = [
     example: "diminuendo sessions uninvite $ID jonas@acme.example",
     arguments: [SESSION, USER],
     options: COMMON,
+    confirmsDefault: true,
     async run({ args: [sessionId, userId], rest }) {
       await rest.sessionInvitations.uninvite({ sessionId, userId });
       return { json: { id: sessionId, userId, removed: true }, note: `Removed ${harmless(userId)} from the session.` };

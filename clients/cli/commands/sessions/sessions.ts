@@ -173,6 +173,7 @@ export const COMMANDS = [
     changesFiles: true,
     arguments: [SESSION],
     options: { undo: { type: "boolean", about: "unarchive it" }, ...COMMON },
+    confirmsDefault: ({ options }) => !options.undo,
     async run({ args: [sessionId], options, rest }) {
       const { sessions } = rest;
       const input = { sessionId };
@@ -187,6 +188,8 @@ export const COMMANDS = [
     details: "Members can delete the sessions that they have created. Those of others need the permission session:delete.",
     arguments: [SESSION],
     options: { yes: { type: "boolean", short: "y", about: "do not ask; required if there is no terminal" }, ...COMMON },
+    // Without --yes, it asks its own question.
+    confirmsDefault: ({ options }) => options.yes,
     async run({ args: [sessionId], options, rest }) {
       const { sessions } = rest;
       const { body } = await sessions.read({ sessionId });

@@ -66,6 +66,7 @@ export const COMMANDS = [
       ...SKIP_OPTIONS,
       ...COMMON,
     },
+    confirmsDefault: true,
     async run({ args: [sessionId], options, rest, gateway }) {
       const { message, title, body, base, draft, all, replaces } = options;
       const { session, problem } = await currentSession(rest, sessionId);
