@@ -7,12 +7,13 @@ import {
   landingClient,
   RENAME,
   startLanding,
+  USE_NEW_NAME,
 } from "../../../server/repositories/landings/testing/test-landings.ts";
 import { git } from "../../../server/test/fixtures/git-repository.ts";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { expectGoodPage } from "./accessibility.ts";
-import { openConsole } from "./console-page.ts";
+import { openConsole, PHONE } from "./console-page.ts";
 import { nextNotification } from "./next-notification.ts";
 
 test("several sessions land despite a failure, and a held one notifies and continues after a look at its repair", async () => {
@@ -98,4 +99,22 @@ test("a landing opens its pull request after the set-up, keeps its choices after
   await button("Stop").click();
   expect(await until(id)).toMatchObject({ state: "stopped" });
   await button("Land").waitFor();
+});
+
+test("committed work lands with the typed message, and shows its repair", async () => {
+  const { gateway, folder, work, post, until } = await startLanding();
+  const first = await work(RENAME);
+  const id = await work(`${ADD_CALLER}; git add -A; git commit -qm Last`, USE_NEW_NAME);
+  await post(`/sessions/${first}/landings`, {});
+  await until(first);
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/s/${id}`, { viewport: PHONE });
+  const button = (name: string) => page.getByRole("button", { name, exact: true }).last();
+  await button("Land").click();
+  await page.getByLabel("Commit message").fill("Add invoices");
+  await button("Land").click();
+  await button("Show the repair").click();
+  await page.locator(".changes .hljs-addition").last().waitFor();
+  expect(await page.locator(".changes").innerText()).not.toMatch(/No file was changed|A push also/);
+  expect(await git(folder, "log", "-1", "--format=%s", "main")).toBe("Add invoices");
+  expect(complaints).toEqual([]);
 });

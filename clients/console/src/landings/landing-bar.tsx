@@ -4,6 +4,7 @@ import type { LandingStatus, Session } from "#sdk";
 import { isOpenLanding, landingStep } from "../../../shared/landing.ts";
 import { TestOutput } from "../content/test-result.tsx";
 import { visibleText } from "../content/visible-text.tsx";
+import { Elapsed } from "../conversation/turn.tsx";
 import { may } from "../gateway/client.ts";
 import { mayChange } from "../gateway/may-change.ts";
 import { rest } from "../gateway/rest.ts";
@@ -18,6 +19,7 @@ import { dismissed, shownFiles, useLanding } from "./landing-state.ts";
 export function LandingBar({ session, landing }: { session: Session; landing: LandingStatus }): JSX.Element | null {
   const { run, isBusy, problem } = useAction();
   const [showsSteps, setShowsSteps] = useState(false);
+  const { value: details } = useLanding(session, landing.state === "testing" || landing.state === "landed");
   if (dismissed.all.value.has(landing.id)) return null;
   const { state, message } = landing;
   const key = { sessionId: session.id, landingId: landing.id };
@@ -31,6 +33,12 @@ export function LandingBar({ session, landing }: { session: Session; landing: La
       <p role="status">
         <strong>{state === "landed" ? "Landed" : `Landing: ${landingStep(landing)}`}</strong> {message && visibleText(`· ${message}`)}
       </p>
+      {details?.state === "testing" && (
+        <span class="soft" role="timer">
+          <Elapsed since={Date.parse(details.updatedAt)} />
+        </span>
+      )}
+      {details?.repaired && <Button onClick={() => open({ page: "changes", sessionId: session.id })}>Show the repair</Button>}
       {state === "held" && mayChange(session) && (
         // A second Enter or a double click on "Review the changes" must not approve them.
         <Button key={files === null} variant="primary" disabled={isBusy} onClick={({ detail }) => detail < 2 && run(decide)}>

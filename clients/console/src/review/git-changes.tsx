@@ -8,7 +8,7 @@ import { visibleText } from "../content/visible-text.tsx";
 import { mayChange } from "../gateway/may-change.ts";
 import { remembered } from "../gateway/remembered.ts";
 import { rewinding } from "../gateway/rewinding.ts";
-import { shownFiles, testCommand, useLanding } from "../landings/landing-state.ts";
+import { dismissed, shownFiles, testCommand, useLanding } from "../landings/landing-state.ts";
 import { SessionTests } from "../landings/session-tests.tsx";
 import { counted } from "../page/format.ts";
 import { prefer, preferences } from "../page/preferences.ts";
@@ -20,6 +20,7 @@ import { Drawing, Icon } from "../ui/icon.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { OtherComments } from "./comments/comment-card.tsx";
 import { AlsoPublished, CommitList } from "./delivery/also-published.tsx";
+import { UnreviewedPatch } from "./delivery/run-status.tsx";
 import { ChangedFileCard } from "./diff/changed-file.tsx";
 import { ChangesFrame } from "./diff/changes-frame.tsx";
 import { shownFindings } from "./diff/finding-notes.tsx";
@@ -49,8 +50,8 @@ interface GitChangesProps extends TabProps {
 export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: GitChangesProps): JSX.Element {
   const { id: sessionId } = session;
   const [wanted, setWanted] = useState<"branch" | "push" | "uncommitted" | "since" | "approval">("branch");
-  const held = useLanding(session, session.landing?.state === "held");
-  const approved = held.value?.approvedCheckpoint;
+  const { value: landing, ...landingLoad } = useLanding(session, session.landing?.state !== "stopped");
+  const approved = landing?.state === "held" ? landing.approvedCheckpoint : undefined;
   useEffect(() => setWanted(approved === undefined ? "branch" : "approval"), [approved]);
   const turnId = "turnId" in route ? route.turnId : undefined;
   const turn = view.turns.find(({ id }) => id === turnId);
@@ -92,6 +93,8 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
   };
   const base = session.pullRequest?.state === "open" ? session.pullRequest.base : originOf(session)?.ref;
   const isSince = scope.startsWith("since ");
+  const hasLanded = scope === "branch" && landing?.state === "landed";
+  const repaired = hasLanded && (shown?.totals.files === 0 || !dismissed.all.value.has(landing.id)) && landing.repaired;
   const choice = (
     <>
       <select
@@ -172,7 +175,15 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
           </IconButton>
         </header>
         {failure}
-        {held.problem !== null && <Failure message={held.problem.message} onRetry={held.reload} />}
+        {landingLoad.problem !== null && <Failure message={landingLoad.problem.message} onRetry={landingLoad.reload} />}
+        {repaired && (
+          <UnreviewedPatch
+            key={repaired.to}
+            warning="The agent repaired the work after the approval. These changes have landed with it:"
+            sessionId={sessionId}
+            {...repaired}
+          />
+        )}
         {shown === null && problem === null && <Skeleton lines={6} />}
         {testCommand.value !== undefined && value !== null && (
           <SessionTests session={session} view={view} checkpoint={value.shown.checkpoint} />
@@ -182,15 +193,19 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
         {session.inPlace && shown !== null && shown.totals.files > 0 && (
           <p class="soft">These are the files in your own folder, so your edits are among the changes.</p>
         )}
-        {shown !== null && <AlsoPublished changes={shown} onShow={scope === "branch" ? () => choose("push") : undefined} />}
+        {shown !== null && landing?.way !== "folder" && (
+          <AlsoPublished changes={shown} onShow={scope === "branch" ? () => choose("push") : undefined} />
+        )}
         {shown !== null && <Remarks changes={shown} />}
-        {shown?.totals.files === 0 && (
+        {shown?.totals.files === 0 && !repaired && (
           <p class="empty">
             {scope === "uncommitted"
               ? "Everything is committed."
               : isSince
                 ? `Nothing has changed since ${wanted === "approval" ? "the approval" : "you last looked"}.`
-                : "No file was changed."}
+                : hasLanded
+                  ? "The work has landed."
+                  : "No file was changed."}
           </p>
         )}
       </div>

@@ -139,7 +139,7 @@ export function DeliveryButton({ session, view }: { session: Session; view: Sess
           )
         )}
         {!isRunning && items.length > 0 && (
-          <Menu label="Other ways" icon="open" isLabelled={!main} class={main ? "button primary" : ""}>
+          <Menu label="Other ways" icon="open" isLabelled={!main && !isLanding} class={main ? "button primary" : ""}>
             {items}
           </Menu>
         )}

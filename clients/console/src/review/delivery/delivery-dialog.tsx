@@ -23,7 +23,7 @@ import { readBranch, readChanges } from "../use-changes.ts";
 import { AlsoPublished } from "./also-published.tsx";
 import { runOf, startRun } from "./delivery-run.ts";
 import { chosenPaths, FileChoice } from "./file-choice.tsx";
-import { HookChanges, Remedies } from "./run-status.tsx";
+import { Remedies, UnreviewedPatch } from "./run-status.tsx";
 import { DraftField, DraftNote, ProposalFields } from "./text-fields.tsx";
 import { useTexts } from "./use-texts.ts";
 import { effectOf, switchCommand, wayName } from "./way-texts.ts";
@@ -81,7 +81,7 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
   const commits = hasFiles && paths?.length !== 0;
   const existing = ownPullRequest(session);
   const needed: (keyof Texts)[] = [
-    ...(commits ? (["message"] as const) : []),
+    ...(commits || isLanding ? (["message"] as const) : []),
     ...(way === "pull_request" && existing === undefined ? (["title", "body"] as const) : []),
   ];
   const texts = useTexts(sessionId, needed, paths);
@@ -166,7 +166,7 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
         {isPublished && !isLanding && run === null && <BaseConflicts sessionId={sessionId} onClose={onClose} />}
         {isPublished && <AlsoPublished changes={changes} />}
         <fieldset disabled={isRunning}>
-          {commits && <DraftField name="message" texts={texts} />}
+          {needed.includes("message") && <DraftField name="message" texts={texts} />}
           {hasFiles && !isRunning && (
             <FileChoice uncommitted={loaded?.uncommitted} ticked={ticked} onChange={isLanding ? undefined : setTicked} />
           )}
@@ -194,7 +194,14 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
             </Checkbox>
           )}
         </fieldset>
-        {committed?.expectedTree !== undefined && <HookChanges sessionId={sessionId} from={committed.expectedTree} to={committed.tree} />}
+        {committed?.expectedTree !== undefined && (
+          <UnreviewedPatch
+            warning="A hook changed the commit. It differs from what you reviewed:"
+            sessionId={sessionId}
+            from={committed.expectedTree}
+            to={committed.tree}
+          />
+        )}
         {problem !== null && <Failure message={problem.message} onRetry={reload} />}
         <footer>
           {login !== undefined && (

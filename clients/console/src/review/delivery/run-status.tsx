@@ -20,13 +20,13 @@ import { showBranch } from "../branch/branch-state.ts";
 import { TakenBranch } from "../branch-name.tsx";
 import { outputOf, Reason, SKIP_LABELS, tokenPage } from "../step-status.tsx";
 
-/** Shows how a hook has changed a commit. @param from tree that was reviewed @param to tree of the commit */
-export function HookChanges(range: { sessionId: string; from: string; to: string }): JSX.Element {
+/** The difference between two trees that the person has not reviewed, below a warning. */
+export function UnreviewedPatch({ warning, ...range }: { warning: string; sessionId: string; from: string; to: string }): JSX.Element {
   const { value: patch, problem, reload } = useLoaded(async () => (await rest.sessionChanges.patch({ ...range })).body.text(), []);
   return (
     <>
       <p class="warning" role="alert">
-        A hook changed the commit. It differs from what you reviewed:
+        {warning}
       </p>
       {problem !== null && <Failure message={problem.message} onRetry={reload} />}
       {patch !== null && <CodeBlock code={patch} language="diff" isComplete />}
