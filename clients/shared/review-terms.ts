@@ -11,11 +11,11 @@ export function isReviewer({ attemptOf, metadata }: Session): boolean {
 export function estimateText(reviewer: string, { changes, promptTokens, reservedCredits, withholdsAccounts }: ReviewEstimate): string {
   const files = counted(changes.files, "file");
   const tokens = promptTokens.toLocaleString("en", { maximumSignificantDigits: 2 });
-  const credits = reservedCredits === undefined ? "no credits" : creditText(reservedCredits);
+  const credits = reservedCredits === undefined ? "" : ` and reserves ${creditText(reservedCredits)}`;
   const accounts = withholdsAccounts
     ? " Somebody else has directed this session, so it gets none of your keys, sign-ins and MCP connections."
     : "";
-  return `${reviewer} reviews ${files} (+${changes.additions} −${changes.deletions}, a prompt of about ${tokens} tokens) and reserves ${credits}.${accounts}`;
+  return `${reviewer} reviews ${files} (+${changes.additions} −${changes.deletions}, a prompt of about ${tokens} tokens)${credits}.${accounts}`;
 }
 
 /** Describes what a reviewer may do. Pure. */

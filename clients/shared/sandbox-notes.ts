@@ -86,5 +86,6 @@ const EXPOSURES = {
 export function unsandboxedText(agents: readonly Agent[], exposure: keyof typeof EXPOSURES): string {
   const titles = new Intl.ListFormat("en").format(agents.map(({ title }) => title));
   const rights = agents.every(({ sandbox }) => sandbox?.cause === undefined) ? "your rights" : "the gateway's rights";
-  return `No sandbox: ${titles} ${EXPOSURES[exposure]} with ${rights}.`;
+  // The page around a request already has the label.
+  return `${exposure === "offered" ? "" : "No sandbox: "}${titles} ${EXPOSURES[exposure]} with ${rights}.`;
 }

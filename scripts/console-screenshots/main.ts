@@ -66,7 +66,7 @@ async function review(page: Page): Promise<void> {
   await click("button", "Done");
   await page.locator(".pane").getByText("cart.js", { exact: true }).first().click();
   await page
-    .getByText(/^Edited \d files/)
+    .getByText(/^Edited cart/)
     .first()
     .click();
   await page.mouse.move(0, 0);

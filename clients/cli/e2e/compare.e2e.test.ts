@@ -28,7 +28,7 @@ test("two attempts are compared, a cell and their difference are read, and one i
     "coding-agent",
     "--approve",
   );
-  expect(started).toMatchObject({ code: 0, errors: expect.stringMatching(/^2 attempts reserve no credits. Up to 9 test runs/) });
+  expect(started).toMatchObject({ code: 0, errors: expect.stringMatching(/^2 attempts\. Up to 9 test runs/) });
   expect(started.output).toMatch(/\nA Idle +Pass .*\nB coding-agent +Fail /);
   const id = /\((\w+), ready\)/.exec(started.output)?.[1] ?? "";
   const [cell, diff] = await Promise.all([run("compare", "output", id, "B", "base"), run("compare", "diff", id, "Idle", "b")]);

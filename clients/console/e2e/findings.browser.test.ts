@@ -7,7 +7,7 @@ import { useBrowser } from "../../testing/browser.ts";
 import { expectGoodPage } from "./accessibility.ts";
 import { openConsole } from "./console-page.ts";
 
-test("one click leads from a finished turn to findings, which follow their line until it is fixed", async () => {
+test("a dialog with the estimate leads from a finished turn to findings, which follow their line until it is fixed", async () => {
   const catalogue = new AgentCatalogue(reviewTeam({ outlivesGateway: false }));
   const gateway = await startTestGateway({ catalogue, env: { REPOSITORY_ROOTS: `*=${tmpdir()}` } });
   const api = reviewClient(gateway);
@@ -18,8 +18,9 @@ test("one click leads from a finished turn to findings, which follow their line 
   const card = page.getByRole("region", { name: "Review", exact: true });
   const notedLine = page.locator(".diff-row:has(.finding)");
 
-  await card.getByText("It runs commands without asking, and it has no sandbox.").waitFor();
   await button("Review").click();
+  await page.getByRole("dialog").getByText("tokens). It runs commands without asking, and it has no sandbox.").waitFor();
+  await button("Start the review").click();
   await card.getByText("1 reproduced, 1 unchecked").waitFor();
   expect(await card.getByRole("list").innerText()).toMatch(/Reproduced.*also fails on the base.*Unchecked.*The \*\*name\*\* is/s);
   await button("slug.sh:1").first().click();

@@ -46,6 +46,7 @@ test("a task on a folder with uncommitted work ends as a reviewed commit on a br
   const review = await page.locator(".changes").innerText();
   for (const fact of ["5 changed files", "your own change", "file → executable", "renamed from old name.md", "git hook"])
     expect(review).toContain(fact);
+  await button("Tree of changed files").click();
   await page.getByRole("treeitem", { name: /^cart\.js/ }).click();
   await page.keyboard.press("h");
   await page.locator(".diff-cell.removed :focus").waitFor();

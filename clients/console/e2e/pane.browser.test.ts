@@ -17,10 +17,11 @@ test("comments on lines survive a reload and a change of the file, and go with t
   const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: folder });
   const created = await gateway.request("POST", "/api/v1/sessions", { body: { agentType: "echo", source: { repositoryId } } });
   const { id } = (await created.json()) as Session;
-  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/s/${id}`, { hasTouch: true });
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/s/${id}/changes`, { hasTouch: true });
   const button = (name: string) => page.getByRole("button", { name, exact: true });
   const change = async (content: string) => {
     await writeFile(join(new Layout(gateway.dataDir).workspace(id), "cart.js"), content);
+    await button("View options").click();
     await button("Refresh").click();
   };
   await page.getByText("No file was changed.").waitFor();
@@ -30,7 +31,8 @@ test("comments on lines survive a reload and a change of the file, and go with t
   const [download] = await Promise.all([page.waitForEvent("download"), button("Download cart.js").click()]);
   expect(await readFile(await download.path(), "utf8")).toBe(`${HEAD}sum += price * quantity;\n`);
   await button("27 unchanged lines").click();
-  await page.getByRole("radio", { name: "Split" }).check();
+  await button("View options").click();
+  await page.getByRole("radio", { name: "Split" }).click();
   await button("Line 30: comment").press("Shift+ArrowDown");
   await page.keyboard.press("Enter");
   await page.getByRole("textbox", { name: "Comment on cart.js:30-31" }).waitFor();

@@ -12,7 +12,7 @@ const TEXT_LENGTH = 200;
 /** Formats the credits and test runs that a comparison needs. Pure. */
 export function formatEstimate({ attempts, reservedCredits, testRuns, testCommand }: ComparisonEstimate): string {
   const tests = testCommand === undefined ? "No test runs." : `Up to ${testRuns} test runs of: ${oneLine(testCommand, TEXT_LENGTH)}`;
-  return `${attempts.length} attempts reserve ${reservedCredits === undefined ? "no credits" : creditText(reservedCredits)}. ${tests}`;
+  return `${attempts.length} attempts${reservedCredits === undefined ? "" : ` reserve ${creditText(reservedCredits)}`}. ${tests}`;
 }
 
 /** Formats the progress of a comparison as one line. Pure. */

@@ -75,8 +75,8 @@ export function StartDialog({ draft, agentType, origin, repositoryId, findFiles,
           problem === null && "Loading …"
         ) : (
           <strong>
-            Reserves {estimate.reservedCredits === undefined ? "no credits" : creditText(estimate.reservedCredits)} ·{" "}
-            {estimate.testRuns === 0 ? "no test runs" : `up to ${estimate.testRuns} test runs of`}
+            {estimate.reservedCredits !== undefined && `Reserves ${creditText(estimate.reservedCredits)} · `}
+            {estimate.testRuns === 0 ? "No test runs" : `Up to ${estimate.testRuns} test runs of`}
           </strong>
         )}{" "}
         {estimate?.testCommand !== undefined && <code>{estimate.testCommand}</code>}

@@ -27,7 +27,8 @@ export function SandboxNote({ choices, approves = false, shown }: SandboxNotePro
   if (concerned.length === 0 || exposure === undefined) return null;
   return (
     <p class="soft sandbox-note">
-      <Drawing node={ShieldOff} size={14} /> {unsandboxedText(concerned, exposure)} <Link to={{ page: "agents" }}>How to get one</Link>
+      <Drawing node={ShieldOff} size={14} /> {unsandboxedText(concerned, exposure)}{" "}
+      <Link to={{ page: "agents" }}>How to get {exposure === "offered" ? "a sandbox" : "one"}</Link>
     </p>
   );
 }

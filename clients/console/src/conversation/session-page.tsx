@@ -48,6 +48,7 @@ import { RequestDock } from "./request-dock.tsx";
 import { Scroller } from "./scroller.tsx";
 import { SessionHeader } from "./session-header.tsx";
 import { Turn } from "./turn.tsx";
+import { hasEdits } from "./turn-parts.ts";
 
 /** Share of the context from which on the meter draws attention. Agents compact the conversation soon after. */
 const CONTEXT_NEARLY_FULL = 0.8;
@@ -87,7 +88,7 @@ export function SessionPage({ route }: { route: SessionRoute }): JSX.Element {
   const view = opened.view.value;
   const versioned = useMemo(() => (view === null ? 0 : fileChanges(view, false).length), [view?.files]);
   const changes = session?.changes?.files ?? versioned;
-  const pane = usePane(route, changes > 0 || (session !== undefined && hasRepository(session)));
+  const pane = usePane(route, changes > 0 || (session !== undefined && hasRepository(session) && hasEdits(view?.activeTurn?.items ?? [])));
   useLayoutEffect(() => {
     if (pane.isOpen && session?.changes?.files) preloadReview(sessionId);
   }, [session?.id]);

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { DurableEvent } from "#sdk";
 import { advance, EMPTY_VIEW, type TurnView } from "#sdk/view";
-import { isQuiet, runTitle, turnBlocks, turnParts } from "./turn-parts.ts";
+import { hasEdits, isQuiet, runTitle, turnBlocks, turnParts } from "./turn-parts.ts";
 
 const RULE = "Look. Otherwise answer NOTHING_TO_REPORT.";
 
@@ -49,6 +49,25 @@ test("the title of a run counts each file once", () => {
   );
   const plan = { ...edit, diffs: edit.diffs.map((diff) => ({ ...diff, path: "/home/ada/.claude/plans/jazzy-lantern.md" })) };
   expect(runTitle([plan])).toBe("Edited the plan");
+  const several = { ...edit, diffs: [..."abcd"].flatMap((path) => edit.diffs.map((diff) => ({ ...diff, path }))) };
+  expect(runTitle([several])).toBe("Edited a, b and 2 more");
+});
+
+test("only a completed edit within the workspace counts as a change", () => {
+  const edits = (path: string, status: "completed" | "pending") =>
+    hasEdits([
+      {
+        type: "tool",
+        key: "1",
+        id: "1",
+        title: "Edit",
+        kind: "edit",
+        status,
+        terminals: [],
+        content: [{ type: "diff", path, oldText: "", newText: "a" }],
+      },
+    ]);
+  expect([edits("a.js", "completed"), edits("a.js", "pending"), edits("/plans/a.md", "completed")]).toEqual([true, false, false]);
 });
 
 test("a permission belongs to its tool call, and an open request is not a separate part", () => {

@@ -132,8 +132,9 @@ export function runTitle(calls: readonly Pick<CallSummary, "kind" | "title" | "d
   const [commands, searches] = [count("execute"), count("search")];
   const others = rest.length - count("execute", "search", "read");
   const names = [...edited].map((path) => (PLAN_FILE.test(path) ? "the plan" : path.slice(path.lastIndexOf("/") + 1)));
+  const listed = names.length > 3 ? [...names.slice(0, 2), `${names.length - 2} more`] : names;
   const phrases = [
-    edited.size > 0 && `edited ${edited.size === 1 ? names[0] : counted(edited.size, "file")}`,
+    edited.size > 0 && `edited ${new Intl.ListFormat("en-GB").format(listed)}`,
     commands > 0 && `ran ${counted(commands, "command")}`,
     read.size > 0 && `read ${counted(read.size, "file")}`,
     searches > 0 && counted(searches, "search", "searches"),
@@ -143,6 +144,12 @@ export function runTitle(calls: readonly Pick<CallSummary, "kind" | "title" | "d
     .filter(Boolean)
     .join(", ")
     .replace(/^./, (letter) => letter.toUpperCase());
+}
+
+/** Whether a tool has edited a file of the workspace. The session counts its changes only at a checkpoint. Pure. */
+export function hasEdits(items: readonly TurnItem[]): boolean {
+  const blocks = items.flatMap((item) => (item.type === "tool" && item.status === "completed" && item.content) || []);
+  return blocks.some((block) => block.type === "diff" && !block.path.startsWith("/"));
 }
 
 function parentToolCallId(item: TurnItem): string | undefined {

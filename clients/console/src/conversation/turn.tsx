@@ -31,7 +31,7 @@ import { endingOf } from "./ending.ts";
 import { Prompt } from "./prompt.tsx";
 import { Run } from "./run.tsx";
 import type { CallScope } from "./tool.tsx";
-import { TurnActions } from "./turn-actions.tsx";
+import { TurnActions, TurnFiles } from "./turn-actions.tsx";
 import { isQuiet, type TurnBlock, type TurnPart, turnBlocks, turnParts } from "./turn-parts.ts";
 
 const TrustOffer = lazy(async () => (await import("../repositories/trust.tsx")).TrustOffer, true);
@@ -96,6 +96,7 @@ function WholeTurn({ turn, cwd, onRepeat, onRewind }: TurnProps): JSX.Element {
         </p>
       )}
       {end === undefined && retry !== undefined && <RetryNote retry={retry} />}
+      {end !== undefined && <TurnFiles turn={turn} sessionId={end.sessionId} />}
       {end !== undefined && <End turn={turn} onRepeat={onRepeat} onRewind={onRewind} />}
     </article>
   );

@@ -74,13 +74,18 @@ function VersionChanges({ session, view, route, failure }: TabProps & { failure:
   return (
     <ChangesFrame
       sessionId={sessionId}
-      scope={choice}
+      scope={
+        <>
+          {choice}
+          <h2 class="unseen">{counted(changes.length, "changed file")}</h2>
+          <span class="push" />
+        </>
+      }
       files={listed}
       draw={({ path, versions }) => <Change key={path} {...versions} sessionId={sessionId} isChangeable={mayChange(session)} />}
     >
       <div class="changes-notes">
         {failure}
-        <h2>{counted(changes.length, "changed file")}</h2>
         {turn !== undefined && mayChange(session) && <ChosenTurn view={view} turn={turn} />}
         {changes.length === 0 && <p class="empty">No file was changed.</p>}
         {turn === undefined && view.firstSeq > 1 && <EarlierChanges sessionId={sessionId} />}

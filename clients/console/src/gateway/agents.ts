@@ -26,3 +26,8 @@ export function useCurrentLimits(occasion?: number | boolean): void {
 export function agentTitle(agentType: string): string {
   return agents.value?.find((agent) => agent.agentType === agentType)?.title ?? agentType;
 }
+
+/** Whether any agent has a price. Otherwise a limit in credits has no effect. */
+export function hasPrices(): boolean {
+  return agents.value?.some(({ pricing }) => pricing !== undefined) ?? false;
+}

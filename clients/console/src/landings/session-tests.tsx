@@ -26,7 +26,7 @@ export function SessionTests({ session, view, checkpoint }: { session: Session; 
   const result = run && describeTestRun(run);
   const label = result && run.isOutdated ? ({ text: `${result.text} (outdated)`, tone: "neutral" } as const) : result;
   return (
-    <div class="review-header" aria-live="polite">
+    <div class="session-tests" aria-live="polite">
       {mayChange(session) && (
         <Button size="small" onClick={() => action.run(() => rest.sessionTests.run({ sessionId }))}>
           Run tests

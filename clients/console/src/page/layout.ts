@@ -13,6 +13,8 @@ function matching(query: string): ReadonlySignal<boolean> {
 
 /** Whether the pane has room beside the conversation. Otherwise it takes its place. */
 export const isWide = matching("(min-width: 1100px)");
+/** Whether the pane usually has room for a tree beside the diffs. */
+export const isExtraWide = matching("(min-width: 1440px)");
 export const isPhone = matching("(max-width: 759px)");
 
 const isSystemDark = matching("(prefers-color-scheme: dark)");

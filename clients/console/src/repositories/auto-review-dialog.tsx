@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Repository } from "#sdk";
 import { lacksSandbox, unsandboxedText } from "../../../shared/sandbox-notes.ts";
-import { useCurrentLimits } from "../gateway/agents.ts";
+import { hasPrices, useCurrentLimits } from "../gateway/agents.ts";
 import { rest } from "../gateway/rest.ts";
 import { agentChoices, offeredAgents } from "../shell/features-in-use.ts";
 import { Dialog } from "../ui/dialog.tsx";
@@ -48,14 +48,16 @@ export function AutoReviewDialog({
               max={5}
               defaultValue={String(autoReview?.maxRounds ?? 0)}
             />
-            <Field
-              label="Cost limit in credits (optional)"
-              hint="For all reviews and fixes of one piece of work."
-              name="cost"
-              inputMode="decimal"
-              required={false}
-              defaultValue={autoReview?.maxCost}
-            />
+            {(hasPrices() || autoReview?.maxCost) && (
+              <Field
+                label="Cost limit in credits (optional)"
+                hint="For all reviews and fixes of one piece of work."
+                name="cost"
+                inputMode="decimal"
+                required={false}
+                defaultValue={autoReview?.maxCost}
+              />
+            )}
             {testCommand === undefined && <p class="caution">Without a test command, findings stay unchecked. Add one under Set-up.</p>}
             {exposed.length > 0 && <p class="caution">{unsandboxedText(exposed, "unasked")}</p>}
           </>

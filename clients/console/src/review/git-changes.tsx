@@ -1,5 +1,3 @@
-import Pilcrow from "lucide/dist/esm/icons/pilcrow.mjs";
-import RotateCw from "lucide/dist/esm/icons/rotate-cw.mjs";
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { type ChangedFile, type ChangedFilePage, GatewayError } from "#sdk";
@@ -14,9 +12,10 @@ import { counted } from "../page/format.ts";
 import { prefer, preferences } from "../page/preferences.ts";
 import { open } from "../page/router.ts";
 import type { TabProps } from "../page/tab-props.ts";
-import { Button, IconButton } from "../ui/button.tsx";
+import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
-import { Drawing, Icon } from "../ui/icon.tsx";
+import { Icon } from "../ui/icon.tsx";
+import { MenuItem } from "../ui/menu.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { OtherComments } from "./comments/comment-card.tsx";
 import { AlsoPublished, CommitList } from "./delivery/also-published.tsx";
@@ -25,7 +24,8 @@ import { ChangedFileCard } from "./diff/changed-file.tsx";
 import { ChangesFrame } from "./diff/changes-frame.tsx";
 import { shownFindings } from "./diff/finding-notes.tsx";
 import { LastDiscard } from "./discarding/discard.tsx";
-import { ReviewCard } from "./findings/review-card.tsx";
+import { ReviewButton } from "./findings/review-button.tsx";
+import { ReviewCard, useReviews } from "./findings/review-card.tsx";
 import { GitIcon } from "./git-icons.tsx";
 import { type Looks, lookBefore, withLook } from "./last-look.ts";
 import { openThreads } from "./pull-request/feedback.ts";
@@ -67,6 +67,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
   const { value, problem, isBehind, reload } = useChanges(session, view, scope, ignoreWhitespace, isPaneOpen ? route : null);
   const shown = value?.scope === scope ? value.shown : null;
   const isIdle = view.activeTurn === null && view.queue.length === 0;
+  const reviews = useReviews(session, view);
   const notes = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (shown === null || isBehind || !isIdle || scope === "uncommitted" || document.hidden || !notes.current?.offsetParent) return;
@@ -117,13 +118,37 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
           {turn === undefined && isOfTurn && <option value={scope} label="An earlier turn" />}
         </optgroup>
       </select>
-      <IconButton
-        label="Hide changes of whitespace"
-        aria-pressed={ignoreWhitespace}
-        onClick={() => prefer({ ignoreWhitespace: !ignoreWhitespace })}
-      >
-        <Drawing node={Pilcrow} size={15} />
-      </IconButton>
+      {shown !== null && <h2 class="unseen">{counted(shown.totals.files, "changed file")}</h2>}
+      {shown !== null && <Counts added={shown.totals.additions} removed={shown.totals.deletions} />}
+      {scope === "branch" && shown !== null && lastLook !== undefined && lastLook.tree !== shown.to && (
+        <Button variant="quiet" onClick={() => choose("since")}>
+          Since I last looked
+        </Button>
+      )}
+      <span class="push" />
+      {turn !== undefined && mayChange(session) && (
+        <Button
+          size="small"
+          disabled={!isIdle}
+          onClick={() => {
+            rewinding.value = turn;
+          }}
+        >
+          Rewind this turn
+        </Button>
+      )}
+      {testCommand.value !== undefined && value !== null && !isOfTurn && (
+        <SessionTests session={session} view={view} checkpoint={value.shown.checkpoint} />
+      )}
+      {reviews.isOffered && <ReviewButton session={session} onStarted={reviews.reload} />}
+    </>
+  );
+  const options = (
+    <>
+      <MenuItem onClick={() => prefer({ ignoreWhitespace: !ignoreWhitespace })}>
+        {ignoreWhitespace ? "Show" : "Hide"} changes of whitespace
+      </MenuItem>
+      <MenuItem onClick={reload}>Refresh</MenuItem>
     </>
   );
   const draw = (file: ChangedFile) =>
@@ -144,36 +169,18 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
       noted={[...shownFindings(sessionId), ...openThreads(sessionId)].flatMap(({ path }) => path ?? [])}
       sessionId={sessionId}
       scope={choice}
+      options={options}
       files={shown?.items ?? []}
       draw={draw}
-      footer={<LastDiscard view={view} />}
+      footer={
+        <>
+          {shown !== null && <Commits changes={shown} />}
+          <LastDiscard view={view} />
+        </>
+      }
     >
       <div ref={notes} class="changes-notes">
-        <header class="review-header">
-          {shown !== null && <h2>{counted(shown.totals.files, "changed file")}</h2>}
-          {shown !== null && <Counts added={shown.totals.additions} removed={shown.totals.deletions} />}
-          {ignoreWhitespace && <span class="soft">without whitespace</span>}
-          <span class="push" />
-          {scope === "branch" && shown !== null && lastLook !== undefined && lastLook.tree !== shown.to && (
-            <Button variant="quiet" onClick={() => choose("since")}>
-              Since I last looked
-            </Button>
-          )}
-          {turn !== undefined && mayChange(session) && (
-            <Button
-              size="small"
-              disabled={!isIdle}
-              onClick={() => {
-                rewinding.value = turn;
-              }}
-            >
-              Rewind this turn
-            </Button>
-          )}
-          <IconButton label="Refresh" onClick={reload}>
-            <Drawing node={RotateCw} size={14} />
-          </IconButton>
-        </header>
+        {ignoreWhitespace && <p class="soft">Changes of whitespace are hidden.</p>}
         {failure}
         {landingLoad.problem !== null && <Failure message={landingLoad.problem.message} onRetry={landingLoad.reload} />}
         {repaired && (
@@ -185,10 +192,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
           />
         )}
         {shown === null && problem === null && <Skeleton lines={6} />}
-        {testCommand.value !== undefined && value !== null && (
-          <SessionTests session={session} view={view} checkpoint={value.shown.checkpoint} />
-        )}
-        <ReviewCard session={session} view={view} />
+        <ReviewCard session={session} reviews={reviews} />
         {!isOfTurn && session.pullRequest !== undefined && <PullRequestCard session={session} pullRequest={session.pullRequest} />}
         {session.inPlace && shown !== null && shown.totals.files > 0 && (
           <p class="soft">These are the files in your own folder, so your edits are among the changes.</p>
@@ -214,8 +218,8 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
   );
 }
 
-/** The commits of the changes, and what the changes may lack. */
-function Remarks({ changes: { commits, warning, skipped } }: { changes: ChangedFilePage }): JSX.Element {
+/** The reasons why the changes may be outdated or incomplete. */
+function Remarks({ changes: { warning, skipped } }: { changes: ChangedFilePage }): JSX.Element {
   return (
     <>
       {warning !== undefined && <p class="warning">{visibleText(warning)}</p>}
@@ -231,16 +235,20 @@ function Remarks({ changes: { commits, warning, skipped } }: { changes: ChangedF
           </ul>
         </div>
       )}
-      {commits.length > 0 && (
-        <details class="quiet-item">
-          <summary>
-            <GitIcon name="commit" />
-            <h3>{counted(commits.length, "commit")}</h3>
-            <Icon name="open" size={14} />
-          </summary>
-          <CommitList commits={commits} class="looks" />
-        </details>
-      )}
     </>
+  );
+}
+
+function Commits({ changes: { commits } }: { changes: ChangedFilePage }): JSX.Element | null {
+  if (commits.length === 0) return null;
+  return (
+    <details class="quiet-item padded">
+      <summary>
+        <GitIcon name="commit" />
+        <h3>{counted(commits.length, "commit")}</h3>
+        <Icon name="open" size={14} />
+      </summary>
+      <CommitList commits={commits} class="looks" />
+    </details>
   );
 }

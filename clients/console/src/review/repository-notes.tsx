@@ -7,7 +7,7 @@ import { visibleText } from "../content/visible-text.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { Dot } from "../ui/status.tsx";
-import { ReviewCard } from "./findings/review-card.tsx";
+import { BriefReview } from "./findings/review-card.tsx";
 import { hasNewFeedback } from "./pull-request/steps.ts";
 import { PullRequestCard } from "./pull-request.tsx";
 import { cloningText, originOf } from "./session-origin.ts";
@@ -59,7 +59,7 @@ export function RepositoryNotes({ session, view, showsChanges }: RepositoryNotes
     <div class="workspace-lines">
       {!isReported && <CloneNote session={session} />}
       {isReviewer(session) && <Link to={{ page: "changes", sessionId: session.attemptOf ?? "" }}>Back to the reviewed work</Link>}
-      {!showsChanges && <ReviewCard session={session} view={view} isBrief />}
+      {!showsChanges && <BriefReview session={session} view={view} />}
       {hasUpdate && <PullRequestCard session={session} pullRequest={pullRequest} isBrief />}
     </div>
   );

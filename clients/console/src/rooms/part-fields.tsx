@@ -1,5 +1,6 @@
 import type { ComponentChildren, JSX } from "preact";
 import { SandboxNote } from "../composer/sandbox-note.tsx";
+import { hasPrices } from "../gateway/agents.ts";
 import { may } from "../gateway/client.ts";
 import { Button } from "../ui/button.tsx";
 import { Choice, FieldRow, TextField } from "../ui/fields.tsx";
@@ -91,7 +92,7 @@ export function AgentsField({ agents, firstEvent = "*", onChange }: AgentsFieldP
   return (
     <Parts
       title="Agents"
-      why="Agents answer events. They work with the permissions and the credits of the person who has changed them last."
+      why="Agents answer events. They work with the permissions and at the cost of the person who has changed them last."
       noun="Agent"
       add="Add an agent"
       added={added}
@@ -112,12 +113,14 @@ export function AgentsField({ agents, firstEvent = "*", onChange }: AgentsFieldP
               onChange={(visitorTurns) => change({ visitorTurns })}
               input={{ type: "number", min: 0, max: 100_000, required: false, placeholder: "None" }}
             />
-            <TextField
-              label="Daily credits for visitors"
-              value={agent.visitorCost}
-              onChange={(visitorCost) => change({ visitorCost })}
-              input={{ inputMode: "decimal", required: false, disabled: Number(agent.visitorTurns) === 0, placeholder: "No limit" }}
-            />
+            {(hasPrices() || agent.visitorCost) && (
+              <TextField
+                label="Daily credits for visitors"
+                value={agent.visitorCost}
+                onChange={(visitorCost) => change({ visitorCost })}
+                input={{ inputMode: "decimal", required: false, disabled: Number(agent.visitorTurns) === 0, placeholder: "No limit" }}
+              />
+            )}
           </FieldRow>
           <SandboxNote choices={[agent]} />
           <label class="field">

@@ -5,6 +5,7 @@ import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import { policyText, retentionOf, tenantPolicyText } from "../../../../shared/retention.ts";
 import { agentChoicesOf } from "../../../../shared/sandbox-notes.ts";
 import { SandboxNote } from "../../composer/sandbox-note.tsx";
+import { hasPrices } from "../../gateway/agents.ts";
 import { rest } from "../../gateway/rest.ts";
 import { open, route } from "../../page/router.ts";
 import { RetentionDialog } from "../../retention/retention-dialog.tsx";
@@ -217,12 +218,14 @@ function Limits({ draft, isNew, onChange }: LimitsProps): JSX.Element {
           onChange={(minutes) => onChange({ timeoutMinutes: Number(minutes) })}
           input={{ type: "number", min: 1, max: 1440 }}
         />
-        <TextField
-          label="Highest cost of a run in credits (optional)"
-          value={maxCost}
-          onChange={(cost) => onChange({ maxCost: cost })}
-          input={{ inputMode: "decimal", required: false }}
-        />
+        {(hasPrices() || maxCost) && (
+          <TextField
+            label="Highest cost of a run in credits (optional)"
+            value={maxCost}
+            onChange={(cost) => onChange({ maxCost: cost })}
+            input={{ inputMode: "decimal", required: false }}
+          />
+        )}
       </FieldRow>
       <RunLimitFields limits={draft.limits} onChange={(limits) => onChange({ limits })} />
     </details>
@@ -239,11 +242,13 @@ function RunLimitFields({ limits, onChange }: { limits: RunLimitsDraft; onChange
     <>
       <FieldRow>
         <TextField label="Most runs per day (optional)" {...field("maxRunsPerDay")} input={{ type: "number", min: 1, required: false }} />
-        <TextField
-          label="Highest cost per day in credits (optional)"
-          {...field("maxCostPerDay")}
-          input={{ inputMode: "decimal", required: false }}
-        />
+        {(hasPrices() || limits.maxCostPerDay) && (
+          <TextField
+            label="Highest cost per day in credits (optional)"
+            {...field("maxCostPerDay")}
+            input={{ inputMode: "decimal", required: false }}
+          />
+        )}
       </FieldRow>
       <FieldRow>
         <TextField

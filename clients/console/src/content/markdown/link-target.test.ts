@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { linkTarget } from "./link-target.ts";
+import { fileNamed, linkTarget, splitAtPaths } from "./link-target.ts";
 
 const WORKSPACE = "/srv/data/sessions/11111111-1111-4111-8111-111111111111/workspace";
 
@@ -44,4 +44,11 @@ test("addresses in a file are relative to its folder, and `/` is the workspace",
 test("a port is no line, and a drive no scheme", () => {
   expect(linkTarget("localhost:3000", {})).toEqual({ kind: "web", url: "http://localhost:3000" });
   expect(linkTarget("file:///c:/shop/a.ts:3", { cwd: "C:\\shop" })).toEqual({ kind: "file", path: "a.ts", line: 3 });
+});
+
+test("paths are found among words and punctuation, and an ambiguous name means no file", () => {
+  const parts = splitAtPaths("See src/a.test.ts:3-5, (.env) and bin/run. Version 1.2 calls a.b() in ä.c.");
+  expect(parts.filter((_, index) => index % 2 === 1)).toEqual(["src/a.test.ts:3-5", ".env", "bin/run", "ä.c"]);
+  const paths = ["x/a.js", "a.js", "x/b.js", "x/c.js", "y/c.js", "odd.js"];
+  expect(["a.js", "b.js", "c.js", "d.js"].map((name) => fileNamed(name, paths))).toEqual(["a.js", "x/b.js", undefined, undefined]);
 });

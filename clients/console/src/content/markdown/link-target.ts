@@ -43,6 +43,17 @@ export function linkTarget(address: string, base: LinkBase): LinkTarget | null {
   return line > 0 ? { kind: "file", path, line } : { kind: "file", path };
 }
 
+/** Splits a text at the words that may be paths, such as `cart.js:8` or `bin/run`. They have the odd indexes. Pure. */
+export function splitAtPaths(text: string): string[] {
+  return text.split(/(?<![^\s("'])([\p{L}\w./@[\]+-]{0,200}[./][a-z][\w-]{0,40}(?::\d+(?:[:-]\d+)?)?)(?=[.,:;!?)"']{0,3}(?:\s|$))/iu);
+}
+
+/** Returns the file that a name means: the one with that path, or else the only one whose path ends with it. Pure. */
+export function fileNamed(name: string, paths: readonly string[]): string | undefined {
+  const found = paths.includes(name) ? [name] : paths.filter((path) => path.endsWith(`/${name}`));
+  return found.length === 1 ? found[0] : undefined;
+}
+
 /** Returns the name by which `#name` links to a heading. Pure. */
 export function slugOf(heading: string): string {
   return heading

@@ -1,5 +1,5 @@
 import { type ComponentChildren, createContext, type JSX } from "preact";
-import { useContext, useState } from "preact/hooks";
+import { useContext, useEffect, useRef, useState } from "preact/hooks";
 import { connection } from "../../gateway/client.ts";
 import { mayChange } from "../../gateway/may-change.ts";
 import { sessions } from "../../gateway/sessions.ts";
@@ -8,7 +8,7 @@ import { route } from "../../page/router.ts";
 import type { Route } from "../../page/routes.ts";
 import { Link } from "../../ui/link.tsx";
 import { useLoaded } from "../../ui/use-loaded.ts";
-import { type LinkTarget, linkTarget, slugOf } from "./link-target.ts";
+import { fileNamed, type LinkTarget, linkTarget, slugOf } from "./link-target.ts";
 
 /** The session and the file that a text belongs to. */
 export interface Origin {
@@ -83,6 +83,26 @@ export function MarkdownLink({ address, title, children }: LinkProps): JSX.Eleme
       {content}
     </Link>
   );
+}
+
+/** A word that may be a path. It is looked up when it first comes into sight, and becomes a link if the workspace has that file. */
+export function PathLink({ address, children }: LinkProps): JSX.Element {
+  const { target, sessionId } = useTarget(address);
+  const element = useRef<HTMLSpanElement>(null);
+  const [wasSeen, setSeen] = useState(false);
+  useEffect(() => {
+    const observer = new IntersectionObserver((entries) => entries.some(({ isIntersecting }) => isIntersecting) && setSeen(true));
+    if (element.current !== null) observer.observe(element.current);
+    return () => observer.disconnect();
+  }, []);
+  const isAnswer = useContext(OriginContext).path === undefined;
+  const { value: found } = useLoaded(async () => {
+    if (!wasSeen || !isAnswer || target?.kind !== "file" || sessionId === undefined) return null;
+    const { rest } = await import("../../gateway/rest.ts");
+    const path = fileNamed(target.path, (await rest.sessionFiles.find({ sessionId, query: target.path })).body.paths);
+    return path && `${encodeURIComponent(path)}:${target.line ?? 0}`;
+  }, [address, wasSeen]);
+  return <span ref={element}>{found ? <MarkdownLink address={`./${found}`}>{children}</MarkdownLink> : children}</span>;
 }
 
 /** Moves to the first matching element of the text that contains a link, without changing the page's address. */

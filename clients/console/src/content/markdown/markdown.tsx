@@ -13,9 +13,10 @@ import { CodeBlock } from "../code-block.tsx";
 import { Diagram } from "./diagram.tsx";
 import { withoutEntities } from "./entities.ts";
 import { Formula } from "./formula.tsx";
+import { splitAtPaths } from "./link-target.ts";
 import { type Blocks, footnotesOf, readMarkdown } from "./markdown-blocks.ts";
 import type { AlertToken, FootnoteToken, FormulaToken } from "./markdown-lexer.ts";
-import { jump, MarkdownImage, MarkdownLink, type Origin, OriginContext } from "./markdown-link.tsx";
+import { jump, MarkdownImage, MarkdownLink, type Origin, OriginContext, PathLink } from "./markdown-link.tsx";
 
 const FRONT_MATTER = /^---\r?\n([\w-]+:.*?)\r?\n---(?=\r?\n|$)/s;
 /** Code that names a line of a file in a folder, such as `src/cart.js:33`. */
@@ -184,7 +185,8 @@ function inline(tokens: readonly Token[] = []): ComponentChildren {
       case "codespan": {
         const { text } = token as Tokens.Codespan;
         const element = <code>{text}</code>;
-        return POSITION.test(text) || LOCAL_URL.test(text) ? <MarkdownLink address={text}>{element}</MarkdownLink> : element;
+        if (POSITION.test(text) || LOCAL_URL.test(text)) return <MarkdownLink address={text}>{element}</MarkdownLink>;
+        return splitAtPaths(text)[1] === text ? <PathLink address={text}>{element}</PathLink> : element;
       }
       case "formula":
         return formula(token as FormulaToken);
@@ -201,7 +203,10 @@ function inline(tokens: readonly Token[] = []): ComponentChildren {
         return (token as Tokens.Escape).text;
       case "text": {
         const { text, tokens: parts } = token as Tokens.Text;
-        return parts === undefined ? withoutEntities(text) : inline(parts);
+        if (parts !== undefined) return inline(parts);
+        return splitAtPaths(withoutEntities(text)).map((part, index) =>
+          index % 2 === 0 ? part : <PathLink address={part}>{part}</PathLink>,
+        );
       }
       default:
         return token.raw;

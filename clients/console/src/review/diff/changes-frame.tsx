@@ -1,12 +1,14 @@
 import { computed } from "@preact/signals";
 import ListTree from "lucide/dist/esm/icons/list-tree.mjs";
 import type { ComponentChildren, JSX } from "preact";
-import { useRef, useState } from "preact/hooks";
-import { isPhone } from "../../page/layout.ts";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { isExtraWide, isPhone } from "../../page/layout.ts";
 import { prefer, preferences } from "../../page/preferences.ts";
+import { route } from "../../page/router.ts";
 import { stored } from "../../page/stored.ts";
 import { IconButton } from "../../ui/button.tsx";
 import { Drawing } from "../../ui/icon.tsx";
+import { Menu } from "../../ui/menu.tsx";
 import { Switch } from "../../ui/switch.tsx";
 import { ListedFiles } from "../findings/finding-card.tsx";
 import { ChangedTree } from "./changed-tree.tsx";
@@ -25,8 +27,10 @@ const prefersTree = stored("console.changedTree", (json) => (typeof json === "bo
 
 interface ChangesFrameProps<File> {
   readonly sessionId: string;
-  /** The controls that choose what is compared. */
+  /** The controls that choose what is compared, and act on it. */
   readonly scope: ComponentChildren;
+  /** Further entries of the menu with the layout. */
+  readonly options?: ComponentChildren;
   /** Sorted by path. */
   readonly files: readonly File[];
   /** Returns the section of a file, with a key. */
@@ -43,6 +47,7 @@ interface ChangesFrameProps<File> {
 export function ChangesFrame<File extends ListedFile>({
   sessionId,
   scope,
+  options,
   files,
   draw,
   noted = [],
@@ -53,11 +58,16 @@ export function ChangesFrame<File extends ListedFile>({
   const { current, wanted, goTo } = useNavigation(sessionId, files, scroller);
   // A phone has room for the tree only while a file is chosen.
   const [isChoosing, setChoosing] = useState(false);
-  const hasTree = files.length > 1 && (isPhone.value ? isChoosing : (prefersTree.current.value ?? files.length >= TREE_FILES));
+  const hasTree =
+    files.length > 1 && (isPhone.value ? isChoosing : (prefersTree.current.value ?? (isExtraWide.value && files.length >= TREE_FILES)));
   const choose = (path: string) => {
     goTo({ path, takesFocus: isPhone.value });
     setChoosing(false);
   };
+  const linked = new URLSearchParams(location.search).get("file");
+  useEffect(() => {
+    if (linked !== null) goTo({ path: linked, takesFocus: false });
+  }, [route.value]);
   const reveal = (path: string, note: string) => {
     for (const file of files) if (file.path === path) setFolded(file, false);
     goTo({ path, note, takesFocus: true });
@@ -75,16 +85,21 @@ export function ChangesFrame<File extends ListedFile>({
           </IconButton>
         )}
         {scope}
-        {!isPhone.value && (
-          <Switch
-            label="Layout of diffs"
-            value={isSplit.value ? "split" : "unified"}
-            choices={[
-              { value: "unified", name: "Unified" },
-              { value: "split", name: "Split" },
-            ]}
-            onChange={(layout) => prefer({ splitDiff: layout === "split" })}
-          />
+        {(options || !isPhone.value) && (
+          <Menu label="View options" icon="options">
+            {!isPhone.value && (
+              <Switch
+                label="Layout of diffs"
+                value={isSplit.value ? "split" : "unified"}
+                choices={[
+                  { value: "unified", name: "Unified" },
+                  { value: "split", name: "Split" },
+                ]}
+                onChange={(layout) => prefer({ splitDiff: layout === "split" })}
+              />
+            )}
+            {options}
+          </Menu>
         )}
       </div>
       <div class="changes-body">

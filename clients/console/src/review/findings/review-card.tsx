@@ -1,7 +1,8 @@
+import type { Reloadable } from "../../ui/use-loaded.ts";
 import "../../styles/findings.css";
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { Finding, NewReview, Review, Session } from "#sdk";
+import type { Finding, Review, Session } from "#sdk";
 import { describeReview, isReviewRunning, needsFix, PROOF_CAVEAT, type SessionView } from "#sdk/view";
 import { usageCost } from "../../../../shared/cost-text.ts";
 import { isReviewer } from "../../../../shared/review-terms.ts";
@@ -12,7 +13,7 @@ import { mayChange } from "../../gateway/may-change.ts";
 import { connected } from "../../gateway/reconnection.ts";
 import { rest } from "../../gateway/rest.ts";
 import { counted } from "../../page/format.ts";
-import { open, route } from "../../page/router.ts";
+import { route } from "../../page/router.ts";
 import { Button } from "../../ui/button.tsx";
 import { Failure } from "../../ui/failure.tsx";
 import { Problem, useAction } from "../../ui/form.tsx";
@@ -20,27 +21,52 @@ import { Link } from "../../ui/link.tsx";
 import { Dot } from "../../ui/status.tsx";
 import { PAGE, useListed } from "../../ui/use-lists.ts";
 import { FindingCard, shownReview } from "./finding-card.tsx";
-import { ReviewOffer } from "./review-offer.tsx";
+import { findingsRoute, ReviewButton } from "./review-button.tsx";
+
+interface Reviews extends Reloadable<readonly Review[]> {
+  /** Whether the person can send and test findings now. */
+  readonly mayAct: boolean;
+  /** Whether the person can start a review now. */
+  readonly isOffered: boolean;
+}
+
+/** Loads the reviews of a session, newest first. */
+export function useReviews(session: Session, view: SessionView): Reviews {
+  const { id: sessionId } = session;
+  // Forks and imports have the events without the reviews, so an event only causes a request.
+  const listed = useListed(
+    () => connected().then(() => Array.fromAsync(rest.reviews.list({ sessionId, limit: PAGE }))),
+    `${view.review?.seq} ${view.review && view.turns.length} ${view.rewoundTo} ${view.checkpoint?.checkpoint} ${connection.value === "open"}`,
+  );
+  const mayAct = mayChange(session) && listed.value?.some(isReviewRunning) === false && view.activeTurn === null && view.queue.length === 0;
+  return { ...listed, mayAct, isOffered: mayAct && may("session:create") && !isReviewer(session) && Boolean(session.changes?.files) };
+}
+
+/** The latest review below the conversation, and the button for a new one unless it is up to date. */
+export function BriefReview({ session, view }: { session: Session; view: SessionView }): JSX.Element {
+  const reviews = useReviews(session, view);
+  const latest = reviews.value?.[0];
+  return (
+    <>
+      <ReviewCard session={session} reviews={reviews} isBrief />
+      {reviews.isOffered && (latest?.state !== "ready" || latest.isOutdated) && (
+        <ReviewButton session={session} onStarted={reviews.reload} />
+      )}
+    </>
+  );
+}
 
 interface ReviewCardProps {
   readonly session: Session;
-  readonly view: SessionView;
+  readonly reviews: Reviews;
   /** Whether it links to the findings instead of listing them. */
   readonly isBrief?: boolean;
 }
 
-/** The reviews of a session, one at a time, and the offer of a new one. */
-export function ReviewCard({ session, view, isBrief = false }: ReviewCardProps): JSX.Element | null {
+/** The reviews of a session, one at a time. */
+export function ReviewCard({ session, reviews: loaded, isBrief = false }: ReviewCardProps): JSX.Element | null {
   const { id: sessionId } = session;
-  // Forks and imports have the events without the reviews, so an event only causes a request.
-  const {
-    value,
-    problem: failure,
-    reload,
-  } = useListed(
-    () => connected().then(() => Array.fromAsync(rest.reviews.list({ sessionId, limit: PAGE }))),
-    `${view.review?.seq} ${view.review && view.turns.length} ${view.rewoundTo} ${view.checkpoint?.checkpoint} ${connection.value === "open"}`,
-  );
+  const { value, problem: failure, reload, mayAct } = loaded;
   const reviews = value ?? [];
   const running = reviews.find(isReviewRunning);
   const [chosenId, setChosenId] = useState<string>();
@@ -50,77 +76,64 @@ export function ReviewCard({ session, view, isBrief = false }: ReviewCardProps):
   useEffect(() => {
     if (!isBrief) shownReview.value = review ?? null;
   }, [review]);
-  const findingsRoute = { page: "changes", sessionId, query: "?review" } as const;
   useEffect(() => {
-    if (isBrief || location.search !== findingsRoute.query) return;
+    if (isBrief || location.search !== findingsRoute(sessionId).query) return;
+    setChosenId(undefined);
     card.current?.scrollIntoView({ block: "start" });
     card.current?.focus({ preventScroll: true });
-  }, [route.value, value === null]);
+  }, [route.value, review === undefined]);
   const changed = () => {
     reload();
     // The focused button is about to disappear.
     card.current?.focus({ preventScroll: true });
   };
   const act = (request: PromiseLike<unknown>) => run(async () => request.then(changed));
-  const start = async (body: NewReview) => {
-    await rest.reviews.create({ sessionId, body });
-    setChosenId(undefined);
-    changed();
-    if (isBrief) open(findingsRoute);
-  };
-  const mayAct = mayChange(session) && value !== null && running === undefined && view.activeTurn === null && view.queue.length === 0;
-  const isOffered = mayAct && may("session:create") && !isReviewer(session) && Boolean(session.changes?.files);
   if (failure !== null) return isBrief ? null : <Failure message={`Reviews were not loaded. ${failure.message}`} onRetry={reload} />;
-  if (review === undefined && !isOffered) return null;
+  if (review === undefined) return null;
   return (
     <section ref={card} class="card review-card" aria-label="Review" tabIndex={-1}>
-      {review !== undefined && (
-        <header>
-          <Summary review={review} />
-          {isBrief && review.findings.length > 0 && (
-            <Link to={findingsRoute} class="button small">
-              Show the findings
-            </Link>
-          )}
-          {review === running && mayChange(session) && (
-            <Button
-              size="small"
-              aria-label="Stop the review"
-              disabled={isBusy}
-              onClick={() => act(rest.reviews.stop({ sessionId, reviewId: review.id }))}
-            >
-              Stop
-            </Button>
-          )}
-          {!isBrief && reviews.length > 1 && (
-            <select
-              class="agent-choice"
-              aria-label="Which review"
-              value={review.id}
-              onChange={({ currentTarget }) =>
-                setChosenId(currentTarget.selectedIndex === 0 && running === undefined ? undefined : currentTarget.value)
-              }
-            >
-              {reviews.map((each, index) => (
-                <option
-                  key={each.id}
-                  value={each.id}
-                  label={`Review ${reviews.length - index} of ${reviews.length}: ${describeReview(each)}`}
-                />
-              ))}
-            </select>
-          )}
-        </header>
-      )}
-      {review?.message !== undefined && <p class="bad">{visibleText(review.message)}</p>}
-      {review?.isOutdated && review.state === "ready" && <p class="caution">The files have changed since these results.</p>}
-      {!isBrief && review !== undefined && review.findings.length > 0 && (
+      <header>
+        <Summary review={review} />
+        {isBrief && review.findings.length > 0 && (
+          <Link to={findingsRoute(sessionId)} class="button small">
+            Show the findings
+          </Link>
+        )}
+        {review === running && mayChange(session) && (
+          <Button
+            size="small"
+            aria-label="Stop the review"
+            disabled={isBusy}
+            onClick={() => act(rest.reviews.stop({ sessionId, reviewId: review.id }))}
+          >
+            Stop
+          </Button>
+        )}
+        {!isBrief && reviews.length > 1 && (
+          <select
+            class="agent-choice"
+            aria-label="Which review"
+            value={review.id}
+            onChange={({ currentTarget }) =>
+              setChosenId(currentTarget.selectedIndex === 0 && running === undefined ? undefined : currentTarget.value)
+            }
+          >
+            {reviews.map((each, index) => (
+              <option
+                key={each.id}
+                value={each.id}
+                label={`Review ${reviews.length - index} of ${reviews.length}: ${describeReview(each)}`}
+              />
+            ))}
+          </select>
+        )}
+      </header>
+      {review.message !== undefined && <p class="bad">{visibleText(review.message)}</p>}
+      {review.isOutdated && review.state === "ready" && <p class="caution">The files have changed since these results.</p>}
+      {!isBrief && review.findings.length > 0 && (
         <Findings key={review.id} review={review} mayDismiss={mayChange(session)} isBusy={isBusy} act={mayAct ? act : undefined} />
       )}
       <Problem message={problem} />
-      {isOffered && (!isBrief || review?.state !== "ready" || review.isOutdated) && (
-        <ReviewOffer key={reviews.length} session={session} action={review === undefined ? "Review" : "Review again"} onStart={start} />
-      )}
     </section>
   );
 }
