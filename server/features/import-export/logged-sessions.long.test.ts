@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { writeFile } from "node:fs/promises";
+import { realpath, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
@@ -9,6 +9,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { commitFiles, createRepository, git, shellAgents } from "../../test/fixtures/git-repository.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { zipOf } from "../skills/testing/skill-uploads.ts";
 import { matchingRepository } from "./logged-sessions.ts";
 import { assistant, claudeLog, LOGIN_FIX, toolUse, user } from "./testing/agent-logs.ts";
@@ -44,6 +45,21 @@ test("a developer imports their history, finds the session that touched a file b
   const fork = await ada.call("POST", `sessions/${other}/fork`, { source });
   expect(await turn(fork.id, "cat draft.txt")).toMatchObject({ finalText: expect.stringContaining("uncommitted") });
   expect(await ada.refusal("POST", `sessions/${id}/fork`, { source })).toBe("INVALID_MESSAGE");
+});
+
+test("a session of a sibling worktree continues on its branch, also after a rename and beside a missing repository", async () => {
+  const gateway = await useGateway({ catalogue: shellAgents() });
+  const [ada, socket] = [new TransferClient(gateway), await gateway.connect()];
+  const [location, missing, worktree] = [await createRepository(), await createRepository(), join(await temporaryFolder(), "tax work")];
+  await git(location, "worktree", "add", "-b", "tax", worktree);
+  await commitFiles(worktree, { "src/tax.js": "19 percent" });
+  await ada.call("POST", "repositories", { kind: "folder", location: missing, name: "missing" });
+  await ada.call("POST", "repositories", { kind: "folder", location, name: "shop" });
+  await rm(missing, { recursive: true });
+  const log = claudeLog(LOGIN_FIX, { cwd: await realpath(join(worktree, "src")), gitBranch: "former-name" });
+  const [id = ""] = (await ada.import(log, { agentType: "shell" })).report?.sessionIds ?? [];
+  await socket.join(id);
+  expect(await socket.runTurn(id, "cat src/tax.js")).toMatchObject({ finalText: expect.stringContaining("19 percent") });
 });
 
 test("sessions are private, each member imports a log once, and they can be exported", async () => {

@@ -5,7 +5,8 @@ import { knownAgentOf } from "../../agents/known-agents.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { fieldsOf } from "../../core/util/objects.ts";
 import { isGitReference } from "../../repositories/clones/source-finder.ts";
-import { orElse } from "../../repositories/failures.ts";
+import { nullIfUnusable, orElse } from "../../repositories/failures.ts";
+import { listWorktrees, type Worktree } from "../../repositories/folders/worktrees.ts";
 import type { RepositoryFields } from "../../repositories/remotes/repository-store.ts";
 import { MemoryFile } from "../../sessions/agent/agent-files.ts";
 import { takesPersonalCredentials } from "../../sessions/credential-scope.ts";
@@ -16,13 +17,15 @@ import type { Checkout, LogOrigin, ReadSession } from "./archive/session-source.
 import { NOT_CLONED } from "./imported-checkpoints.ts";
 import type { ImportContext } from "./parts/archive-part.ts";
 
+type WithWorktrees<Repository> = Repository & { readonly worktrees?: readonly Worktree[] };
+
 /** Gives the sessions from logs of coding agents what their next turn needs: an agent, its keys and a repository. */
 export class LoggedSessions {
   readonly #context: ImportContext;
   /** Sources by repository and branch; null if the branch is gone. */
   readonly #sources = new Map<string, SessionSource | null>();
   readonly #warnings = new Set<string>();
-  #repositories: readonly RepositoryFields[] | undefined;
+  #repositories: readonly WithWorktrees<RepositoryFields>[] | undefined;
 
   constructor(context: ImportContext) {
     this.#context = context;
@@ -72,17 +75,28 @@ export class LoggedSessions {
   }
 
   async #sourceOf({ checkout, entry }: LogOrigin): Promise<SessionSource | null> {
-    const { repositories, tenantId } = this.#context;
     const { folder, branch } = checkout;
-    this.#repositories ??= await repositories.store.all(tenantId);
-    const id = matchingRepository(this.#repositories, checkout)?.id;
-    const ref = isGitReference(branch) ? branch : undefined;
-    const source = id === undefined ? null : ((await this.#find(id, ref)) ?? (await this.#find(id, undefined)));
+    this.#repositories ??= await this.#readRepositories();
+    const repository = matchingRepository(this.#repositories, checkout);
+    const refs = [branch, innermost(repository?.worktrees ?? [], folder)?.branch ?? ""].filter(isGitReference);
+    let source: SessionSource | null = null;
+    if (repository !== undefined) for (const ref of [...refs, undefined]) source ??= await this.#find(repository.id, ref);
     if (source === null && folder !== "") {
       const remedy = "Register it before the import, or fork a session with a source.";
       this.#warnOnce(entry, `No available repository matches ${folder}, so its sessions have no code. ${remedy}`);
     }
     return source;
+  }
+
+  /** Asks the registered folders for their worktrees. A folder that a log names is never opened, because a log can name any. */
+  async #readRepositories(): Promise<WithWorktrees<RepositoryFields>[]> {
+    const { repositories, tenantId } = this.#context;
+    const all: WithWorktrees<RepositoryFields>[] = [];
+    for (const repository of await repositories.store.all(tenantId)) {
+      const folder = repository.kind === "folder" ? repositories.registration.locationOf(tenantId, repository) : null;
+      all.push({ ...repository, worktrees: (await folder?.then(listWorktrees).catch(nullIfUnusable)) ?? [] });
+    }
+    return all;
   }
 
   async #find(repositoryId: string, ref: string | undefined): Promise<SessionSource | null> {
@@ -113,21 +127,27 @@ export async function inPlaceLogs(storage: Storage, tenantId: string): Promise<s
 }
 
 /**
- * Finds the registered repository in which an agent has worked: the innermost folder around its own, else the one at its remote, else the
- * only one with the name of its folder. Pure.
+ * Finds the registered repository in which an agent has worked: the innermost folder or worktree around its own, else the one at its
+ * remote, else the only one with the name of its folder. Pure.
  */
 export function matchingRepository<Repository extends Pick<RepositoryFields, "kind" | "name" | "location">>(
-  all: readonly Repository[],
+  all: readonly WithWorktrees<Repository>[],
   { folder, remote }: Pick<Checkout, "folder" | "remote">,
 ): Repository | undefined {
   const path = withSlashes(folder).split("/.claude/worktrees/", 1)[0] ?? "";
-  const around = all.filter(({ kind, location }) => kind === "folder" && `${path}/`.startsWith(`${withSlashes(location)}/`));
-  const [innermost] = around.sort((a, b) => b.location.length - a.location.length);
+  const folders = all.flatMap((repository) => (repository.kind === "folder" ? { location: repository.location, repository } : []));
+  const worktrees = all.flatMap((repository) => repository.worktrees?.map(({ location }) => ({ location, repository })) ?? []);
   const atRemote = all.find(({ location }) => hostAndPath(location) === hostAndPath(remote));
   // A server other than the remote has another repository, whatever its name.
   const candidates = all.filter(({ kind }) => remote === "" || kind === "folder");
   const named = candidates.filter(({ name, location }) => [name, location].map(lastSegment).includes(lastSegment(path)));
-  return innermost ?? atRemote ?? (named.length === 1 ? named[0] : undefined);
+  return innermost([...folders, ...worktrees], path)?.repository ?? atRemote ?? (named.length === 1 ? named[0] : undefined);
+}
+
+/** Returns the deepest folder that contains a path; of equal ones, the first. */
+function innermost<Folder extends { readonly location: string }>(folders: readonly Folder[], path: string): Folder | undefined {
+  const around = folders.filter(({ location }) => `${withSlashes(path)}/`.startsWith(`${withSlashes(location)}/`));
+  return around.sort((a, b) => b.location.length - a.location.length)[0];
 }
 
 function withSlashes(path: string): string {

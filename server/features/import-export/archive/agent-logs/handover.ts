@@ -8,6 +8,8 @@ import { COMPACTION, callsOf } from "./agent-log.ts";
 const LENGTHS = { folder: 500, files: 3000, request: 2000, summary: 13_000 };
 /** A slash command, a shell command, or a prompt without text. */
 const COMMAND = /^(\/[\w:-]+(\s|$)|! |$)/;
+/** The sentences with which Claude Code and Codex pass an accepted plan to a new session. */
+const PLAN_PREFACE = /^(Implement the following plan:|A previous agent produced the plan below.*)/;
 
 /**
  * Writes the instructions of an imported session. An agent receives only the end of a long conversation, so they preserve its first
@@ -47,10 +49,18 @@ export function firstRequest(messages: readonly Message[]): string {
   );
 }
 
-/** Returns the title of a log that has none. Skips a leading section heading, which all uses of a prompt template share. Pure. */
+/** Returns the title of a log that has none. A plan has that of its heading. Pure. */
 export function titleOfRequest(messages: readonly Message[]): string {
   const request = firstRequest(messages);
-  return promptTitle(request.replace(/^#{2,6} .*/, "")) ?? promptTitle(request) ?? "";
+  // All uses of a prompt template share its leading section heading.
+  const task = PLAN_PREFACE.test(request) ? withoutPlanPreface(request) : request.replace(/^#{2,6} .*/, "");
+  return promptTitle(task) ?? promptTitle(request) ?? "";
+}
+
+/** Returns a plan from its heading on, without a label such as "Plan:", which most plans share. */
+function withoutPlanPreface(request: string): string {
+  const plan = request.replace(PLAN_PREFACE, "").trimStart();
+  return plan.replace(/^#+ (Implementation )?Plan(:| [-–—] )/i, "");
 }
 
 /** Whether the model has written a message. The program's own reports are calls without input. */

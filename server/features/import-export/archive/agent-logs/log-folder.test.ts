@@ -202,6 +202,9 @@ test.for([
   ["/review", [user("/login"), user("/review"), ...LS]],
   ["Add a cart", [user("\n## Task\n\n```text\nAdd a cart\n```")]],
   ["Add a cart", [user("## Add a cart")]],
+  ["Add a cart", [user("Implement the following plan:\n\n# Plan: Add a cart\n\n## Context\nThe shop has none.")]],
+  ["Plan prices", [user("A previous agent produced the plan below. Implement it.\n\n## Plan prices\nThere are none.")]],
+  ["Implement the following plan:", [user("Implement the following plan:")]],
 ] as const)("a log without a title is named after its task: %s", async ([title, lines]) => {
   expect(titleOfRequest((await read(claudeLog([...lines]))).messages)).toBe(title);
 });
