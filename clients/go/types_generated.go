@@ -9012,6 +9012,11 @@ type SearchFindParams struct {
 	Cursor *string `query:"cursor"`
 	// Whether to add results with a similar meaning. Has no effect with quotes in the query, or without an embedding model. Default: `true`.
 	Meaning *bool `query:"meaning"`
+	// Whether to search for a similar query if the words of `q` match nothing: without its numbers, with its typos corrected, or without
+	// some of its words. Words in double quotes stay as they are.
+	//
+	// Default: `false`.
+	Relax *bool `query:"relax"`
 }
 
 // SearchPage: A page of search results, the best first.
@@ -9028,6 +9033,8 @@ type SearchPage struct {
 	Facets SearchFacets `json:"facets"`
 	// False while the index lacks some data, for example because it is being built. Repeat the request to get more results.
 	Complete bool `json:"complete"`
+	// Query that the results match instead of `q`, on the first page of a relaxed search. An ellipsis stands for each omitted word.
+	RelaxedQuery *string `json:"relaxedQuery,omitzero"`
 }
 
 // SearchHit: A search result.

@@ -2811,6 +2811,11 @@ export interface SearchFindInput {
   cursor?: Cursor;
   /** Whether to add results with a similar meaning. Has no effect with quotes in the query, or without an embedding model. */
   meaning: boolean;
+  /**
+   * Whether to search for a similar query if the words of `q` match nothing: without its numbers, with its typos corrected, or without
+   * some of its words. Words in double quotes stay as they are.
+   */
+  relax: boolean;
 }
 
 export type SearchFindResult = { status: 200; body: SearchPage };

@@ -5844,7 +5844,7 @@ export const ROUTES: readonly RouteRow[] = [
     takesFiles: false,
     takesBytes: false,
     eventType: null,
-    parameters: [{ name: "q", wireName: "q", in: "query" }, { name: "type", wireName: "type", in: "query" }, { name: "activity", wireName: "activity", in: "query" }, { name: "sessionId", wireName: "sessionId", in: "query" }, { name: "agentType", wireName: "agentType", in: "query" }, { name: "projectId", wireName: "projectId", in: "query" }, { name: "userId", wireName: "userId", in: "query" }, { name: "from", wireName: "from", in: "query" }, { name: "to", wireName: "to", in: "query" }, { name: "limit", wireName: "limit", in: "query" }, { name: "cursor", wireName: "cursor", in: "query" }, { name: "meaning", wireName: "meaning", in: "query" }],
+    parameters: [{ name: "q", wireName: "q", in: "query" }, { name: "type", wireName: "type", in: "query" }, { name: "activity", wireName: "activity", in: "query" }, { name: "sessionId", wireName: "sessionId", in: "query" }, { name: "agentType", wireName: "agentType", in: "query" }, { name: "projectId", wireName: "projectId", in: "query" }, { name: "userId", wireName: "userId", in: "query" }, { name: "from", wireName: "from", in: "query" }, { name: "to", wireName: "to", in: "query" }, { name: "limit", wireName: "limit", in: "query" }, { name: "cursor", wireName: "cursor", in: "query" }, { name: "meaning", wireName: "meaning", in: "query" }, { name: "relax", wireName: "relax", in: "query" }],
     validators: { query: parameters.SearchFind_query },
     serializers: { 200: serializeSearchPage },
     handle: (operations, input, call) => operations.search.find(input as handler.SearchFindInput, call),

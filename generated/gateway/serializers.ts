@@ -1458,7 +1458,9 @@ export function serializeSkillContent(value: SkillContent): string {
 }
 
 export function serializeSearchPage(value: SearchPage): string {
-  return "{\"items\":" + `[${value.items.map(serializeSearchHit).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + ",\"total\":" + jsonNumber(value.total) + ",\"truncated\":" + value.truncated + ",\"facets\":" + serializeSearchFacets(value.facets) + ",\"complete\":" + value.complete + "}";
+  let json = "{\"items\":" + `[${value.items.map(serializeSearchHit).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + ",\"total\":" + jsonNumber(value.total) + ",\"truncated\":" + value.truncated + ",\"facets\":" + serializeSearchFacets(value.facets) + ",\"complete\":" + value.complete;
+  if (value.relaxedQuery !== undefined) json += ",\"relaxedQuery\":" + JSON.stringify(value.relaxedQuery);
+  return json + "}";
 }
 
 export function serializeSearchSuggestions(value: SearchSuggestions): string {

@@ -19,7 +19,7 @@ scalar SearchQuery extends string;
 
 /** Kind of a search result. */
 enum SearchType {
-  /** A session, by its name. Requires `session:read`. */
+  /** A session, by its name, or by the whole ID that its agent has for it, which is then the snippet. Requires `session:read`. */
   session,
 
   /** A prompt, guidance for a running turn, or the answer or an `activity` of a turn that has ended. Requires `session:read`. */
@@ -147,6 +147,9 @@ model SearchPage {
 
   /** False while the index lacks some data, for example because it is being built. Repeat the request to get more results. */
   complete: boolean;
+
+  /** Query that the results match instead of `q`, on the first page of a relaxed search. An ellipsis stands for each omitted word. */
+  relaxedQuery?: string;
 }
 
 /** Completions of a query. */
@@ -204,6 +207,12 @@ interface Search {
 
     /** Whether to add results with a similar meaning. Has no effect with quotes in the query, or without an embedding model. */
     @query meaning?: boolean = true,
+
+    /**
+     * Whether to search for a similar query if the words of `q` match nothing: without its numbers, with its typos corrected, or without
+     * some of its words. Words in double quotes stay as they are.
+     */
+    @query relax?: boolean = false,
   ): SearchPage | Problem;
 
   /** Completes the last word of a query, from two characters on, by the words of the newest results. */

@@ -25,6 +25,9 @@ test("one key finds an old message and opens its turn; the page of all results f
   await expect.poll(() => turn.evaluate((element) => Math.abs(element.getBoundingClientRect().top - 100) < 100)).toBe(true);
 
   await page.keyboard.press("Control+k");
+  await field.fill("relaese notes");
+  await page.getByText("No exact match. Showing results for “release notes”.").waitFor();
+  await page.getByRole("option", { name: /Release\s+notes/ }).waitFor();
   await field.fill("upload");
   await page.getByRole("option", { name: "All results and filters" }).click();
   await page.getByText("48 results").waitFor();
@@ -39,6 +42,9 @@ test("one key finds an old message and opens its turn; the page of all results f
   await expectNoOverflow(page);
   await page.getByLabel("Words to find").fill("release");
   await page.getByText("1 result", { exact: true }).waitFor();
+  await page.getByLabel("Words to find").fill(`hang ${"9".repeat(80)}${"_".repeat(80)}upload`);
+  await page.getByText("where … is left out. 1 result").waitFor();
+  await expectNoOverflow(page);
   await page.getByLabel("Words to find").fill("nothing like it");
   await page.getByRole("button", { name: "Remove the filters" }).waitFor();
   expect(complaints).toEqual([]);

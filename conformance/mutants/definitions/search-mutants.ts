@@ -48,4 +48,12 @@ export const SEARCH_MUTANTS: readonly Mutant[] = [
       () => (_query, body) => changed(body, { items: (body["items"] as JsonObject[]).filter(({ activity }) => activity !== "tool_call") }),
     ),
   ),
+  onHttp(
+    { name: "search-relaxes-silently", rule: "REST-SEARCH-5", about: "Does not name the query that it has used." },
+    onHttpSearch(
+      () =>
+        (_query, { relaxedQuery: _omitted, ...body }) =>
+          body,
+    ),
+  ),
 ];

@@ -35,6 +35,7 @@ const CHECK = `
 const WITH_PREFIX = `
   SELECT term FROM (SELECT term, uses FROM tenant_search_vocabulary WHERE term BETWEEN $1 AND $2 ORDER BY term LIMIT ${EXAMINED_PREFIXES}) AS words
   WHERE length(term) <= $3 ORDER BY uses DESC, term LIMIT ${MAX_PREFIX}`;
+const KNOWN = "SELECT term FROM tenant_search_vocabulary WHERE term = ANY ($1)";
 const CONTAINING = "SELECT term, uses FROM tenant_search_vocabulary WHERE id = ANY ($1) AND strpos(term, $2) > 0 ORDER BY id LIMIT $3";
 
 /** Searches a snapshot of a tenant's index. Returns null if there is no index yet. */
@@ -102,6 +103,10 @@ class PostgresMatcher implements Matcher {
 
   async withPrefix(prefix: string, maxLength: number): Promise<string[]> {
     return (await this.#query<{ term: string }>(WITH_PREFIX, [prefix, prefix + LAST_CHARACTER, maxLength])).map(({ term }) => term);
+  }
+
+  async known(terms: readonly string[]): Promise<string[]> {
+    return (await this.#query<{ term: string }>(KNOWN, [terms])).map(({ term }) => term);
   }
 
   async similar(meaning: Meaning, limit: number): Promise<number[]> {

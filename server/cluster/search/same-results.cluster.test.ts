@@ -10,7 +10,7 @@ import { SourceDocuments } from "../../features/search/index/source-documents.ts
 import { suggest } from "../../features/search/index/suggest.ts";
 import { changeIndex } from "../../features/search/sqlite/index-file.ts";
 import { storeVectors as storeInFile } from "../../features/search/sqlite/vectors.ts";
-import { FOUND } from "../../features/search/testing/found-texts.ts";
+import { FOUND, RELAXED, RELAXED_TEXTS } from "../../features/search/testing/found-texts.ts";
 import { fileOf, indexTexts, REQUEST } from "../../features/search/testing/indexed-texts.ts";
 import { seededRandom } from "../../test/fixtures/seeded-random.ts";
 import { Database } from "../database/database.ts";
@@ -101,6 +101,15 @@ test("PostgreSQL finds and suggests what SQLite does, also for a superuser, and 
   expect(await tenants()).toEqual([{ tenant_id: "other" }]);
   await purgeIndex(database, "acme");
   expect(await tenants()).toEqual([{ tenant_id: "other" }]);
+});
+
+test("PostgreSQL relaxes a query and finds the ID of an agent as SQLite does", async () => {
+  const session = { type: "session", subject: `sessions/${SESSION}`, title: "Talk", text: "ses_4Xy" } as const;
+  const texts = [...RELAXED_TEXTS, session, { text: "zebra", audience: "audit:read" }];
+  const { compare } = await indexTwice((await startTestCluster()).databaseUrl, texts);
+  for (const [query, relaxed] of RELAXED) expect.soft(await compare(query, { relax: true }), query).toBe(relaxed === undefined ? 0 : 1);
+  for (const query of ["zerba", "nieghbour"]) expect(await compare(query, { relax: true })).toBe(0);
+  expect(await compare("ses_4Xy")).toBe(1);
 });
 
 /** Expects that both engines find the same among more vectors than a search examines. */

@@ -26,19 +26,19 @@ export class SearchOperations implements rest.SearchOperations<Call> {
     this.#context = context;
   }
 
-  async find({ cursor, meaning, ...input }: rest.SearchFindInput, { membership }: Call): Promise<rest.SearchFindResult> {
+  async find({ cursor, meaning, relax, ...input }: rest.SearchFindInput, { membership }: Call): Promise<rest.SearchFindResult> {
     const listing = new Listing(this.#context, membership.tenantId, cursor);
     const offset = offsetInCursor(listing.position);
     const returned = await listing.returned();
     const rest = returned === null ? { offset } : { offset: 0, earlier: { keys: returned, newest: listing.start } };
     const { result, complete } = await this.#service.find(
-      { ...requestOf(input, membership), ...rest },
+      { ...requestOf(input, membership), ...rest, relax },
       meaning && HAS_MEANING.test(input.q),
     );
-    const { items = [], total = 0, truncated = false, facets = NO_FACETS, next } = result ?? {};
+    const { items = [], total = 0, truncated = false, facets = NO_FACETS, next, relaxedQuery } = result ?? {};
     const nextCursor = next === undefined ? null : await listing.cursorAfter([offset + input.limit], next.keys, next.newest);
     const current = await currentHits(this.#context.storage, membership, items);
-    return { status: 200, body: { items: current, nextCursor, total, truncated, facets, complete } };
+    return { status: 200, body: { items: current, nextCursor, total, truncated, facets, complete, ...(relaxedQuery && { relaxedQuery }) } };
   }
 
   async suggest(input: rest.SearchSuggestInput, { membership }: Call): Promise<rest.SearchSuggestResult> {

@@ -3,8 +3,11 @@ import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { SearchPage } from "../../../generated/gateway/types.ts";
+import { storeSession } from "../../agents/acp/session/agent-memory.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
+import { MemoryFile } from "../../sessions/agent/agent-files.ts";
+import { claudeLog, LOGIN_FIX } from "../import-export/testing/agent-logs.ts";
 import { TransferClient } from "../import-export/testing/transfer-client.ts";
 import { formOf, skillText, uploadSkill } from "../skills/testing/skill-uploads.ts";
 import { ADA, bracketed, indexBytes, PATIENT, startSearchedGateway } from "./testing/searched-gateway.ts";
@@ -212,4 +215,30 @@ test("commands, errors and changed paths are found by those who see the session,
   await call("POST", `/sessions/${sessionId}/rewind`, { turnId });
   expect([await found("rate.js"), await found("ENOSPC"), await found("notes.md")]).toEqual([[], [], []]);
   expect(indexBytes(gateway)).not.toContain("enospc");
+});
+
+test("later pages keep the relaxed query, although a new text matches the typo", async () => {
+  const { client, search } = await startSearchedGateway();
+  const ids = [await client.createSession("echo", { name: "Walnut cake" }), await client.createSession("echo", { name: "Walnut oil" })];
+  const parameters = { relax: "true", type: "session", limit: "1" };
+  const first = await search("wlanut", parameters);
+  expect([first.relaxedQuery, (await search("wlanut")).total]).toEqual(["walnut", 0]);
+  await client.createSession("echo", { name: "Wlanut" });
+  const second = await search("wlanut", { ...parameters, cursor: first.nextCursor ?? "" });
+  expect([...first.items, ...second.items].map(({ sessionId }) => sessionId)).toEqual(ids.toReversed());
+  expect(second.nextCursor).toBeNull();
+});
+
+test("the whole ID that an agent has for a session finds it, for those who see the session", async () => {
+  const { gateway, client, search, converse, suggest } = await startSearchedGateway();
+  const [logged, own] = ["facade00-07b5-42d4-a716-446655440000", crypto.randomUUID()];
+  const { report } = await new TransferClient(gateway).import(claudeLog(LOGIN_FIX, { sessionId: logged }));
+  const { sessionId } = await converse(["Hello"]);
+  await storeSession(new MemoryFile(new Layout(gateway.dataDir), sessionId), { acpSessionId: own }, expect.fail as () => void);
+  await client.runTurn(sessionId, `Is it ${own}?`);
+  expect((await search(own)).items[0]).toMatchObject({ type: "session", sessionId });
+  expect((await search(logged.toUpperCase())).items).toMatchObject([{ type: "session", sessionId: report?.sessionIds[0] }]);
+  expect((await search(logged, { relax: "true" }, "acme~bob")).total).toBe(0);
+  expect([(await search("facade")).total, await suggest("faca")]).toEqual([0, []]);
+  expect((await search("talk", { type: "session" })).items).toMatchObject([{ snippet: [] }]);
 });

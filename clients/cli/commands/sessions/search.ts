@@ -1,5 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { MarkedText, RestClient, SearchHit, SearchPage } from "#sdk";
+import { relaxedText } from "../../../shared/search-text.ts";
 import type { Options } from "../../arguments.ts";
 import { command } from "../../command.ts";
 import type { OptionValues } from "../../command-line.ts";
@@ -42,13 +43,15 @@ export const COMMANDS = [
     name: "search",
     about: "find sessions, messages, commands, files, skills, automations and settings",
     details:
-      "All words have to occur, also in other forms or as parts of longer ones. For exact words, pass double quotes: '\"exit code 1\"'. Times are UTC.",
+      "All words have to occur, also in other forms or as parts of longer ones. For exact words, pass double quotes: '\"exit code 1\"'. On a terminal, a query without matches is relaxed. Times are UTC.",
     example: "diminuendo search failed deploy --type message --from 7d",
     arguments: [{ name: "WORDS", isRest: true }],
     options: SEARCH_OPTIONS,
     async run({ args, options, rest }) {
       const { limit = DEFAULT_LIMIT } = options;
-      const request = { ...searchRequest(args, options, Date.now()), limit: Math.min(limit, MAX_PAGE) };
+      // Scripts rely on empty results.
+      const relax = process.stdout.isTTY && !options.json;
+      const request = { ...searchRequest(args, options, Date.now()), ...(relax && { relax }), limit: Math.min(limit, MAX_PAGE) };
       const page = await completePage(rest, request);
       const hits = [...page.items];
       if (hits.length < limit && page.nextCursor !== null) {
@@ -63,7 +66,8 @@ export const COMMANDS = [
       const text = hits.map((hit) => hitLines(hit, styleOf(process.stdout), nameOf)).join("\n\n");
       const total = `${page.total}${page.truncated ? "+" : ""}`;
       const footer = page.total > hits.length ? { footer: `\n${hits.length} of ${total} results. Show more with --limit.` } : {};
-      return { json: hits, text, ...footer, ...warning };
+      const note = page.relaxedQuery === undefined ? {} : { note: `${harmless(relaxedText(page.relaxedQuery))}\n` };
+      return { json: hits, text, ...note, ...footer, ...warning };
     },
   }),
 ];

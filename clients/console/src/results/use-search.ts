@@ -55,5 +55,5 @@ export function useSearch(request: SearchRequest | null): Search {
 
 async function find(request: SearchRequest): Promise<SearchPage> {
   const { rest } = await import("../gateway/rest.ts");
-  return (await rest.search.find(request)).body;
+  return (await rest.search.find({ ...request, relax: true })).body;
 }

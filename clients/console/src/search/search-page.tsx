@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 import type { FacetCount, SearchType } from "#sdk";
+import { relaxedText } from "../../../shared/search-text.ts";
 import { agentTitle } from "../gateway/agents.ts";
 import { identity, may } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
@@ -128,6 +129,7 @@ function Results({ search: { page, problem, isOutdated, retry, loadMore } }: { s
   return (
     <>
       <p class="soft" role="status">
+        {page.relaxedQuery !== undefined && `${relaxedText(page.relaxedQuery)} `}
         {page.complete ? summary : "The index is being built. More results may follow."}
       </p>
       {page.items.length > 0 && (

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 import type { SearchHit } from "#sdk";
+import { relaxedText } from "../../../shared/search-text.ts";
 import { client } from "../gateway/client.ts";
 import { useMaySee } from "../gateway/use-may-see.ts";
 import { prefer } from "../page/preferences.ts";
@@ -22,6 +23,8 @@ interface Entry {
   readonly run: () => void;
 }
 
+type Entries = Omit<FoundSessions, "found"> & { readonly found: readonly Entry[]; readonly relaxedQuery?: string | undefined };
+
 /** Maximum number of sessions, of files and of other results in the list. */
 const MAX_PER_KIND = 8;
 /** Number of folder levels in which files are found. */
@@ -33,7 +36,7 @@ export function Palette({ onClose, onShortcuts }: { onClose: () => void; onShort
   // The key of an entry, because sessions that the gateway finds later move the others.
   const [chosen, setChosen] = useState<string | null>(null);
   const id = useId();
-  const { found, isSearching, problem } = useEntries(search, onShortcuts);
+  const { found, isSearching, problem, relaxedQuery } = useEntries(search, onShortcuts);
   const active = Math.max(
     0,
     found.findIndex(({ key }) => key === chosen),
@@ -71,6 +74,11 @@ export function Palette({ onClose, onShortcuts }: { onClose: () => void; onShort
         }}
         onKeyDown={press}
       />
+      {relaxedQuery !== undefined && (
+        <p class="soft none" role="status">
+          {relaxedText(relaxedQuery)}
+        </p>
+      )}
       <div ref={list} id={id} role="listbox" aria-label="Found" hidden={found.length === 0}>
         {found.map((entry, index) => (
           // biome-ignore lint/a11y/useFocusableInteractive: the focus stays in the text field, which names the active option
@@ -97,7 +105,7 @@ export function Palette({ onClose, onShortcuts }: { onClose: () => void; onShort
 }
 
 /** Returns the entries for a search. Without a search, these are the sessions of the list and all commands. */
-function useEntries(search: string, onShortcuts: () => void): Omit<FoundSessions, "found"> & { readonly found: readonly Entry[] } {
+function useEntries(search: string, onShortcuts: () => void): Entries {
   const { value } = route;
   const sessionId = "sessionId" in value ? value.sessionId : null;
   const files = useLoaded(
@@ -124,17 +132,21 @@ function useEntries(search: string, onShortcuts: () => void): Omit<FoundSessions
   const reading = paths
     .slice(0, MAX_PER_KIND)
     .map((path): Entry => ({ key: path, icon: "file", name: path, run: () => open({ page: "file", sessionId: sessionId ?? "", path }) }));
+  const named = [...matching, ...opening, ...reading];
+  // The results of a relaxed query are shown only if nothing else matches.
+  const page = named.length > 0 && others.page?.relaxedQuery !== undefined ? null : others.page;
   return {
-    found: [...matching, ...opening, ...reading, ...resultEntries(others.page?.items ?? [], search)],
+    found: [...named, ...resultEntries(page?.items ?? [], search, opening.length > 0)],
+    relaxedQuery: page?.relaxedQuery,
     isSearching: state.isSearching || others.isOutdated || others.page?.complete === false,
     problem: state.problem ?? others.problem,
   };
 }
 
-/** Returns the best results, and the way to all of them. Sessions are in the list already, and the journal is for that page. */
-function resultEntries(hits: readonly SearchHit[], search: string): Entry[] {
+/** Returns the best results, and the way to all of them. Entries of the journal are only on that page. */
+function resultEntries(hits: readonly SearchHit[], search: string, hasSessions: boolean): Entry[] {
   if (hits.length === 0) return [];
-  const best = hits.filter(({ type }) => type !== "session" && type !== "entry").slice(0, MAX_PER_KIND);
+  const best = hits.filter(({ type }) => !(type === "session" && hasSessions) && type !== "entry").slice(0, MAX_PER_KIND);
   return [
     ...best.map((hit): Entry => ({ key: hitKey(hit), icon: ICONS[hit.type], name: hit, run: () => open(hitRoute(hit)) })),
     { key: "all", icon: "search", name: "All results and filters", run: () => open({ page: "search", query: filterQuery({ q: search }) }) },

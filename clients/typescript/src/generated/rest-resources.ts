@@ -2262,6 +2262,11 @@ export interface SearchFindParams {
   readonly cursor?: Cursor;
   /** Whether to add results with a similar meaning. Has no effect with quotes in the query, or without an embedding model. */
   readonly meaning?: boolean;
+  /**
+   * Whether to search for a similar query if the words of `q` match nothing: without its numbers, with its typos corrected, or without
+   * some of its words. Words in double quotes stay as they are.
+   */
+  readonly relax?: boolean;
 }
 
 export interface SearchSuggestParams {
@@ -5938,7 +5943,7 @@ export class SearchRest {
    * Requires `session:read`. `GET /api/v1/search`.
    */
   find(input: SearchFindParams, options?: RequestOptions): RestPages<SearchPage, SearchHit> {
-    return this.#rest.pages<SearchPage, SearchHit>({"method":"GET","path":"/api/v1/search","body":"json","query":["q","type","activity","sessionId","agentType","projectId","userId","from","to","limit","cursor","meaning"]}, input, options);
+    return this.#rest.pages<SearchPage, SearchHit>({"method":"GET","path":"/api/v1/search","body":"json","query":["q","type","activity","sessionId","agentType","projectId","userId","from","to","limit","cursor","meaning","relax"]}, input, options);
   }
 
   /**

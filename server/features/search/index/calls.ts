@@ -81,6 +81,7 @@ export interface FindRequest extends QueryRequest {
   readonly earlier?: ReturnedResults;
   /** Meaning of the query; null to search only by words. */
   readonly meaning: Meaning | null;
+  readonly relax?: boolean;
 }
 
 /** A page of results. */
@@ -89,6 +90,7 @@ export interface ResultPage {
   readonly total: number;
   readonly truncated: boolean;
   readonly facets: SearchFacets;
+  readonly relaxedQuery?: string;
   /** The results of this page, if another follows. */
   readonly next?: ReturnedResults;
 }

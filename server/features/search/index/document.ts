@@ -23,6 +23,7 @@ export interface Document {
   readonly role: "user" | "agent" | null;
   /** Name of the resource; empty for a message. */
   readonly title: string;
+  /** For a session, the IDs that its agents have for it, one in a line. */
   readonly text: string;
 }
 
@@ -74,9 +75,19 @@ export function columnValues(document: Document): (string | number | null)[] {
   return COLUMNS.map((column) => document[column]);
 }
 
+/** Returns the text whose words find a document. An ID matches only as a whole, because its parts would match by chance. */
+export function searchedText({ type, text }: Pick<Document, "type" | "text">): string {
+  return type === "session" ? "" : text;
+}
+
+/** Returns the term for the ID that an agent has for a session. */
+export function agentIdTag(id: string): string {
+  return tag("agentId", id.trim().toLowerCase());
+}
+
 /** Returns the terms of a document. `names` are those of its name; null if it has none. */
-export function termsOfDocument({ type, title, text }: Document): Terms & { names: string[] | null } {
-  const { all, vocabulary } = termsOf(`${title} ${text}`);
+export function termsOfDocument({ type, title, text }: Pick<Document, "type" | "title" | "text">): Terms & { names: string[] | null } {
+  const { all, vocabulary } = termsOf(`${title} ${searchedText({ type, text })}`);
   const links = type === "file_change" ? text.split("\n").flatMap((path) => linksOf(termsOf(path).all)) : [];
   return { all: all.concat(links), vocabulary, names: title !== "" && type !== "entry" ? termsOf(title).all : null };
 }
@@ -113,10 +124,11 @@ export function sessionOf({ type, subject }: Pick<Document, "type" | "subject">)
 
 /** Returns the terms by which filters find a document. With them, a search skips other matches without reading their rows. */
 export function tagsOf(document: Document): string[] {
-  const { audience } = document;
+  const { audience, type, text } = document;
   const audiences = audience.startsWith("[") ? (JSON.parse(audience) as string[]) : [audience];
   return [
     ...audiences.map((one) => tag("audience", one)),
+    ...(type === "session" && text !== "" ? text.split("\n").map(agentIdTag) : []),
     ...fieldTags({ ...document, ...kindOf(document), sessionId: sessionOf(document) }),
   ];
 }

@@ -6,7 +6,7 @@ import type { Document, StoredDocument } from "./document.ts";
 /* The parts of an index that SQLite and PostgreSQL implement differently. The rest of this folder runs on both. */
 
 /** Raise it with every change of the schema, of the terms or of the documents, so that indexes are rebuilt. */
-const INDEX_VERSION = 7;
+const INDEX_VERSION = 8;
 /** Format of an index. The terms of a text also depend on the version of Unicode that Node has. */
 export const FORMAT = INDEX_VERSION * 10_000 + Math.round(Number.parseFloat(process.versions["unicode"] ?? "0") * 10);
 
@@ -50,6 +50,8 @@ export interface Matcher {
   containing(text: string): Awaitable<string[]>;
   /** Returns words that begin with a text, regardless of the filter. See `MAX_PREFIX`. */
   withPrefix(prefix: string, maxLength: number): Awaitable<string[]>;
+  /** Returns those of some words that the index has, regardless of the filter. */
+  known(terms: readonly string[]): Awaitable<string[]>;
   /** Returns the IDs of the documents with a similar meaning, the nearest first. */
   similar(meaning: Meaning, limit: number): Awaitable<number[]>;
   /** Reads columns of documents, in the order of their IDs in the list. */

@@ -6,9 +6,10 @@ import { type Expression, exactly, type Needle, type Phrase, parseQuery, type Qu
 import { markText, snippetOf } from "../text/snippet.ts";
 import { stemsOf } from "../text/word-forms.ts";
 import type { FindRequest, ResultPage } from "./calls.ts";
-import { COLUMNS, changeExpression, kindOf, type StoredDocument, sessionOf } from "./document.ts";
+import { agentIdTag, COLUMNS, changeExpression, kindOf, type StoredDocument, searchedText, sessionOf } from "./document.ts";
 import type { Matcher } from "./engine.ts";
 import { type Candidate, facetsOf, fuse, keyOf, newestFirst, remaining } from "./ranking.ts";
+import { relax } from "./relax.ts";
 
 /** One more than is ranked, which shows that there are more. */
 const MAX_MATCHES = LIMITS.searchMatches + 1;
@@ -18,6 +19,12 @@ export const MAX_SIMILAR = 10;
 const CHANGE_WEIGHT = 6;
 const NAME_WEIGHT = 2;
 const PHRASE_WEIGHT = 2;
+/** Puts a session before the texts that mention its agent's ID. */
+const AGENT_ID_WEIGHT = 10;
+/** Lets texts with the meaning of a query compete with the matches of its relaxed form, which are in three lists or more. */
+const RELAXED_MEANING_WEIGHT = 3;
+/** Prefix of a relaxed query among the keys of a page. Later pages reuse that query, because new documents could lead to another. */
+const RELAXED_KEY = "relaxed ";
 
 /** Number of other forms of a word that are searched for. */
 const MAX_FORMS = 12;
@@ -32,12 +39,20 @@ const MAX_PATH_DEPTH = 12;
 /** Number of documents whose paths are compared with each relative path. */
 const MAX_COMPARED_PATHS = 100;
 
+interface Matches {
+  readonly lists: readonly { ids: number[]; weight: number }[];
+  readonly needles: readonly Needle[];
+  readonly widest: Expression;
+}
+
 /** Searches an index. */
-export async function find(matcher: Matcher, { text, offset, earlier, limit, meaning }: FindRequest): Promise<ResultPage> {
-  const query = parseQuery(text);
-  const { lists, forms } = await matchWords(matcher, query);
-  lists.push({ ids: await changesOfPastedPath(matcher, text), weight: CHANGE_WEIGHT });
-  const needles = [...query.needles, ...forms.map((form): Needle => ({ text: form, place: "whole" }))];
+export async function find(matcher: Matcher, request: FindRequest): Promise<ResultPage> {
+  const { text, offset, earlier, limit, meaning } = request;
+  const continued = earlier?.keys.find((key) => key.startsWith(RELAXED_KEY))?.slice(RELAXED_KEY.length);
+  const asked = await matchWords(matcher, continued ?? text);
+  const mayRelax = request.relax && earlier === undefined && !matcher.isCutShort && asked.lists.every(({ ids }) => ids.length === 0);
+  const relaxedQuery = mayRelax ? await relax(matcher, text, asked.widest) : null;
+  const { lists, needles } = relaxedQuery === null ? asked : await matchWords(matcher, relaxedQuery);
   const firstList = new Map(lists.flatMap(({ ids }, at) => ids.map((id) => [id, at] as const)).reverse());
   const closestFirst = (one: Candidate, other: Candidate) =>
     (firstList.get(one.id) ?? 0) - (firstList.get(other.id) ?? 0) || newestFirst(one, other);
@@ -49,7 +64,7 @@ export async function find(matcher: Matcher, { text, offset, earlier, limit, mea
   const candidatesOf = (ids: readonly number[]) => ids.flatMap((id) => byId.get(id) ?? []);
   const fused = fuse([
     ...lists.map(({ ids, weight }) => ({ candidates: candidatesOf(ids).sort(closestFirst), weight })),
-    { candidates: candidatesOf(similar), weight: 1 },
+    { candidates: candidatesOf(similar), weight: relaxedQuery || continued ? RELAXED_MEANING_WEIGHT : 1 },
   ]);
   const ranked = fused.slice(0, LIMITS.searchMatches);
   const rest = (earlier === undefined ? ranked : remaining(ranked, earlier)).slice(offset);
@@ -58,30 +73,31 @@ export async function find(matcher: Matcher, { text, offset, earlier, limit, mea
   const items: SearchHit[] = [];
   for (const document of await matcher.read(shown, ["id", ...COLUMNS])) {
     await yieldIfBusy();
-    items.push(hitOf(document, needles, byWords.has(document.id) ? "words" : "meaning"));
+    const agentId = document.type === "session" ? document.text.split("\n").find((id) => agentIdTag(id) === agentIdTag(text)) : undefined;
+    items.push(hitOf({ ...document, text: agentId ?? searchedText(document) }, needles, byWords.has(document.id) ? "words" : "meaning"));
   }
+  const keys = [...page.map(keyOf), ...(relaxedQuery === null ? [] : [RELAXED_KEY + relaxedQuery])];
   return {
     items,
     total: ranked.length,
     truncated: matcher.isCutShort === true || fused.length > ranked.length || lists.some(({ ids }) => ids.length === MAX_MATCHES),
     facets: facetsOf(ranked),
-    ...(rest.length > limit && { next: { keys: page.map(keyOf), newest: Math.max(...ranked.map(({ time }) => time)) } }),
+    ...(relaxedQuery !== null && { relaxedQuery }),
+    ...(rest.length > limit && { next: { keys, newest: Math.max(...ranked.map(({ time }) => time)) } }),
   };
 }
 
-/**
- * Returns the matches of ever looser forms of a query, and the other forms of its words that were searched for. The closer a document
- * matches, the more lists it is in.
- */
-async function matchWords(matcher: Matcher, query: Query): Promise<{ lists: { ids: number[]; weight: number }[]; forms: string[] }> {
-  const { conditions, phrase, paths } = query;
-  if (conditions.length === 0) return { lists: [], forms: [] };
+/** Returns the matches of ever looser forms of a query. The closer a document matches, the more lists it is in. */
+async function matchWords(matcher: Matcher, text: string): Promise<Matches> {
+  const query = parseQuery(text);
+  const { conditions, ordered, paths, needles } = query;
+  if (conditions.length === 0) return { lists: [], needles, widest: [] };
   const [exact, loose] = [conditions.map(({ exact }) => [exact]), conditions.map(({ loose }) => loose)];
   const newest = (expression: Expression, lowest?: number) => matcher.newest("words", expression, MAX_MATCHES, lowest);
   const whole = await newest(exact);
   const begun = isDeepStrictEqual(loose, exact) ? whole : await newest(loose);
   const { widest, forms } = begun.length === MAX_MATCHES ? { widest: loose, forms: [] } : await widen(matcher, query);
-  const adjacent = phrase === null || whole.length === 0 ? [] : await newest([[phrase]], whole.at(-1));
+  const adjacent = ordered.length === 0 || whole.length === 0 ? [] : await newest(ordered, whole.at(-1));
   const changing = [...paths.flatMap(changeExpression), ...exact];
   const isWhole = new Set(whole);
   const lists = [
@@ -91,8 +107,10 @@ async function matchWords(matcher: Matcher, query: Query): Promise<{ lists: { id
     { ids: whole, weight: 1 },
     { ids: begun, weight: 1 },
     { ids: isDeepStrictEqual(widest, loose) ? begun : await newest(widest), weight: 1 },
+    { ids: await changesOfPastedPath(matcher, text), weight: CHANGE_WEIGHT },
+    { ids: /\s/.test(text.trim()) ? [] : await newest([[exactly(agentIdTag(text))]]), weight: AGENT_ID_WEIGHT },
   ];
-  return { lists, forms };
+  return { lists, widest, needles: [...needles, ...forms.map((form): Needle => ({ text: form, place: "whole" }))] };
 }
 
 /** Returns the expression that also matches the words of a query in other forms and inside other words, and those forms. */

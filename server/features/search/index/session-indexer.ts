@@ -1,7 +1,10 @@
 import { type StorageError, toStorageError } from "../../../../packages/event-log/storage-error.ts";
+import { copiesOf, readStoredSession } from "../../../agents/acp/session/agent-memory.ts";
 import { readersOf } from "../../../core/request/session-access.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { readDatabase } from "../../../core/storage/sqlite/open-database.ts";
+import { fieldsOf } from "../../../core/util/objects.ts";
+import { MemoryFile } from "../../../sessions/agent/agent-files.ts";
 import { readSessionIn } from "../../../sessions/session-store.ts";
 import { markAttachments } from "./attachments.ts";
 import { BLANK, type Document, SESSIONS, sessionAudience } from "./document.ts";
@@ -72,7 +75,10 @@ export class SessionIndexer {
     if (await documents.removeSome(source, reading.keptSeq + 1)) return "more";
     if (!hasRoom) return "waiting";
     const shared = { ...BLANK, subject: source, audience: sessionAudience(readers), agentType: row.agentType, projectId: row.projectId };
-    await documents.replace(source, [{ ...shared, type: "session", time: row.createdAt, userId: row.createdBy, title: row.name }]);
+    const stored = await readStoredSession(new MemoryFile(layout, sessionId));
+    const agentIds = new Set([fieldsOf(row.metadata["importedFrom"])["id"], stored?.acpSessionId, ...copiesOf(stored).ids]);
+    const text = [...agentIds].filter((id) => typeof id === "string").join("\n");
+    await documents.replace(source, [{ ...shared, type: "session", time: row.createdAt, userId: row.createdBy, title: row.name, text }]);
     await documents.add(
       source,
       reading.messages.map((message): Document => ({ ...shared, ...message })),

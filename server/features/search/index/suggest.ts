@@ -39,7 +39,7 @@ async function* documentTexts(matcher: Matcher, ids: readonly number[]): AsyncGe
   let length = 0;
   for (let at = 0; at < ids.length; at += PAGE) {
     for (const { type, title, text } of await matcher.read(ids.slice(at, at + PAGE), ["type", "title", "text"])) {
-      const found = type === "entry" ? title : `${title} ${text}`;
+      const found = type === "entry" || type === "session" ? title : `${title} ${text}`;
       yield found;
       length += found.length;
       if (length > MAX_LENGTH) return;

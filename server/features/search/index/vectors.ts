@@ -1,5 +1,5 @@
 import { textPrefix } from "../text/words.ts";
-import type { Document } from "./document.ts";
+import { type Document, searchedText } from "./document.ts";
 
 /** The embedding of a text or query. */
 export type Vector = readonly number[];
@@ -21,7 +21,7 @@ const SMALL_INDEX_DISCOUNT = 0.25;
 /** Returns the text that the model receives for a document; null if it gets no vector. Pure. */
 export function embeddedTextOf({ type, title, text }: Pick<Document, "type" | "title" | "text">): string | null {
   if (TYPES_WITHOUT_VECTOR.includes(type)) return null;
-  return textPrefix(`${title} ${textPrefix(text, EMBEDDED_LENGTH)}`.trim(), EMBEDDED_LENGTH);
+  return textPrefix(`${title} ${textPrefix(searchedText({ type, text }), EMBEDDED_LENGTH)}`.trim(), EMBEDDED_LENGTH);
 }
 
 /** Returns the IDs of the candidates that are related to a query, the nearest first. Takes the bytes of `quantize`. Pure. */

@@ -3,7 +3,7 @@ import { renameSync } from "node:fs";
 import { toStorageError } from "../../../../packages/event-log/storage-error.ts";
 import type { OpenDatabase } from "../../../core/storage/sqlite/database-pool.ts";
 import { openSnapshot } from "../../../core/storage/sqlite/open-database.ts";
-import type { Document, StoredDocument } from "../index/document.ts";
+import { type Document, type StoredDocument, searchedText } from "../index/document.ts";
 import { changeIndex, removeIndex } from "./index-file.ts";
 
 /* Vectors cost money, so they outlast a rebuild: the table `kept_vectors` holds them until all texts have been added again. */
@@ -64,5 +64,5 @@ export function dropKeptVectors(index: OpenDatabase): void {
 }
 
 function textHash({ type, title, text }: Text): Buffer {
-  return hash("sha256", JSON.stringify([type, title, text]), "buffer");
+  return hash("sha256", JSON.stringify([type, title, searchedText({ type, text })]), "buffer");
 }

@@ -23,6 +23,7 @@ const WITH_PREFIX = `
 const CONTAINING = `
   SELECT term FROM (SELECT rowid AS id FROM grams WHERE grams MATCH ? LIMIT ${EXAMINED_WORDS}) JOIN vocabulary USING (id)
   WHERE instr(term, ?) > 1 ORDER BY uses DESC, id LIMIT ${MAX_CONTAINING}`;
+const KNOWN = "SELECT term FROM vocabulary WHERE term IN (SELECT value FROM json_each(?))";
 /** Length of the prefixes that the tables of words index, and the number of words that may replace a longer one. */
 const INDEXED_PREFIX = 3;
 const MAX_EXPANDED = 16;
@@ -82,6 +83,10 @@ export class SqliteMatcher implements Matcher {
       .statement(WITH_PREFIX)
       .pluck()
       .all(prefix, prefix + LAST_CHARACTER, maxLength) as string[];
+  }
+
+  known(terms: readonly string[]): string[] {
+    return this.#index.statement(KNOWN).pluck().all(JSON.stringify(terms)) as string[];
   }
 
   similar(meaning: Meaning, limit: number): number[] {

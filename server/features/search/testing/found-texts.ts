@@ -49,3 +49,29 @@ export const FOUND: [query: string, marked: string][] = [
   ["новый ошибками", "[новая] [ошибка]"],
   ["NOT OR AND", "[not] this [or] that [and] more"],
 ];
+
+export const RELAXED_TEXTS = [
+  "src/cart.ts:12:5 error TS2345: expected 2 arguments",
+  'File "shop.py", line 80, in checkout',
+  "rotate the token after a retry",
+  "submit the form",
+  "copied from the новая ошибка",
+];
+
+/** A query that matches none of `RELAXED_TEXTS`, and its relaxed form, if it has one. */
+export const RELAXED: [query: string, relaxed?: string][] = [
+  ["src/cart.ts:47:9 error TS2345: expected 2 arguments", "src/cart.ts:…:… error TS2345: expected 2 arguments"],
+  ["TS2345: expected 3 arguments", "TS2345: expected … arguments"],
+  ['File "shop.py", line 12, in checkout', 'File "shop.py", line …, in checkout'],
+  ["Rotate tokne retries", "Rotate token retries"],
+  ["totate tken affter", "rotate token after"],
+  ["submit from", "submit form"],
+  ["ошбка", "ошибка"],
+  ["rotate yesterday token", "rotate … token"],
+  ["rotate checkout token", "rotate … token"],
+  ["rotate yesterday"],
+  ['"rotate the tokne"'],
+  ["12 999"],
+  ["3fa9c1e0-07b5-42d4-a716-446655440000"],
+  ["*"],
+];

@@ -12,7 +12,9 @@ export interface Phrase {
 export type Expression = readonly (readonly Phrase[])[];
 
 /** A condition of a query. */
-interface Condition {
+export interface Condition {
+  /** The folded word; empty for words in quotes. */
+  readonly word: string;
   /** Matches the word as it was typed. */
   readonly exact: Phrase;
   /** Also matches words that begin with it, and other spellings of a name in code. */
@@ -27,8 +29,8 @@ interface Condition {
 export interface Query {
   /** All have to hold. Empty if the query has no words. */
   readonly conditions: readonly Condition[];
-  /** Matches the words in the order of the query; null if there is only one. */
-  readonly phrase: Phrase | null;
+  /** Matches the words in the order of the query, as one phrase between each two omissions; empty if there is only one word. */
+  readonly ordered: Expression;
   /** Parts of the query that look like the path or name of a file. */
   readonly paths: readonly Phrase[];
   /** Folded words to mark in results. */
@@ -43,6 +45,8 @@ export interface Needle {
 
 /** Keyboards of phones replace straight quotes. */
 const QUOTES = /["“”„«»]/;
+/** Stands for words that are left out. */
+export const OMISSION = "…";
 const PATH = /[./\\][\p{L}\p{N}]/u;
 /** Punctuation that joins a word with its neighbour in code. */
 const JOINED = { before: /[./\\_]$/, after: /^([/\\_(]|\.[\p{L}\p{N}])/u };
@@ -56,8 +60,7 @@ export function parseQuery(text: string): Query {
   const pieces = text.split(QUOTES);
   for (const [index, piece] of pieces.entries()) {
     const words = wordsOf(piece);
-    // While the closing quote is not typed yet, the words count as ordinary ones.
-    const isQuoted = index % 2 === 1 && index < pieces.length - 1;
+    const isQuoted = isInQuotes(index, pieces);
     if (isQuoted && words.length > 0) conditions.push(only(phraseOf(words)));
     for (const word of words) {
       if (!isQuoted) conditions.push(conditionOf(word, piece));
@@ -70,12 +73,26 @@ export function parseQuery(text: string): Query {
     .map((part) => (PATH.test(part) ? wordsOf(part) : []))
     .filter((words) => words.length > 0)
     .map(phraseOf);
+  const runs = distinct.length > 1 ? text.split(OMISSION).map(wordsOf) : [];
   return {
     conditions: distinct,
     paths,
-    phrase: distinct.length > 1 ? phraseOf(wordsOf(text)) : null,
+    ordered: runs.filter((words) => words.length > 0).map((words) => [phraseOf(words)]),
     needles: distinctBy(needles, (needle) => needle),
   };
+}
+
+/** Replaces the words of a query that are not in quotes, by their folded form. Pure. */
+export function replaceWords(text: string, replacements: ReadonlyMap<string, string>): string {
+  const replace = (piece: string, word: Word) =>
+    piece.slice(0, word.start) + (replacements.get(word.folded) ?? word.text) + piece.slice(word.start + word.text.length);
+  const pieces = text.split(QUOTES);
+  return pieces.map((piece, index) => (isInQuotes(index, pieces) ? piece : wordsOf(piece).reduceRight(replace, piece))).join('"');
+}
+
+/** While the closing quote is not typed yet, the words count as ordinary ones. */
+function isInQuotes(index: number, pieces: readonly string[]): boolean {
+  return index % 2 === 1 && index < pieces.length - 1;
 }
 
 function distinctBy<T>(items: readonly T[], keyOf: (item: T) => unknown): T[] {
@@ -83,14 +100,20 @@ function distinctBy<T>(items: readonly T[], keyOf: (item: T) => unknown): T[] {
 }
 
 function conditionOf(word: Word, text: string): Condition {
-  if (word.isUnspaced) return only(phraseOf([word]));
+  if (word.isUnspaced) return only(phraseOf([word]), word.folded);
   const term = termOf(word.folded);
   const exact = exactly(languageNameOf(word, text) ?? term);
-  if ([...term].length < SHORTEST_PREFIX) return only(exact);
+  if ([...term].length < SHORTEST_PREFIX) return only(exact, word.folded);
   const parts = nameParts(word);
   const loose = [{ ...exact, isPrefix: true }, ...(parts.length === 0 ? [] : [exactly(...parts.map(termOf))])];
   const isJoined = JOINED.before.test(text.slice(0, word.start)) || JOINED.after.test(text.slice(word.start + word.text.length));
-  return { exact, loose, isProse: parts.length === 0 && !isJoined, inner: [...term].length < SHORTEST_INNER ? null : term };
+  return {
+    word: word.folded,
+    exact,
+    loose,
+    isProse: parts.length === 0 && !isJoined,
+    inner: [...term].length < SHORTEST_INNER ? null : term,
+  };
 }
 
 /** Returns the phrase of whole terms. */
@@ -98,8 +121,8 @@ export function exactly(...terms: string[]): Phrase {
   return { terms, isPrefix: false };
 }
 
-function only(phrase: Phrase): Condition {
-  return { exact: phrase, loose: [phrase], inner: null, isProse: false };
+function only(phrase: Phrase, word = ""): Condition {
+  return { word, exact: phrase, loose: [phrase], inner: null, isProse: false };
 }
 
 function phraseOf(words: readonly Word[]): Phrase {

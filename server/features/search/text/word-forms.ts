@@ -31,6 +31,9 @@ export interface Stem {
   readonly isStemOf: (word: string) => boolean;
 }
 
+const MAX_CORRECTED_LENGTH = 40;
+/** The letters of an alphabet lie in one aligned range of this many code points. */
+const BLOCK_SIZE = 128;
 const LATIN = /^[a-z]+$/;
 const CYRILLIC = /^\p{sc=Cyrillic}+$/u;
 const LANGUAGES: readonly Language[] = [
@@ -53,4 +56,18 @@ export function stemsOf(word: string): Stem[] {
     const prefix = foldWord(own).replace(/[ei]$/, "");
     return { prefix, isStemOf: (other) => other.startsWith(prefix) && stem(other) === own };
   });
+}
+
+/** Returns the texts that differ from a folded word by one missing, added or replaced letter, or by two swapped ones. Pure. */
+export function neighboursOf(word: string): string[] {
+  const characters = [...word];
+  if (word === "" || characters.length > MAX_CORRECTED_LENGTH) return [];
+  const first = Math.floor((word.codePointAt(0) ?? 0) / BLOCK_SIZE) * BLOCK_SIZE;
+  const letters = String.fromCodePoint(...Array.from({ length: BLOCK_SIZE }, (_, at) => first + at)).match(/[\p{Ll}\p{Lo}]/gu) ?? [];
+  const edited = [...characters, ""].flatMap((character, at) => [
+    characters.toSpliced(at, 1),
+    characters.toSpliced(at, 2, characters[at + 1] ?? "", character),
+    ...letters.flatMap((letter) => [characters.toSpliced(at, 0, letter), characters.toSpliced(at, 1, letter)]),
+  ]);
+  return [...new Set(edited.map((one) => one.join("")))];
 }

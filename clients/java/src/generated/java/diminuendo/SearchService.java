@@ -17,12 +17,12 @@ public final class SearchService {
    * <p>{@code GET /api/v1/search}. Requires {@code session:read}.
    */
   public SearchPage find(SearchFindParams params, CallOption... options) {
-    return caller.fetch(SearchPage.class, new Call("GET", "/api/v1/search", Call.Mode.PLAIN, options, 200).query("q", params.q()).query("type", params.type()).query("activity", params.activity()).query("sessionId", params.sessionId()).query("agentType", params.agentType()).query("projectId", params.projectId()).query("userId", params.userId()).query("from", params.from()).query("to", params.to()).query("limit", params.limit()).query("cursor", params.cursor()).query("meaning", params.meaning()));
+    return caller.fetch(SearchPage.class, new Call("GET", "/api/v1/search", Call.Mode.PLAIN, options, 200).query("q", params.q()).query("type", params.type()).query("activity", params.activity()).query("sessionId", params.sessionId()).query("agentType", params.agentType()).query("projectId", params.projectId()).query("userId", params.userId()).query("from", params.from()).query("to", params.to()).query("limit", params.limit()).query("cursor", params.cursor()).query("meaning", params.meaning()).query("relax", params.relax()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/search}, and loads the pages on demand. */
   public Items<SearchHit> findAll(SearchFindParams params, CallOption... options) {
-    return new Items<>(caller, SearchHit.class, () -> new Call("GET", "/api/v1/search", Call.Mode.PLAIN, options, 200).query("q", params.q()).query("type", params.type()).query("activity", params.activity()).query("sessionId", params.sessionId()).query("agentType", params.agentType()).query("projectId", params.projectId()).query("userId", params.userId()).query("from", params.from()).query("to", params.to()).query("limit", params.limit()).query("cursor", params.cursor()).query("meaning", params.meaning()));
+    return new Items<>(caller, SearchHit.class, () -> new Call("GET", "/api/v1/search", Call.Mode.PLAIN, options, 200).query("q", params.q()).query("type", params.type()).query("activity", params.activity()).query("sessionId", params.sessionId()).query("agentType", params.agentType()).query("projectId", params.projectId()).query("userId", params.userId()).query("from", params.from()).query("to", params.to()).query("limit", params.limit()).query("cursor", params.cursor()).query("meaning", params.meaning()).query("relax", params.relax()));
   }
 
   /**

@@ -10353,6 +10353,7 @@ class SearchOperations:
         limit: Optional[int] = None,
         cursor: Optional[Cursor] = None,
         meaning: Optional[bool] = None,
+        relax: Optional[bool] = None,
     ) -> SearchPage:
         """Searches everything in the tenant that the caller may read. Names rank before texts, whole words before parts of words, and new
         results before old ones. A message that forks share is returned once. Of a text, the first `searchTextLength` characters are
@@ -10373,6 +10374,8 @@ class SearchOperations:
         - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
         - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
         - meaning: Whether to add results with a similar meaning. Has no effect with quotes in the query, or without an embedding model.
+        - relax: Whether to search for a similar query if the words of `q` match nothing: without its numbers, with its typos corrected, or without
+          some of its words. Words in double quotes stay as they are.
         """
         request = Request(
             "GET",
@@ -10393,6 +10396,7 @@ class SearchOperations:
                     "limit": limit,
                     "cursor": cursor,
                     "meaning": meaning,
+                    "relax": relax,
                 },
             ),
         )
@@ -10414,6 +10418,7 @@ class SearchOperations:
         to: Optional[Instant] = None,
         limit: Optional[int] = None,
         meaning: Optional[bool] = None,
+        relax: Optional[bool] = None,
     ) -> AsyncIterator[SearchHit]:
         """Iterates over all items of `find` and loads pages on demand. `limit` is the page size."""
         request = Request(
@@ -10434,6 +10439,7 @@ class SearchOperations:
                     "to": to,
                     "limit": limit,
                     "meaning": meaning,
+                    "relax": relax,
                 },
             ),
         )

@@ -10352,6 +10352,7 @@ class SyncSearchOperations:
         limit: Optional[int] = None,
         cursor: Optional[Cursor] = None,
         meaning: Optional[bool] = None,
+        relax: Optional[bool] = None,
     ) -> SearchPage:
         """Searches everything in the tenant that the caller may read. Names rank before texts, whole words before parts of words, and new
         results before old ones. A message that forks share is returned once. Of a text, the first `searchTextLength` characters are
@@ -10372,6 +10373,8 @@ class SyncSearchOperations:
         - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
         - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
         - meaning: Whether to add results with a similar meaning. Has no effect with quotes in the query, or without an embedding model.
+        - relax: Whether to search for a similar query if the words of `q` match nothing: without its numbers, with its typos corrected, or without
+          some of its words. Words in double quotes stay as they are.
         """
         request = Request(
             "GET",
@@ -10392,6 +10395,7 @@ class SyncSearchOperations:
                     "limit": limit,
                     "cursor": cursor,
                     "meaning": meaning,
+                    "relax": relax,
                 },
             ),
         )
@@ -10413,6 +10417,7 @@ class SyncSearchOperations:
         to: Optional[Instant] = None,
         limit: Optional[int] = None,
         meaning: Optional[bool] = None,
+        relax: Optional[bool] = None,
     ) -> Generator[SearchHit, None, None]:
         """Iterates over all items of `find` and loads pages on demand. `limit` is the page size."""
         request = Request(
@@ -10433,6 +10438,7 @@ class SyncSearchOperations:
                     "to": to,
                     "limit": limit,
                     "meaning": meaning,
+                    "relax": relax,
                 },
             ),
         )

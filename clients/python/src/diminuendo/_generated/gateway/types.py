@@ -9799,6 +9799,8 @@ class SearchPage(TypedDict):
     facets: SearchFacets
     complete: bool
     """False while the index lacks some data, for example because it is being built. Repeat the request to get more results."""
+    relaxedQuery: NotRequired[str]
+    """Query that the results match instead of `q`, on the first page of a relaxed search. An ellipsis stands for each omitted word."""
 
 
 SearchQuery: TypeAlias = str

@@ -21,6 +21,9 @@ import java.util.Objects;
  * @param limit Maximum number of items to return. A page can contain fewer, even if more pages follow. Default: {@code 50}. Optional.
  * @param cursor The {@code nextCursor} of the previous page. Omit it to get the first page. Optional.
  * @param meaning Whether to add results with a similar meaning. Has no effect with quotes in the query, or without an embedding model. Default: {@code true}. Optional.
+ * @param relax Whether to search for a similar query if the words of {@code q} match nothing: without its numbers, with its typos corrected, or without
+ * some of its words. Words in double quotes stay as they are.
+ * <p>Default: {@code false}. Optional.
  */
 public record SearchFindParams(
     String q,
@@ -34,7 +37,8 @@ public record SearchFindParams(
     Instant to,
     Long limit,
     String cursor,
-    Boolean meaning) {
+    Boolean meaning,
+    Boolean relax) {
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {
@@ -50,6 +54,7 @@ public record SearchFindParams(
     private Long limit;
     private String cursor;
     private Boolean meaning;
+    private Boolean relax;
 
     private Builder() {}
 
@@ -81,7 +86,13 @@ public record SearchFindParams(
     public Builder cursor(String value) { this.cursor = value; return this; }
     /** Whether to add results with a similar meaning. Has no effect with quotes in the query, or without an embedding model. Default: {@code true}. Optional. */
     public Builder meaning(boolean value) { this.meaning = value; return this; }
+    /**
+     * Whether to search for a similar query if the words of {@code q} match nothing: without its numbers, with its typos corrected, or without
+     * some of its words. Words in double quotes stay as they are.
+     * <p>Default: {@code false}. Optional.
+     */
+    public Builder relax(boolean value) { this.relax = value; return this; }
 
-    public SearchFindParams build() { return new SearchFindParams(Objects.requireNonNull(q, "q is required"), type, activity, sessionId, agentType, projectId, userId, from, to, limit, cursor, meaning); }
+    public SearchFindParams build() { return new SearchFindParams(Objects.requireNonNull(q, "q is required"), type, activity, sessionId, agentType, projectId, userId, from, to, limit, cursor, meaning, relax); }
   }
 }
