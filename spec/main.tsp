@@ -121,6 +121,7 @@ import "./rest/automation-github.tsp";
 import "./rest/automation-policy.tsp";
 import "./rest/transfers.tsp";
 import "./rest/github.tsp";
+import "./rest/paired-devices.tsp";
 import "./rest/operations.tsp";
 import "./acp/acp.tsp";
 import "./acp/meta.tsp";

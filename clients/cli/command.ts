@@ -19,6 +19,8 @@ export interface Command<Own extends Options = Options, Known extends readonly A
   readonly example: string;
   readonly arguments?: Known;
   readonly options: Own;
+  /** Whether its option `--url` names something other than the gateway. */
+  readonly hasOwnUrl?: true;
   /** Whether it changes the files of the session in its first argument, and so has to warn if they are only on one disk. */
   readonly changesFiles?: true;
   /** Whether it destroys or publishes something, and so asks before it uses a session that the user has not named. */

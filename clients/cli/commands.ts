@@ -41,6 +41,7 @@ const FILES = await Promise.all([
   import("./commands/integrations/integrations.ts"),
   import("./commands/agents/skills.ts"),
   import("./commands/access/keys.ts"),
+  import("./commands/access/devices.ts"),
   import("./commands/sessions/transfer.ts"),
   import("./commands/integrations/automations.ts"),
   import("./commands/integrations/webhooks.ts"),

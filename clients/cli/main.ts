@@ -70,7 +70,7 @@ async function main(args: readonly string[]): Promise<string | null> {
 }
 
 async function run(command: Command, line: CommandLine): Promise<ExitCode> {
-  const gateway = gatewayOf(line.options, withLocalGateway(process.env));
+  const gateway = gatewayOf(command.hasOwnUrl ? {} : line.options, withLocalGateway(process.env));
   const usesGateway = "url" in command.options;
   if (usesGateway) {
     checkUrl(gateway.url);

@@ -51,6 +51,7 @@ type Services struct {
 	ModelLists             *ModelListsService
 	Notifications          *NotificationsService
 	Operations             *OperationsService
+	PairedDevices          *PairedDevicesService
 	PermissionRules        *PermissionRulesService
 	PersonalCredentials    *PersonalCredentialsService
 	PersonalSignIns        *PersonalSignInsService
@@ -142,6 +143,7 @@ func (c *Client) addServices() {
 	c.ModelLists = &ModelListsService{c}
 	c.Notifications = &NotificationsService{c}
 	c.Operations = &OperationsService{c}
+	c.PairedDevices = &PairedDevicesService{c}
 	c.PermissionRules = &PermissionRulesService{c}
 	c.PersonalCredentials = &PersonalCredentialsService{c}
 	c.PersonalSignIns = &PersonalSignInsService{c}
@@ -3469,6 +3471,37 @@ func (s *CheckoutsService) Read(ctx context.Context, sessionID string, options .
 // `POST /api/v1/sessions/{sessionId}/pull-request`. Requires `session:write`.
 func (s *CheckoutsService) CreatePullRequest(ctx context.Context, sessionID string, body NewSessionPullRequest, options ...CallOption) (*GithubPullRequest, error) {
 	return fetch[*GithubPullRequest](ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/pull-request", path: []any{sessionID}, body: body, statuses: []int{201}, mode: modeSlow, options: options})
+}
+
+// PairedDevicesService has the endpoints of Client.PairedDevices.
+type PairedDevicesService struct{ client *Client }
+
+// CreateLink creates a link that pairs a device. Opens a second loopback port, which rejects every request without the cookie of a paired device.
+// Fails with `INVALID_STATE` if the gateway runs without `OWNER_ONLY`, or if the tunnel does not lead to that port; the message then names
+// the port. A paired device cannot call it.
+//
+// `POST /api/v1/paired-devices/links`.
+func (s *PairedDevicesService) CreateLink(ctx context.Context, body NewPairingLink, options ...CallOption) (*PairingLink, error) {
+	return fetch[*PairingLink](ctx, s.client, &call{route: "POST /api/v1/paired-devices/links", body: body, statuses: []int{200}, options: options})
+}
+
+// List lists the paired devices, oldest first.
+//
+// `GET /api/v1/paired-devices`.
+func (s *PairedDevicesService) List(ctx context.Context, params PairedDevicesListParams, options ...CallOption) (*PairedDevicePage, error) {
+	return fetch[*PairedDevicePage](ctx, s.client, &call{route: "GET /api/v1/paired-devices", params: params, statuses: []int{200}, options: options})
+}
+
+// ListAll iterates over the items of all pages of `GET /api/v1/paired-devices`, and loads the pages on demand.
+func (s *PairedDevicesService) ListAll(ctx context.Context, params PairedDevicesListParams, options ...CallOption) iter.Seq2[*PairedDevice, error] {
+	return items[*PairedDevice](ctx, s.client, &call{route: "GET /api/v1/paired-devices", params: params, statuses: []int{200}, options: options})
+}
+
+// Delete revokes a paired device. Closes its connections, and ends its push messages.
+//
+// `DELETE /api/v1/paired-devices/{pairedDeviceId}`.
+func (s *PairedDevicesService) Delete(ctx context.Context, pairedDeviceID string, options ...CallOption) error {
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/paired-devices/{pairedDeviceId}", path: []any{pairedDeviceID}, statuses: []int{204}, options: options})
 }
 
 // OperationsService has the endpoints of Client.Operations.

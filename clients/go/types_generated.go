@@ -7879,6 +7879,8 @@ type Device struct {
 	PushToken *string `json:"pushToken,omitzero"`
 	// Capabilities of the device, defined by the client.
 	Capabilities map[string]any `json:"capabilities,omitzero"`
+	// The paired device that has written this entry. Push messages end when it is revoked.
+	PairedDeviceID *string `json:"pairedDeviceId,omitzero"`
 	// Time of the last change.
 	UpdatedAt time.Time `json:"updatedAt"`
 }
@@ -11295,6 +11297,48 @@ type NewSessionPullRequest struct {
 	Base *string `json:"base,omitzero"`
 	// Whether it is not ready for review yet. Default: `false`.
 	Draft *bool `json:"draft,omitzero"`
+}
+
+// NewPairingLink: Request body for pairing a device.
+type NewPairingLink struct {
+	// HTTPS address of the user's own tunnel, without a path. By default, the gateway sets up `tailscale serve`.
+	URL *string `json:"url,omitzero"`
+}
+
+// PairingLink: A link that pairs one browser.
+type PairingLink struct {
+	// Secret URL of a page. Opening it changes nothing; its button pairs the browser and invalidates the link.
+	Link string `json:"link"`
+	// End of the link's validity, after `pairingTime`. A restart of the gateway also ends it.
+	ExpiresAt time.Time `json:"expiresAt"`
+}
+
+// PairedDevicesListParams: Parameters of `GET /api/v1/paired-devices`.
+type PairedDevicesListParams struct {
+	// Maximum number of items to return. A page can contain fewer, even if more pages follow. Default: `50`.
+	Limit *int64 `query:"limit"`
+	// The `nextCursor` of the previous page. Omit it to get the first page.
+	Cursor *string `query:"cursor"`
+}
+
+// PairedDevicePage: A page of paired devices.
+type PairedDevicePage struct {
+	// Items of this page.
+	Items []PairedDevice `json:"items" zero:"[]"`
+	// Pass it as `cursor` to get the next page. Null on the last page.
+	NextCursor *string `json:"nextCursor"`
+}
+
+// PairedDevice: A browser that may use the gateway's port for tunnels, with the rights of the gateway's user.
+type PairedDevice struct {
+	// ID of a paired device.
+	ID string `json:"id"`
+	// Browser and system, for example `Safari on iPhone`.
+	Name string `json:"name"`
+	// Origin of the tunnel through which it was paired.
+	Origin string `json:"origin"`
+	// Time of the pairing.
+	CreatedAt time.Time `json:"createdAt"`
 }
 
 // Health: Result of the liveness probe.

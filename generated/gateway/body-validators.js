@@ -111,6 +111,7 @@ export const GithubCreateIssue_body = validate_whole_NewGithubIssue;
 export const GithubComment_body = validate_whole_NewGithubComment;
 export const GithubCreatePullRequest_body = validate_whole_NewGithubPullRequest;
 export const CheckoutsCreatePullRequest_body = validate_whole_NewSessionPullRequest;
+export const PairedDevicesCreateLink_body = validate_whole_NewPairingLink;
 
 const func_0044e423799d = codePoints;
 
@@ -14773,6 +14774,37 @@ return false;
 }
 }
 validate_whole_NewMember.errors = vErrors;
+return errors === 0;
+}
+
+function validate_whole_NewPairingLink(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.url !== undefined){
+let data0 = data.url;
+const _errs1 = errors;
+if(errors === _errs1){
+if(typeof data0 === "string"){
+if(data0.length > 300 && func_0044e423799d(data0) > 300){
+validate_whole_NewPairingLink.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 300 characters"}];
+return false;
+}
+}
+else {
+validate_whole_NewPairingLink.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+else {
+validate_whole_NewPairingLink.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_NewPairingLink.errors = vErrors;
 return errors === 0;
 }
 

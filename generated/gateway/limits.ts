@@ -400,6 +400,8 @@ export const LIMITS = {
   testTimeLimit: 3600000,
   /** Time without a request or an open stream after which an `/acp` connection over HTTP is closed. In ms. */
   acpHttpIdle: 60000,
+  /** Time for which a link can pair a device. In ms. */
+  pairingTime: 300000,
   /** Maximum number of configuration subscriptions of a connection. In subscriptions. */
   configSubscriptions: 1000,
   /** Maximum number of keys that one PATCH of preferences or settings can change. In keys. */

@@ -184,6 +184,7 @@ import type {
   NewKeyRotation,
   NewLanding,
   NewMember,
+  NewPairingLink,
   NewProject,
   NewPush,
   NewRepository,
@@ -206,6 +207,9 @@ import type {
   NotificationTestResult,
   OperatorStatus,
   OwnerInvitation,
+  PairedDeviceId,
+  PairedDevicePage,
+  PairingLink,
   PathMatches,
   PathQuery,
   PauseEnd,
@@ -3870,6 +3874,27 @@ export interface CheckoutsCreatePullRequestInput {
 
 export type CheckoutsCreatePullRequestResult = { status: 201; body: GithubPullRequest; headers: { location: string } };
 
+export interface PairedDevicesCreateLinkInput {
+  body: NewPairingLink;
+}
+
+export type PairedDevicesCreateLinkResult = { status: 200; body: PairingLink };
+
+export interface PairedDevicesListInput {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+}
+
+export type PairedDevicesListResult = { status: 200; body: PairedDevicePage };
+
+export interface PairedDevicesDeleteInput {
+  pairedDeviceId: PairedDeviceId;
+}
+
+export type PairedDevicesDeleteResult = { status: 204 };
+
 export type OperationsHealthInput = Record<string, never>;
 
 export type OperationsHealthResult = { status: 200; body: Health };
@@ -5628,6 +5653,21 @@ export interface CheckoutsOperations<Call> {
   readonly createPullRequest: (input: CheckoutsCreatePullRequestInput, call: Call) => Promise<CheckoutsCreatePullRequestResult>;
 }
 
+export interface PairedDevicesOperations<Call> {
+  /**
+   * Creates a link that pairs a device. Opens a second loopback port, which rejects every request without the cookie of a paired device.
+   * Fails with `INVALID_STATE` if the gateway runs without `OWNER_ONLY`, or if the tunnel does not lead to that port; the message then names
+   * the port. A paired device cannot call it.
+   */
+  readonly createLink: (input: PairedDevicesCreateLinkInput, call: Call) => Promise<PairedDevicesCreateLinkResult>;
+
+  /** Lists the paired devices, oldest first. */
+  readonly list: (input: PairedDevicesListInput, call: Call) => Promise<PairedDevicesListResult>;
+
+  /** Revokes a paired device. Closes its connections, and ends its push messages. */
+  readonly delete: (input: PairedDevicesDeleteInput, call: Call) => Promise<PairedDevicesDeleteResult>;
+}
+
 export interface OperationsOperations<Call> {
   /** Liveness probe. Does not check dependencies. */
   readonly health: (input: OperationsHealthInput, call: Call) => Promise<OperationsHealthResult>;
@@ -5734,5 +5774,6 @@ export interface Operations<Call> {
   readonly imports: ImportsOperations<Call>;
   readonly github: GithubOperations<Call>;
   readonly checkouts: CheckoutsOperations<Call>;
+  readonly pairedDevices: PairedDevicesOperations<Call>;
   readonly operations: OperationsOperations<Call>;
 }

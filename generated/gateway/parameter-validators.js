@@ -471,6 +471,8 @@ export const GithubCreatePullRequest_header = validate_8308e4d4dcc9;
 export const CheckoutsRead_path = validate_cf5f523dbbaa;
 export const CheckoutsCreatePullRequest_path = validate_cf5f523dbbaa;
 export const CheckoutsCreatePullRequest_header = validate_2764cfe11555;
+export const PairedDevicesList_query = validate_5e24f24b2cd1;
+export const PairedDevicesDelete_path = validate_3e9a3318995d;
 
 const func_0044e423799d = codePoints;
 
@@ -3709,6 +3711,65 @@ return false;
 }
 }
 validate_3e1f380e9dbb.errors = vErrors;
+return errors === 0;
+}
+
+function validate_3e9a3318995d(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.pairedDeviceId === undefined) && (missing0 = "pairedDeviceId")){
+validate_3e9a3318995d.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.pairedDeviceId !== undefined){
+let data0 = data.pairedDeviceId;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate_3e9a3318995d.errors = [{instancePath:instancePath+"/pairedDeviceId",schemaPath:"spec://protocol/#/$defs/PairedDeviceId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["pairedDeviceId"] = coerced0;
+}
+}
+}
+if(typeof data0 === "string"){
+func_223810ecdb56(data0, data, "pairedDeviceId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_64183f370c71.test(data0)){
+validate_3e9a3318995d.errors = [{instancePath:instancePath+"/pairedDeviceId",schemaPath:"spec://protocol/#/$defs/PairedDeviceId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+}
+}
+}
+else {
+validate_3e9a3318995d.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_3e9a3318995d.errors = vErrors;
 return errors === 0;
 }
 

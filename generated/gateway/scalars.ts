@@ -153,6 +153,8 @@ export const SCALARS = {
   OptionId: { minLength: 1, maxLength: 128 },
   /** Text value of an agent's option. */
   OptionValue: { maxLength: 4096 },
+  /** ID of a paired device. */
+  PairedDeviceId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
   /** Part of a path. A path matches if it contains these characters in this order, in upper or lower case. */
   PathQuery: { maxLength: 256 },
   /** ID of a process that the gateway runs for a session. */

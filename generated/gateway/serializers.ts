@@ -240,6 +240,9 @@ import type {
   OmittedParts,
   OperatorStatus,
   OwnerInvitation,
+  PairedDevice,
+  PairedDevicePage,
+  PairingLink,
   PatchOperation,
   PathMatches,
   PendingRequest,
@@ -1280,6 +1283,7 @@ export function serializeDevice(value: Device): string {
   if (value.platform !== undefined) json += ",\"platform\":" + JSON.stringify(value.platform);
   if (value.pushToken !== undefined) json += ",\"pushToken\":" + JSON.stringify(value.pushToken);
   if (value.capabilities !== undefined) json += ",\"capabilities\":" + (JSON.stringify(value.capabilities) ?? "null");
+  if (value.pairedDeviceId !== undefined) json += ",\"pairedDeviceId\":\"" + value.pairedDeviceId + "\"";
   return json + "}";
 }
 
@@ -1796,6 +1800,14 @@ export function serializeCheckout(value: Checkout): string {
   if (value.branch !== undefined) json += ",\"branch\":" + JSON.stringify(value.branch);
   if (value.commit !== undefined) json += ",\"commit\":" + JSON.stringify(value.commit);
   return json + "}";
+}
+
+export function serializePairingLink(value: PairingLink): string {
+  return "{\"link\":" + JSON.stringify(value.link) + ",\"expiresAt\":\"" + value.expiresAt + "\"}";
+}
+
+export function serializePairedDevicePage(value: PairedDevicePage): string {
+  return "{\"items\":" + `[${value.items.map(serializePairedDevice).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
 }
 
 export function serializeHealth(_value: Health): string {
@@ -2732,6 +2744,10 @@ export function serializeGithubRepository(value: GithubRepository): string {
 
 export function serializeGithubBranch(value: GithubBranch): string {
   return "{\"name\":" + JSON.stringify(value.name) + ",\"commit\":" + JSON.stringify(value.commit) + "}";
+}
+
+export function serializePairedDevice(value: PairedDevice): string {
+  return "{\"id\":\"" + value.id + "\",\"name\":" + JSON.stringify(value.name) + ",\"origin\":" + JSON.stringify(value.origin) + ",\"createdAt\":\"" + value.createdAt + "\"}";
 }
 
 export function serializeDependencyCheck(value: DependencyCheck): string {

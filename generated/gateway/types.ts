@@ -3183,6 +3183,8 @@ export interface Device {
   pushToken?: string;
   /** Capabilities of the device, defined by the client. */
   capabilities?: Record<string, unknown>;
+  /** The paired device that has written this entry. Push messages end when it is revoked. */
+  pairedDeviceId?: PairedDeviceId;
   /** Time of the last change. */
   updatedAt: Instant;
 }
@@ -7156,6 +7158,12 @@ export interface NewMember {
   role: RoleName;
 }
 
+/** Request body for pairing a device. */
+export interface NewPairingLink {
+  /** HTTPS address of the user's own tunnel, without a path. By default, the gateway sets up `tailscale serve`. */
+  url?: string;
+}
+
 /** Request body for creating a project. */
 export interface NewProject {
   name: ProjectName;
@@ -7527,6 +7535,36 @@ export interface OwnerInvitation {
   /** URL to pass on. It works once. */
   link: string;
   /** Time at which the link stops working. */
+  expiresAt: Instant;
+}
+
+/** A browser that may use the gateway's port for tunnels, with the rights of the gateway's user. */
+export interface PairedDevice {
+  id: PairedDeviceId;
+  /** Browser and system, for example `Safari on iPhone`. */
+  name: string;
+  /** Origin of the tunnel through which it was paired. */
+  origin: string;
+  /** Time of the pairing. */
+  createdAt: Instant;
+}
+
+/** ID of a paired device. */
+export type PairedDeviceId = string;
+
+/** A page of paired devices. */
+export interface PairedDevicePage {
+  /** Items of this page. */
+  items: PairedDevice[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+}
+
+/** A link that pairs one browser. */
+export interface PairingLink {
+  /** Secret URL of a page. Opening it changes nothing; its button pairs the browser and invalidates the link. */
+  link: string;
+  /** End of the link's validity, after `pairingTime`. A restart of the gateway also ends it. */
   expiresAt: Instant;
 }
 

@@ -19,6 +19,7 @@ import { transfersModule } from "../features/import-export/transfers-module.ts";
 import { conversationsModule } from "../features/integrations/conversations-module.ts";
 import { integrationsModule } from "../features/integrations/integrations-module.ts";
 import { notificationsModule } from "../features/notifications/notifications-module.ts";
+import { pairingModule } from "../features/pairing/pairing-module.ts";
 import { retentionModule } from "../features/retention/retention-module.ts";
 import { roomsModule } from "../features/rooms/rooms-module.ts";
 import { searchModule } from "../features/search/search-module.ts";
@@ -148,7 +149,8 @@ export async function createModules(core: Core, port: number, connections: () =>
     developerTenant,
   });
   const audit = auditModule(contextOf("audit"), { sessions, settings });
-  const notifications = notificationsModule(contextOf("notifications"), { sessions, people, settings });
+  const pairing = pairingModule(contextOf("pairing"), { parts });
+  const notifications = notificationsModule(contextOf("notifications"), { sessions, people, settings, pairing });
   const testRuns = testRunsModule(contextOf("test-runs"), { sessions, repositories });
   const comparisons = comparisonsModule(contextOf("comparisons"), { sessions, files, people, settings, repositories, testRuns });
   const turnCalls = turnCallsModule(contextOf("turnCalls"), { sessions, people });
@@ -197,6 +199,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     storage: storageModule(contextOf("storage"), { sessions, diskMonitor }),
     turnCalls,
     webhooks: webhooksModule(contextOf("webhooks")),
+    pairing,
     reviews,
     landings,
     rooms,

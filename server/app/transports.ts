@@ -7,6 +7,7 @@ import type { AcpGateway, AcpGatewayOptions } from "../transports/acp/acp-gatewa
 import { AcpHttpBinding } from "../transports/acp/transport/http-binding.ts";
 import { AcpOnDemand } from "../transports/acp/transport/on-demand.ts";
 import { AcpWebSocketBinding } from "../transports/acp/transport/websocket-binding.ts";
+import { DeviceGate } from "../transports/http/device-gate.ts";
 import type { HttpListener } from "../transports/http/http-listener.ts";
 import { OriginPolicy } from "../transports/http/origin-policy.ts";
 import { OwnerGate, ownerKey } from "../transports/http/owner-gate.ts";
@@ -146,6 +147,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     limits,
     origins,
     owner: ownerOnly ? new OwnerGate(await ownerKey(storage.layout)) : null,
+    devices: new DeviceGate({ ...modules.pairing, logger }),
     proxies,
     signIn: signInWith(config, now),
     identity: core.identity ?? null,
@@ -168,6 +170,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
       acpRelay?.open();
       await relay?.open();
       heartbeat.start();
+      await modules.pairing.port.reopen();
     },
     announceShutdown(reason) {
       lifecycle.end();
@@ -197,6 +200,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     async close() {
       slowRequests.close();
       listener.destroyConnections();
+      modules.pairing.port.close();
       await http.close();
     },
   };

@@ -584,6 +584,9 @@ enum Limit {
   /** Time without a request or an open stream after which an `/acp` connection over HTTP is closed. */
   @unit("ms") acpHttpIdle: 60000,
 
+  /** Time for which a link can pair a device. */
+  @unit("ms") pairingTime: 300000,
+
   /** Maximum number of configuration subscriptions of a connection. */
   @unit("subscriptions") configSubscriptions: 1000,
 

@@ -39,6 +39,9 @@ model Device {
   @maxJsonBytes(16384)
   capabilities?: Record<unknown>;
 
+  /** The paired device that has written this entry. Push messages end when it is revoked. */
+  pairedDeviceId?: PairedDeviceId;
+
   /** Time of the last change. */
   updatedAt: Instant;
 }

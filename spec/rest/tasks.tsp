@@ -7,7 +7,7 @@
     #{ name: "Set up agents", tags: #["Agents", "Credentials", "MCP servers", "Skills"] },
     #{ name: "Build an app", tags: #["AG-UI", "MCP", "Rooms", "Me", "Users"] },
     #{ name: "Automate work", tags: #["Automations", "Webhooks", "Incoming hooks", "Integrations", "Notifications", "Answer links"] },
-    #{ name: "Control access", tags: #["API keys", "Members", "Invitations", "Roles", "Sign-in", "Sign-in providers"] },
+    #{ name: "Control access", tags: #["API keys", "Members", "Invitations", "Roles", "Sign-in", "Sign-in providers", "Paired devices"] },
     #{ name: "Administer a tenant", tags: #["Settings", "Billing", "Journal", "Storage", "Export and import", "Jobs"] },
     #{ name: "Operate gateways", tags: #["Operations", "Tenants", "Gateways", "Flags"] },
   ]

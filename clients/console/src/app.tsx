@@ -19,6 +19,9 @@ import { Button } from "./ui/button.tsx";
 import { Lazy } from "./ui/lazy.tsx";
 import { Link } from "./ui/link.tsx";
 
+const isJustPaired = location.search === "?paired";
+const loadPushOffer = async () => (await import("./devices/push-offer.tsx")).PushOffer;
+
 /** The whole console. */
 export function App(): JSX.Element {
   const [dialog, setShown] = useState<DialogName | null>(null);
@@ -87,6 +90,7 @@ export function App(): JSX.Element {
         ))}
       </div>
       {dialog !== null && dialogs.value !== null && <dialogs.value.Dialogs name={dialog} onChange={setDialog} />}
+      {isJustPaired && <Lazy load={loadPushOffer} properties={{}} isQuiet />}
       {isSignedOut && dialogs.value !== null && <dialogs.value.SignInDialog />}
     </div>
   );

@@ -14,6 +14,7 @@ export const PAGE_COMPONENTS = {
   comparison: async () => (await import("./comparisons/comparison-page.tsx")).ComparisonPage,
   credentials: async () => (await import("./credentials/credentials-page.tsx")).CredentialsPage,
   myKeys: async () => (await import("./credentials/my-keys-page.tsx")).MyKeysPage,
+  devices: async () => (await import("./devices/devices-page.tsx")).DevicesPage,
   gateways: async () => (await import("./gateways/gateways-page.tsx")).GatewaysPage,
   importExport: async () => (await import("./import-export/import-export-page.tsx")).ImportExportPage,
   integrations: async () => (await import("./integrations/integrations-page.tsx")).IntegrationsPage,

@@ -83,6 +83,8 @@ export const permissionRules = page({
   position: 130,
 });
 
+export const devices = page({ paths: ["settings/devices"], title: "Devices", permission: "operator", group: "Personal", position: 115 });
+
 export const file = page({ paths: ["s/:sessionId/files", "s/:sessionId/files/*path"] });
 
 export const gateways = page({

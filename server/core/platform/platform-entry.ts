@@ -21,6 +21,9 @@ interface PlatformJournalData {
   "operator.invited": { readonly tenantId: string };
   "operator.joined": NoData;
   "operator.removed": NoData;
+  "paired_device.created": NoData;
+  "paired_device.deleted": NoData;
+  "paired_device.link_created": NoData;
   // The name and the note of a tenant are never recorded, because the entries outlive its purge.
   "tenant.archived": NoData;
   "tenant.changed": { readonly fields: readonly string[] };

@@ -3,6 +3,7 @@ import { permittedHost, restrictedFetch } from "../../core/security/restricted-f
 import type { People } from "../../identity/people/people-module.ts";
 import { LandingStore } from "../../repositories/landings/landing-store.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
+import type { PairedDevices } from "../pairing/paired-devices.ts";
 import type { Settings } from "../settings/settings-module.ts";
 import { EmailChannel } from "./channels/email-channel.ts";
 import { PushChannel } from "./channels/push-channel.ts";
@@ -26,6 +27,7 @@ interface Needs {
   readonly sessions: Sessions;
   readonly people: People;
   readonly settings: Settings;
+  readonly pairing: { readonly devices: PairedDevices };
 }
 
 export function notificationsModule({ storage, platform, config, gateways, encryptionKeys, logger, now }: ModuleContext, needs: Needs) {
@@ -41,7 +43,7 @@ export function notificationsModule({ storage, platform, config, gateways, encry
   const fetch = restrictedFetch(webhookNetworks);
   const channels = {
     email: new EmailChannel({ config, members, logger }),
-    push: new PushChannel({ store: configStore, keys: pushKeys, fetch, publicUrl, logger }),
+    push: new PushChannel({ store: configStore, paired: needs.pairing.devices, keys: pushKeys, fetch, publicUrl, logger }),
     webhook: new WebhookChannel({ settings, fetch, publicUrl, logger }),
   };
   const delivery = new DeliveryService({ inbox, settings, channels, members, links, sessions, now });

@@ -6,6 +6,7 @@ import type { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { checkPreconditions, retryOnConflict, versioned } from "../../core/request/resource.ts";
 import { NOT_PERMITTED } from "../../core/security/restricted-fetch.ts";
+import { lastingAccessError } from "../pairing/device-limits.ts";
 import { storeActor } from "../settings/config-caller.ts";
 import type { EmailChannel } from "./channels/email-channel.ts";
 import type { Channel } from "./channels/message.ts";
@@ -43,12 +44,14 @@ export class NotificationsOperations implements rest.NotificationsOperations<Cal
     return versioned(version, settings);
   }
 
-  async replace({ body, ...preconditions }: rest.NotificationsReplaceInput, { membership }: Call) {
+  async replace({ body, ...preconditions }: rest.NotificationsReplaceInput, { membership, pairedDeviceId }: Call) {
     const { settings, isPermitted } = this.#options;
     const { tenantId, userId } = membership;
     checkSettings(body, isPermitted);
     return retryOnConflict(async () => {
-      const { version } = await settings.read(tenantId, userId);
+      const { version, settings: before } = await settings.read(tenantId, userId);
+      if (pairedDeviceId !== undefined && body.webhookUrl !== undefined && body.webhookUrl !== before.webhookUrl)
+        throw lastingAccessError();
       checkPreconditions(preconditions, version, "notification settings");
       return versioned(await settings.write(tenantId, userId, body, storeActor(membership), version), complete(body));
     });

@@ -18,6 +18,14 @@ const LOOPBACK_ORIGIN = /^[a-z][a-z\d+.-]*:\/\/(?:localhost|127\.0\.0\.1|\[::1\]
 /** Maximum number of different rejections that are logged. A page can cause any number of them. */
 const MAX_LOGGED = 100;
 
+const PAIRING_ADVICE = "To use the gateway from another device, remove any tunnel to its main port, and run: diminuendo pair";
+
+/** Returns the warning about an allowed origin that may be a tunnel to the user's own gateway; null for a page of this machine. */
+export function tunnelWarning(origin: string): string | null {
+  if (LOOPBACK_ORIGIN.test(origin) || URL.parse(origin)?.hostname.endsWith(".localhost")) return null;
+  return `If ${origin} is a tunnel to this gateway, whoever reaches it can run programs as you, without signing in. ${PAIRING_ADVICE}`;
+}
+
 /** Decides which web pages may use the gateway. */
 export class OriginPolicy {
   readonly #options: OriginPolicyOptions;
@@ -32,6 +40,8 @@ export class OriginPolicy {
     this.#options = options;
     this.#origins = devMode && proxies.publicUrl !== null ? [...allowedOrigins, new URL(proxies.publicUrl).origin] : allowedOrigins;
     this.#hosts = this.#origins.map((origin) => new URL(origin).hostname);
+    const warnings = options.ownerOnly ? this.#origins.flatMap((origin) => tunnelWarning(origin) ?? []) : [];
+    for (const reason of warnings) options.logger.warn({ reason }, "an allowed origin may be a tunnel");
   }
 
   /** Whether pages of another origin may read responses. */
@@ -44,7 +54,9 @@ export class OriginPolicy {
   originError(request: IncomingMessage): GatewayError | null {
     const { origin } = request.headers;
     if (origin === undefined || this.allows(origin) || this.#options.proxies.isOwnPage(request)) return null;
-    return new GatewayError("FORBIDDEN", `The page's origin is not allowed. Add it to ${this.#variable}.`);
+    const mayBeTunnel = this.#options.ownerOnly && tunnelWarning(origin) !== null;
+    const advice = mayBeTunnel ? PAIRING_ADVICE : `Add it to ${this.#variable}.`;
+    return new GatewayError("FORBIDDEN", `The page's origin is not allowed. ${advice}`);
   }
 
   /**
@@ -65,10 +77,10 @@ export class OriginPolicy {
   #hostError({ host }: IncomingHttpHeaders): GatewayError | null {
     // Browsers always send the header.
     if (host === undefined || isKnownHost(host, this.#hosts)) return null;
-    return new GatewayError(
-      "FORBIDDEN",
-      `The host is not allowed in dev mode. Use localhost, or name it in PUBLIC_URL or ${this.#variable}.`,
-    );
+    const advice = this.#options.ownerOnly
+      ? PAIRING_ADVICE
+      : "Use localhost, or name it in PUBLIC_URL or ALLOWED_ORIGINS. Whoever reaches that host then needs no token.";
+    return new GatewayError("FORBIDDEN", `The host is not allowed in dev mode. ${advice}`);
   }
 
   #pageError(request: IncomingMessage): GatewayError | null {

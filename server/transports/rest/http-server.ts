@@ -22,6 +22,7 @@ import type { Scim } from "../../identity/people/directory/directory-parts.ts";
 import { SSE_TYPE } from "../../sessions/api/event-streams.ts";
 import { type AcpRequests, addAcp } from "../acp/transport/http-routes.ts";
 import { CorsPolicy } from "../http/cors.ts";
+import type { DeviceGate } from "../http/device-gate.ts";
 import { requestIdOf } from "../http/headers.ts";
 import type { OriginPolicy } from "../http/origin-policy.ts";
 import type { OwnerGate } from "../http/owner-gate.ts";
@@ -56,6 +57,7 @@ export interface HttpServerOptions extends Pick<ModuleContext, "gateways" | "met
   origins: OriginPolicy;
   /** Null if every user of the machine may connect. */
   owner: OwnerGate | null;
+  devices: DeviceGate;
   proxies: ReverseProxies;
   /** Returns how people get a token; null if the gateway requires none. */
   signIn: () => Promise<SignIn | null>;
@@ -106,7 +108,9 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
   };
   const app = Fastify({
     serverFactory: (handler) => {
-      const { server, socketIo, previews, owner, servesClients } = options;
+      const { server, socketIo, previews, owner, devices, servesClients } = options;
+      // The gate of paired devices has its own, stricter check.
+      const siteError = (request: IncomingMessage) => (devices.deviceOf(request) === undefined ? origins.devModeError(request) : null);
       // Previews have their own cookies.
       const arrive = (handle: typeof handler) => (request: IncomingMessage, response: ServerResponse) => {
         if (!servesClients && !PROBE.test(proxies.localUrl(request.url ?? "/"))) return rejectRequest(request, response, notForClients());
@@ -115,7 +119,7 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
         else void owner.admitRequest(request, response).then((isAdmitted) => isAdmitted && serve(handle, request, response));
       };
       const serve = (handle: typeof handler, request: IncomingMessage, response: ServerResponse) => {
-        const error = origins.devModeError(request);
+        const error = siteError(request);
         if (error !== null) return rejectRequest(request, response, error);
         request.url = proxies.localUrl(request.url ?? "/");
         applyTus(request, response);
@@ -133,12 +137,13 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
         else void owner.admitUpgrade(request, socket).then((isAdmitted) => isAdmitted && serveUpgrade(request, socket, head));
       };
       const serveUpgrade = (request: IncomingMessage, socket: Socket, head: Buffer) => {
-        const error = origins.devModeError(request);
+        const error = siteError(request);
         if (error !== null) return rejectSocket(request, socket, error);
         request.url = proxies.localUrl(request.url ?? "/");
         if (isSocketIoPath(request.url)) void socketIo.upgrade(request, socket, head);
         else routeUpgrade(request, socket, head);
       };
+      devices.guard((request, response) => serve(handler, request, response), serveUpgrade);
       return server
         .on("request", arrive(handler))
         .on("upgrade", upgrade)
@@ -243,8 +248,9 @@ function addRoute(app: FastifyInstance, row: RouteRow, states: RequestStates, op
       const address = proxies.callerOf(request.raw);
       const { closed } = response;
       const end = () => response.end();
-      const gatewayUrl = proxies.urlFor(request.raw) ?? baseUrl;
-      const target = { method, url, params, query, headers, body, form: request.raw, baseUrl, gatewayUrl };
+      const device = options.devices.deviceOf(request.raw);
+      const gatewayUrl = device?.origin ?? proxies.urlFor(request.raw) ?? baseUrl;
+      const target = { method, url, params, query, headers, body, form: request.raw, baseUrl, gatewayUrl, pairedDeviceId: device?.id };
       const input = { ...target, closed, end, hasClientLeft: async () => response.hasClientLeft, address, requestId: request.id };
       const { reply: answer, replied } = await pipeline.handle(row, input, caller?.membership ?? null, logger);
       try {

@@ -16,6 +16,7 @@ import { VisitorAccess } from "../../core/request/visitor.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { bearerOf } from "../../core/util/http-headers.ts";
 import type { Denials } from "../../features/audit/denials.ts";
+import { checkDeviceLimits } from "../../features/pairing/device-limits.ts";
 import { SKILL_FORM } from "../../features/skills/file-rules.ts";
 import { type ReceivedForm, receiveForm } from "../../files/uploads/form-receiver.ts";
 import type { Authenticated } from "../../identity/people/access/open-access.ts";
@@ -48,6 +49,7 @@ export interface HttpRequest {
   gatewayUrl: HttpContext["gatewayUrl"];
   closed: HttpContext["closed"];
   end: HttpContext["end"];
+  pairedDeviceId?: HttpContext["pairedDeviceId"];
   /** IP address of the client. */
   address: string;
   requestId: string;
@@ -146,6 +148,7 @@ export class OperationPipeline {
   }
 
   async #run(row: RouteRow, request: HttpRequest, membership: Membership | null, logger: () => Logger): Promise<HandledRequest> {
+    if (request.pairedDeviceId !== undefined) checkDeviceLimits(row);
     const input = decodeInput(row, request);
     const session = membership === null ? null : await authorize(row, input, membership, this.#options.sessions);
     if (session?.workspace.lacksFolder && needsWorker(row.operation)) await session.workspace.restoreFolder();
@@ -172,9 +175,10 @@ export class OperationPipeline {
 
   /** @param work set if the handler continues without the connection */
   async #execute({ row, request, input, membership, session, logger }: AdmittedRequest, work?: SlowWork): Promise<HandledRequest> {
-    const { end, baseUrl, gatewayUrl, address, requestId, isRelayed = false, hasClientLeft } = request;
+    const { end, baseUrl, gatewayUrl, address, requestId, isRelayed = false, hasClientLeft, pairedDeviceId } = request;
     const closed = work?.stopped ?? request.closed;
-    const http = { accept: request.headers.accept ?? "", baseUrl, gatewayUrl, closed, end, logger, isRelayed, hasClientLeft };
+    const { accept = "" } = request.headers;
+    const http = { accept, baseUrl, gatewayUrl, closed, end, logger, isRelayed, hasClientLeft, pairedDeviceId };
     const key = row.idempotent ? (input["idempotencyKey"] as string | undefined) : undefined;
     const { idempotency } = this.#options;
     const confirmChange = session === null ? undefined : (seq: number) => session.workspace.confirmChange(seq);

@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import { encode } from "uqr";
 import { Button } from "../ui/button.tsx";
 import { Field, Form } from "../ui/form.tsx";
+import { QrCode } from "../ui/qr-code.tsx";
 import { Section } from "../ui/row.tsx";
 import { auth } from "./auth-client.ts";
 
@@ -49,7 +49,7 @@ export function TwoFactor({ isOn, onChange }: { isOn: boolean; onChange: () => P
       {isOpen && enrolment !== null && (
         <div class="padded enrolment">
           <p>Scan this with your authenticator app, or enter the key by hand.</p>
-          <QrCode content={enrolment.totpURI} />
+          <QrCode content={enrolment.totpURI} label="QR code for the authenticator app" />
           <code>{new URL(enrolment.totpURI).searchParams.get("secret")}</code>
           <p>Keep these backup codes in a safe place. Each works once, when you do not have the app.</p>
           <ul class="backup-codes mono">
@@ -69,16 +69,5 @@ export function TwoFactor({ isOn, onChange }: { isOn: boolean; onChange: () => P
         </div>
       )}
     </Section>
-  );
-}
-
-/** Dark modules on a light ground in both themes, as scanners expect it. */
-function QrCode({ content }: { content: string }): JSX.Element {
-  const { data, size } = encode(content, { border: 2 });
-  const path = data.flatMap((row, y) => row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : ""))).join("");
-  return (
-    <svg class="qr-code" viewBox={`0 0 ${size} ${size}`} role="img" aria-label="QR code for the authenticator app">
-      <path d={path} />
-    </svg>
   );
 }

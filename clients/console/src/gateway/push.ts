@@ -1,3 +1,4 @@
+import { browserName } from "../../../../packages/network/browser-name.ts";
 import { ROOT } from "../page/root.ts";
 import { canNotify, startWorker } from "./notifications.ts";
 import { rest } from "./rest.ts";
@@ -27,7 +28,8 @@ export async function startPush(key: string): Promise<void> {
   const subscription = await pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: key });
   const id = deviceId() ?? crypto.randomUUID();
   localStorage.setItem(DEVICE, id);
-  await rest.me.writeDevice({ deviceId: id, body: { name: browserName(), platform: "web", pushToken: JSON.stringify(subscription) } });
+  const name = browserName(navigator.userAgent);
+  await rest.me.writeDevice({ deviceId: id, body: { name, platform: "web", pushToken: JSON.stringify(subscription) } });
 }
 
 /** Ends the push messages to this browser. */
@@ -43,13 +45,4 @@ export async function endPush(): Promise<void> {
 
 function deviceId(): string | null {
   return localStorage.getItem(DEVICE);
-}
-
-/** Returns a name by which people recognize this browser in their list of devices. */
-function browserName(): string {
-  const { userAgent } = navigator;
-  const browser = ["Firefox", "Edg", "OPR", "Chrome", "Safari"].find((name) => userAgent.includes(`${name}/`)) ?? "Browser";
-  const system = ["Android", "iPhone", "iPad", "Windows", "Mac", "Linux"].find((name) => userAgent.includes(name));
-  const name = { Edg: "Edge", OPR: "Opera" }[browser] ?? browser;
-  return system === undefined ? name : `${name} on ${system}`;
 }

@@ -68,7 +68,7 @@ function Devices(): JSX.Element | null {
   const { value } = useLoaded(async () => (await rest.me.listDevices({ limit: 100 })).body.items, []);
   const [removed, setRemoved] = useState<ReadonlySet<string>>(new Set());
   const [rejection, setRejection] = useState<Rejection | null>(null);
-  const devices = (value ?? []).filter(({ id }) => !removed.has(id));
+  const devices = (value ?? []).filter(({ id, pairedDeviceId }) => pairedDeviceId === undefined && !removed.has(id));
   if (devices.length === 0) return null;
   const remove = async ({ id: deviceId, name }: Device) => {
     if (!confirm(`Remove ${name} with its settings? This cannot be undone.`)) return;
@@ -80,7 +80,7 @@ function Devices(): JSX.Element | null {
     }
   };
   return (
-    <Section title="Devices">
+    <Section title="Registered browsers and apps">
       {devices.map((device) => (
         <div key={device.id} class="setting">
           <div class="cut">

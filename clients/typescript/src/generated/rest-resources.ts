@@ -198,6 +198,7 @@ import type {
   NewKeyRotation,
   NewLanding,
   NewMember,
+  NewPairingLink,
   NewProject,
   NewPush,
   NewRepository,
@@ -220,6 +221,10 @@ import type {
   NotificationTestResult,
   OperatorStatus,
   OwnerInvitation,
+  PairedDevice,
+  PairedDeviceId,
+  PairedDevicePage,
+  PairingLink,
   PathMatches,
   PathQuery,
   PauseEnd,
@@ -3091,6 +3096,21 @@ export interface CheckoutsCreatePullRequestParams {
    */
   readonly idempotencyKey?: string;
   readonly body: NewSessionPullRequest;
+}
+
+export interface PairedDevicesCreateLinkParams {
+  readonly body: NewPairingLink;
+}
+
+export interface PairedDevicesListParams {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+}
+
+export interface PairedDevicesDeleteParams {
+  readonly pairedDeviceId: PairedDeviceId;
 }
 
 export type OperationsHealthParams = Record<never, never>;
@@ -7137,6 +7157,43 @@ export class CheckoutsRest {
   }
 }
 
+export class PairedDevicesRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Creates a link that pairs a device. Opens a second loopback port, which rejects every request without the cookie of a paired device.
+   * Fails with `INVALID_STATE` if the gateway runs without `OWNER_ONLY`, or if the tunnel does not lead to that port; the message then names
+   * the port. A paired device cannot call it.
+   *
+   * `POST /api/v1/paired-devices/links`.
+   */
+  createLink(input: PairedDevicesCreateLinkParams, options?: RequestOptions): Promise<Answer<PairingLink>> {
+    return this.#rest.request<PairingLink>({"method":"POST","path":"/api/v1/paired-devices/links","body":"json"}, input, options);
+  }
+
+  /**
+   * Lists the paired devices, oldest first.
+   *
+   * `GET /api/v1/paired-devices`.
+   */
+  list(input: PairedDevicesListParams = {}, options?: RequestOptions): RestPages<PairedDevicePage, PairedDevice> {
+    return this.#rest.pages<PairedDevicePage, PairedDevice>({"method":"GET","path":"/api/v1/paired-devices","body":"json","query":["limit","cursor"]}, input, options);
+  }
+
+  /**
+   * Revokes a paired device. Closes its connections, and ends its push messages.
+   *
+   * `DELETE /api/v1/paired-devices/{pairedDeviceId}`.
+   */
+  delete(input: PairedDevicesDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/paired-devices/{pairedDeviceId}","body":"none","statuses":[204]}, input, options);
+  }
+}
+
 export class OperationsRest {
   readonly #rest: RestCaller;
 
@@ -7280,6 +7337,7 @@ export class RestResources {
   readonly imports: ImportsRest;
   readonly github: GithubRest;
   readonly checkouts: CheckoutsRest;
+  readonly pairedDevices: PairedDevicesRest;
   readonly operations: OperationsRest;
 
   constructor(rest: RestCaller) {
@@ -7370,6 +7428,7 @@ export class RestResources {
     this.imports = new ImportsRest(rest);
     this.github = new GithubRest(rest);
     this.checkouts = new CheckoutsRest(rest);
+    this.pairedDevices = new PairedDevicesRest(rest);
     this.operations = new OperationsRest(rest);
   }
 }

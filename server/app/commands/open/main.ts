@@ -23,6 +23,7 @@ import { isFolderLocked } from "../../../core/storage/data-folder/folder-lock.ts
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { ownVersion } from "../../../core/util/own-version.ts";
 import { isWithin } from "../../../files/workspace/workspace-path.ts";
+import { tunnelWarning } from "../../../transports/http/origin-policy.ts";
 import { ownerKey } from "../../../transports/http/owner-gate.ts";
 import { EXIT_FAILURE, NEEDS_WSL } from "../../bootstrap.ts";
 import { readGateway } from "../../gateway-process.ts";
@@ -66,6 +67,7 @@ async function openRepository(folder: string, dataDir: string, flag: SandboxSwit
   else if (!isNew) await reportFailedChecks(url);
   const agents = await listAll<Agent>(`${url}/api/v1/agents`);
   await checkNamedSettings(url);
+  for (const warning of namedOrigins().flatMap((origin) => tunnelWarning(origin) ?? [])) print(`DIMINUENDO_ALLOWED_ORIGINS: ${warning}`);
   print(describeSandbox(sandboxStates(agents), environment["SANDBOX"]));
   if (isNew && changed.length > 0) print(`Sessions do not get what this shell has set for its project, in: ${changed.join(", ")}.`);
   if (isNew && environment["IN_NIX_SHELL"]) {

@@ -147,6 +147,11 @@ export class Layout {
     return join(this.session(sessionId), "host-grants.json");
   }
 
+  /** The paired devices, and the port for their tunnel. */
+  get pairedDevices(): string {
+    return join(this.root, "paired-devices.json");
+  }
+
   /** Key by which a browser passes `OWNER_ONLY` if its user is unknown. */
   get ownerKey(): string {
     return join(this.root, "owner-key");

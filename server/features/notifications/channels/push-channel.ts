@@ -7,6 +7,7 @@ import { isWriteConflict } from "../../../core/request/resource.ts";
 import { parsedJson } from "../../../core/util/json.ts";
 import { isRecord } from "../../../core/util/objects.ts";
 import { shortened } from "../../../core/util/text.ts";
+import type { PairedDevices } from "../../pairing/paired-devices.ts";
 import type { ConfigStore } from "../../settings/config-store.ts";
 import { allDevices, devicePlaces } from "../../settings/devices/device-records.ts";
 import { writeRecord } from "../../settings/indexed-records.ts";
@@ -27,6 +28,7 @@ const TOPIC_LENGTH = 32;
 
 export interface PushChannelOptions extends Pick<ModuleContext, "logger"> {
   readonly store: ConfigStore;
+  readonly paired: Pick<PairedDevices, "all">;
   readonly keys: Pick<PushKeys, "get">;
   /** Devices name the URLs of their push services themselves, so it must contact none in private networks. */
   readonly fetch: typeof fetch;
@@ -51,7 +53,7 @@ export class PushChannel implements Channel {
 
   /** Returns the number of devices that a person has registered. @throws GatewayError CONFIG_UNAVAILABLE */
   async devicesOf(owner: Recipient): Promise<number> {
-    return (await pushDevices(this.#options.store, owner)).length;
+    return (await pushDevices(this.#options, owner)).length;
   }
 
   send(to: Recipient, message: Message): Promise<number> {
@@ -64,7 +66,7 @@ export class PushChannel implements Channel {
   }
 
   async #send(to: Recipient, message: Message, closed: string | null): Promise<number> {
-    const devices = await pushDevices(this.#options.store, to);
+    const devices = await pushDevices(this.#options, to);
     if (devices.length === 0) return 0;
     const payload = pushMessageOf(message, closed);
     const topic = pushTopic(message.key);
@@ -77,15 +79,16 @@ export class PushChannel implements Channel {
     );
     const count = accepted.filter(Boolean).length;
     if (count > 0) return count;
-    if ((await pushDevices(this.#options.store, to)).length === 0) return 0;
+    if ((await pushDevices(this.#options, to)).length === 0) return 0;
     throw new GatewayError("INTEGRATION_UNAVAILABLE", "No push service accepts the message. The log of the gateway has the reason.");
   }
 
   /** Sends a message to a device. Returns the status; 0 if the push service cannot be reached. */
   async #post(to: Recipient, subscription: PushSubscription, payload: string, topic: string): Promise<number> {
-    const { keys, fetch, publicUrl, logger } = this.#options;
+    const { keys, fetch, publicUrl, paired, logger } = this.#options;
     const { generateRequestDetails } = await import("web-push");
-    const subject = publicUrl?.startsWith("https:") ? new URL(publicUrl).origin : NO_ADDRESS;
+    // Apple's push service rejects `NO_ADDRESS`.
+    const subject = publicUrl?.startsWith("https:") ? new URL(publicUrl).origin : (paired.all.at(-1)?.origin ?? NO_ADDRESS);
     try {
       const { endpoint, method, headers, body } = generateRequestDetails(subscription, payload, {
         vapidDetails: { subject, ...(await keys.get()) },
@@ -130,13 +133,14 @@ export function parseSubscription(pushToken: string | undefined): PushSubscripti
 }
 
 /** Returns the devices of a person that take push messages. @throws GatewayError CONFIG_UNAVAILABLE */
-async function pushDevices(store: ConfigStore, owner: Recipient): Promise<PushDevice[]> {
+async function pushDevices({ store, paired }: PushChannelOptions, owner: Recipient): Promise<PushDevice[]> {
   if (!(await store.mayHaveEntries())) return [];
   const tenant = await store.tenant(owner.tenantId);
   const places = devicePlaces(owner);
   return (await allDevices(tenant, places)).flatMap(({ device, version }) => {
     const subscription = parseSubscription(device.pushToken);
-    if (subscription === null) return [];
+    const isRevoked = device.pairedDeviceId !== undefined && !paired.all.some(({ id }) => id === device.pairedDeviceId);
+    if (subscription === null || isRevoked) return [];
     const forget = async () => {
       const { pushToken: _, ...rest } = device;
       await writeRecord(tenant, places, device.id, rest, version, SYSTEM_ACTOR).catch((error: unknown) => {

@@ -16,7 +16,7 @@ export type AnswerPage =
   | { readonly state: "answered" | "closed"; readonly sessionName: string; readonly sessionUrl: string }
   | { readonly state: "failed"; readonly message: string };
 
-const STYLE = `
+export const ANSWER_STYLE = `
 :root { color-scheme: light dark; --text: light-dark(#211e1a, #ece8e1); --soft: light-dark(#625c53, #aaa297); --page: light-dark(#fcfbf9, #171614); --panel: light-dark(#f5f3ef, #1d1b19); --line: light-dark(#cbc5bb, #4a453f); --accent: light-dark(#0d6470, #6cc3cf); --on-accent: light-dark(#fff, #0c2226); }
 * { box-sizing: border-box; }
 body { margin: 0; color: var(--text); background: var(--page); font: 1rem/1.55 system-ui, sans-serif; }
@@ -34,11 +34,11 @@ a { color: var(--accent); }
 `;
 
 /** Content security policy: the page loads nothing, and its form is sent to the gateway alone. */
-export const ANSWER_POLICY = contentSecurityPolicy(STYLE, ["form-action 'self'"]);
+export const ANSWER_POLICY = contentSecurityPolicy(ANSWER_STYLE, ["form-action 'self'"]);
 
 /** Returns the page as HTML. It has no scripts, and opening it answers nothing, because email scanners open links, too. Pure. */
 export function answerPage(page: AnswerPage): string {
-  return htmlPage({ title: "Answer an agent", style: STYLE, main: pageContent(page) });
+  return htmlPage({ title: "Answer an agent", style: ANSWER_STYLE, main: pageContent(page) });
 }
 
 function pageContent(page: AnswerPage): string {

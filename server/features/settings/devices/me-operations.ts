@@ -60,7 +60,7 @@ export class MeOperations implements rest.MeOperations<Call> {
     return versioned(entry.version, toDevice(entry));
   }
 
-  async writeDevice({ deviceId, body, ...preconditions }: rest.MeWriteDeviceInput, { membership }: Call) {
+  async writeDevice({ deviceId, body, ...preconditions }: rest.MeWriteDeviceInput, { membership, pairedDeviceId }: Call) {
     locate({ scope: "device", deviceId }, membership, "write");
     const { name, platform, pushToken, capabilities } = body;
     const tenant = await this.#tenant(membership);
@@ -68,7 +68,7 @@ export class MeOperations implements rest.MeOperations<Call> {
     const device: Device = {
       id: deviceId,
       name,
-      ...omitUndefined({ platform, pushToken, capabilities }),
+      ...omitUndefined({ platform, pushToken, capabilities, pairedDeviceId }),
       updatedAt: new Date(this.#options.now()).toISOString(),
     };
     return retryOnConflict(async () => {

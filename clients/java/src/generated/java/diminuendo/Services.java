@@ -51,6 +51,7 @@ public abstract class Services {
   public ModelListsService modelLists() { return new ModelListsService(caller); }
   public NotificationsService notifications() { return new NotificationsService(caller); }
   public OperationsService operations() { return new OperationsService(caller); }
+  public PairedDevicesService pairedDevices() { return new PairedDevicesService(caller); }
   public PermissionRulesService permissionRules() { return new PermissionRulesService(caller); }
   public PersonalCredentialsService personalCredentials() { return new PersonalCredentialsService(caller); }
   public PersonalSignInsService personalSignIns() { return new PersonalSignInsService(caller); }

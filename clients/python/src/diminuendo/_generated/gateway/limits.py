@@ -570,6 +570,9 @@ TEST_TIME_LIMIT: Final = 3600000
 ACP_HTTP_IDLE: Final = 60000
 """Time without a request or an open stream after which an `/acp` connection over HTTP is closed. In ms."""
 
+PAIRING_TIME: Final = 300000
+"""Time for which a link can pair a device. In ms."""
+
 CONFIG_SUBSCRIPTIONS: Final = 1000
 """Maximum number of configuration subscriptions of a connection. In subscriptions."""
 

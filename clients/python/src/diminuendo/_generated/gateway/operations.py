@@ -244,6 +244,10 @@ from .types import (
     OptionValue,
     OverlapPolicy,
     OwnerInvitation,
+    PairedDevice,
+    PairedDeviceId,
+    PairedDevicePage,
+    PairingLink,
     PathMatches,
     PathQuery,
     Permission,
@@ -14798,6 +14802,107 @@ class CheckoutsOperations:
         return answer_body
 
 
+class PairedDevicesOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def create_link(
+        self,
+        *,
+        url: Optional[str] = None,
+    ) -> PairingLink:
+        """Creates a link that pairs a device. Opens a second loopback port, which rejects every request without the cookie of a paired device.
+        Fails with `INVALID_STATE` if the gateway runs without `OWNER_ONLY`, or if the tunnel does not lead to that port; the message then names
+        the port. A paired device cannot call it.
+
+        `POST /api/v1/paired-devices/links`.
+
+        Arguments:
+
+        - url: HTTPS address of the user's own tunnel, without a path. By default, the gateway sets up `tailscale serve`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/paired-devices/links",
+            body=gathered(
+                {},
+                {
+                    "url": url,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: PairingLink = answer.body
+        return body
+
+    async def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> PairedDevicePage:
+        """Lists the paired devices, oldest first.
+
+        `GET /api/v1/paired-devices`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/paired-devices",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: PairedDevicePage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> AsyncIterator[PairedDevice]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/paired-devices",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+    async def delete(
+        self,
+        *,
+        paired_device_id: PairedDeviceId,
+    ) -> None:
+        """Revokes a paired device. Closes its connections, and ends its push messages.
+
+        `DELETE /api/v1/paired-devices/{pairedDeviceId}`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/paired-devices/{pairedDeviceId}",
+            path_parameters={
+                "pairedDeviceId": paired_device_id,
+            },
+            statuses=[204],
+        )
+        await self._requester.request(request)
+
+
 class OperationsOperations:
     def __init__(self, requester: StreamingRequester) -> None:
         self._requester = requester
@@ -14945,4 +15050,5 @@ class GatewayOperations:
         self.imports = ImportsOperations(requester)
         self.github = GithubOperations(requester)
         self.checkouts = CheckoutsOperations(requester)
+        self.paired_devices = PairedDevicesOperations(requester)
         self.operations = OperationsOperations(requester)

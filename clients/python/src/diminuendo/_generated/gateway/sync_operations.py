@@ -243,6 +243,10 @@ from .types import (
     OptionValue,
     OverlapPolicy,
     OwnerInvitation,
+    PairedDevice,
+    PairedDeviceId,
+    PairedDevicePage,
+    PairingLink,
     PathMatches,
     PathQuery,
     Permission,
@@ -14797,6 +14801,107 @@ class SyncCheckoutsOperations:
         return answer_body
 
 
+class SyncPairedDevicesOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def create_link(
+        self,
+        *,
+        url: Optional[str] = None,
+    ) -> PairingLink:
+        """Creates a link that pairs a device. Opens a second loopback port, which rejects every request without the cookie of a paired device.
+        Fails with `INVALID_STATE` if the gateway runs without `OWNER_ONLY`, or if the tunnel does not lead to that port; the message then names
+        the port. A paired device cannot call it.
+
+        `POST /api/v1/paired-devices/links`.
+
+        Arguments:
+
+        - url: HTTPS address of the user's own tunnel, without a path. By default, the gateway sets up `tailscale serve`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/paired-devices/links",
+            body=gathered(
+                {},
+                {
+                    "url": url,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: PairingLink = answer.body
+        return body
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> PairedDevicePage:
+        """Lists the paired devices, oldest first.
+
+        `GET /api/v1/paired-devices`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/paired-devices",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: PairedDevicePage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> Generator[PairedDevice, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/paired-devices",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def delete(
+        self,
+        *,
+        paired_device_id: PairedDeviceId,
+    ) -> None:
+        """Revokes a paired device. Closes its connections, and ends its push messages.
+
+        `DELETE /api/v1/paired-devices/{pairedDeviceId}`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/paired-devices/{pairedDeviceId}",
+            path_parameters={
+                "pairedDeviceId": paired_device_id,
+            },
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+
 class SyncOperationsOperations:
     def __init__(self, requester: SyncRequester) -> None:
         self._requester = requester
@@ -14944,4 +15049,5 @@ class SyncGatewayOperations:
         self.imports = SyncImportsOperations(requester)
         self.github = SyncGithubOperations(requester)
         self.checkouts = SyncCheckoutsOperations(requester)
+        self.paired_devices = SyncPairedDevicesOperations(requester)
         self.operations = SyncOperationsOperations(requester)

@@ -5478,6 +5478,10 @@ class DetachProcess(TypedDict):
     processId: ProcessId
 
 
+PairedDeviceId: TypeAlias = str
+"""ID of a paired device."""
+
+
 class Device(TypedDict):
     """A device of the caller. Stored as the entry `device` in the device's configuration scope."""
 
@@ -5491,6 +5495,8 @@ class Device(TypedDict):
     """Push notification token."""
     capabilities: NotRequired[dict[str, Any]]
     """Capabilities of the device, defined by the client."""
+    pairedDeviceId: NotRequired[PairedDeviceId]
+    """The paired device that has written this entry. Push messages end when it is revoked."""
     updatedAt: Instant
     """Time of the last change."""
 
@@ -7954,6 +7960,13 @@ class NewMember(TypedDict):
     """Predefined or custom role."""
 
 
+class NewPairingLink(TypedDict):
+    """Request body for pairing a device."""
+
+    url: NotRequired[str]
+    """HTTPS address of the user's own tunnel, without a path. By default, the gateway sets up `tailscale serve`."""
+
+
 ProjectName: TypeAlias = str
 """Display name of a project."""
 
@@ -8474,6 +8487,36 @@ class OwnerInvitation(TypedDict):
     """URL to pass on. It works once."""
     expiresAt: Instant
     """Time at which the link stops working."""
+
+
+class PairedDevice(TypedDict):
+    """A browser that may use the gateway's port for tunnels, with the rights of the gateway's user."""
+
+    id: PairedDeviceId
+    name: str
+    """Browser and system, for example `Safari on iPhone`."""
+    origin: str
+    """Origin of the tunnel through which it was paired."""
+    createdAt: Instant
+    """Time of the pairing."""
+
+
+class PairedDevicePage(TypedDict):
+    """A page of paired devices."""
+
+    items: list[PairedDevice]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
+
+
+class PairingLink(TypedDict):
+    """A link that pairs one browser."""
+
+    link: str
+    """Secret URL of a page. Opening it changes nothing; its button pairs the browser and invalidates the link."""
+    expiresAt: Instant
+    """End of the link's validity, after `pairingTime`. A restart of the gateway also ends it."""
 
 
 class PathMatches(TypedDict):

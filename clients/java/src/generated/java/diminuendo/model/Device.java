@@ -12,6 +12,7 @@ import java.util.Map;
  * @param platform Platform of the device, for example {@code ios} or {@code web}. Optional.
  * @param pushToken Push notification token. Optional.
  * @param capabilities Capabilities of the device, defined by the client. Optional.
+ * @param pairedDeviceId The paired device that has written this entry. Push messages end when it is revoked. Optional.
  * @param updatedAt Time of the last change.
  */
 public record Device(
@@ -20,4 +21,5 @@ public record Device(
     String platform,
     String pushToken,
     Map<String, Object> capabilities,
+    String pairedDeviceId,
     Instant updatedAt) {}

@@ -1,0 +1,194 @@
+import { once } from "node:events";
+import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { createServer, type IncomingMessage, request } from "node:http";
+import { join } from "node:path";
+import { text } from "node:stream/consumers";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { WebSocket } from "ws";
+import { CONSOLE_PATHS } from "../../../generated/gateway/console-paths.ts";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { ROUTES } from "../../../generated/gateway/routes.ts";
+import { SOCKETS } from "../../../generated/gateway/sockets.ts";
+import type { PairedDevicePage } from "../../../generated/gateway/types.ts";
+import { testWith } from "../../../scripts/test/needs.ts";
+import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
+import { startTestGateway, type TestGatewayOptions } from "../../test/fixtures/test-gateway.ts";
+import { TestPushService } from "../notifications/testing/push-service.ts";
+import { startTunnel, stubPrograms } from "./testing/test-tunnel.ts";
+
+const env = { OWNER_ONLY: "true" };
+const DEVICES = "/api/v1/paired-devices";
+const ALL_SOCKETS = [...Object.values(SOCKETS), "/socket.io/?EIO=4&transport=websocket"];
+const UPGRADE = { connection: "Upgrade", upgrade: "websocket", "sec-websocket-version": "13", "sec-websocket-key": `${"A".repeat(22)}==` };
+const PAGES = [...CONSOLE_PATHS, "/", "/docs", "/favicon.ico", "/service-worker.js", "/assets/x", "/socket.io/?EIO=4&transport=polling"];
+
+async function start(options: TestGatewayOptions = {}) {
+  const gateway = await startTestGateway({ env, ...options });
+  const tunnel = await startTunnel(gateway);
+  /** Sends a request as a tunnel does that replaces `Host`. */
+  const send = async (method: string, path: string, headers: Record<string, string> = {}, body?: object) => {
+    const target = { host: "127.0.0.1", port: tunnel.route.port, method, path };
+    const sent = request({ ...target, headers: { "content-type": "application/json", ...headers } }).end(JSON.stringify(body));
+    const [response] = (await Promise.race([once(sent, "response"), once(sent, "upgrade")])) as [IncomingMessage];
+    return `${response.statusCode} ${await text(response)}`;
+  };
+  const list = async () => ((await (await gateway.request("GET", DEVICES)).json()) as PairedDevicePage).items;
+  const revokeFirst = async () => (await gateway.request("DELETE", `${DEVICES}/${(await list())[0]?.id}`)).status;
+  return { ...tunnel, gateway, send, list, revokeFirst };
+}
+
+testWith("Linux")("an unpaired and a revoked device get nothing from any route or socket, even with the owner's keys", async () => {
+  const { gateway, pair, send, revokeFirst } = await start();
+  const revoked = await pair();
+  expect(await send("GET", "/health", { cookie: revoked })).toMatch(/^200/);
+  await revokeFirst();
+  const ownerKey = (await readFile(join(gateway.dataDir, "owner-key"), "utf8")).trim();
+  const { paths } = JSON.parse(await readFile(new URL("../../../generated/openapi/gateway.json", import.meta.url), "utf8"));
+  const routes = Object.entries<object>(paths).flatMap(([path, item]) => Object.keys(item).map((method) => ({ method, path })));
+  expect(routes.length).toBeGreaterThan(ROUTES.length);
+  routes.push(...[...PAGES, `/?key=${ownerKey}`].map((path) => ({ method: "get", path })));
+  routes.push(...["get", "post", "delete", "options"].map((method) => ({ method, path: SOCKETS.acp })));
+  for (const headers of [{ cookie: `owner-key=${ownerKey}`, authorization: "Bearer any" }, { cookie: revoked }]) {
+    for (const { method, path } of routes) {
+      expect(await send(method, path.replace(/[{}]/g, ""), headers), path).toMatch(method === "head" ? /^403/ : /^403 .*not paired/);
+    }
+    for (const path of ALL_SOCKETS) expect(await send("GET", path, { ...headers, ...UPGRADE }), path).toMatch(/^403 .*not paired/);
+    expect(await send("GET", "/", { ...headers, host: "preview.localhost" })).toMatch(/^403 .*not paired/);
+    expect(await send("GET", "/pair/../health", headers)).toMatch(/^403/);
+  }
+});
+
+testWith("Linux")("a link needs HTTPS, survives previews, and works once, for five minutes", async () => {
+  let time = Date.now();
+  const { gateway, url, create, newLink, list } = await start({ now: () => time });
+  for (const bad of [gateway.url, `${url}/path`, "nonsense"]) expect(await create({ url: bad })).toMatchObject({ code: "INVALID_MESSAGE" });
+  const [link, late] = [await newLink(), await newLink()];
+  time += LIMITS.pairingTime - 1;
+  for (const method of ["GET", "HEAD"]) expect((await fetch(link, { method })).status).toBe(200);
+  const post = (to: string, origin = url) => fetch(to, { method: "POST", redirect: "manual", headers: { origin } });
+  expect((await post(link, "https://other.example")).status).toBe(403);
+  const cookies = (await Promise.all([post(link), post(link)])).flatMap(({ headers }) => headers.getSetCookie());
+  expect(cookies).toEqual([expect.stringMatching(/^__Host-.*; Secure; HttpOnly; SameSite=Lax$/)]);
+  expect(await readFile(join(gateway.dataDir, "paired-devices.json"), "utf8")).not.toContain(cookies[0]?.split(/[=;]/)[1]);
+  time++;
+  expect((await post(late)).status).toBe(403);
+  expect(await list()).toMatchObject([{ origin: url }]);
+});
+
+testWith("Linux")("other sites cannot use the cookie, and the device cannot give out access", async () => {
+  const allowed = "http://localhost:3000";
+  const { url, pair, send } = await start({ env: { ...env, ALLOWED_ORIGINS: allowed } });
+  const cookie = await pair();
+  const sites = [
+    ...["https://other.example", "https://localhost:1", url.replace("https", "http"), allowed, "null"].map((origin) => ({ origin })),
+    ...["same-site", "cross-site"].map((site) => ({ "sec-fetch-site": site, "sec-fetch-dest": "iframe" })),
+  ];
+  for (const site of sites) {
+    expect(await send("GET", "/api/v1/sessions", { cookie, ...site })).toMatch(/^403/);
+    for (const path of ALL_SOCKETS) expect(await send("GET", path, { cookie, ...site, ...UPGRADE })).toMatch(/^403/);
+  }
+  expect(await send("GET", "/", { cookie, "sec-fetch-site": "cross-site", "sec-fetch-dest": "document" })).toMatch(/^200/);
+  const lasting = [
+    "PairedDevices.createLink",
+    "ApiKeys.create",
+    "ApiKeys.rotate",
+    "RoomTokens.create",
+    "Invitations.create",
+    "Webhooks.create",
+  ];
+  for (const name of [...lasting, "Notifications.replace"]) {
+    const { method = "", path = "" } = ROUTES.find(({ operation }) => operation === name) ?? {};
+    expect(await send(method, path, { cookie }, { webhookUrl: "https://hooks.example" }), name).toMatch(/^403 .*cannot give out access/);
+  }
+  expect(await send("PUT", "/api/v1/me/notifications", { cookie }, {})).toMatch(/^200/);
+  expect(await send("POST", "/api/v1/sessions/x/previews", { cookie }, {})).toMatch(/^403 .*Previews are unavailable/);
+});
+
+testWith("Linux")("revoking closes the connections and ends the push messages of that device only", async () => {
+  const { gateway, url, route, pair, send, list, revokeFirst } = await start({ config: { webhookNetworks: ["127.0.0.1"] } });
+  const sessionId = await (await gateway.connect()).createSession();
+  const connect = async (name: string) => {
+    const [headers, push] = [{ cookie: await pair(), origin: url }, await TestPushService.start()];
+    expect(await send("PUT", `/api/v1/me/devices/${name}`, headers, { name, pushToken: push.token })).toMatch(/^201/);
+    const sockets = ALL_SOCKETS.map((path) => new WebSocket(`ws://127.0.0.1:${route.port}${path}`, { headers }));
+    await Promise.all(sockets.map((socket) => once(socket, "open")));
+    return { headers, push, sockets };
+  };
+  const [lost, kept] = [await connect("lost"), await connect("kept")];
+  const notify = () => gateway.request("POST", "/api/v1/me/notifications/test", { body: { channel: "push" } });
+  await notify();
+  const events = await fetch(`${url}/api/v1/sessions/${sessionId}/events`, { headers: { ...lost.headers, accept: "text/event-stream" } });
+  await Promise.all([expect(events.text()).rejects.toThrow(), ...lost.sockets.map((socket) => once(socket, "close")), revokeFirst()]);
+  await notify();
+  expect([lost.push.received.length, kept.push.received.length]).toEqual([1, 2]);
+  const [, claims = ""] = String(kept.push.received[0]?.headers.authorization).split(".");
+  expect(JSON.parse(Buffer.from(claims, "base64url").toString()).sub).toBe(url);
+  for (const socket of kept.sockets) expect(socket.readyState).toBe(WebSocket.OPEN);
+
+  // A revocation that cannot be stored fails, and can be repeated.
+  await mkdir(join(gateway.dataDir, "paired-devices.json.new"));
+  expect(await revokeFirst()).toBe(500);
+  expect(await list()).toHaveLength(1);
+});
+
+testWith("Linux")("devices, revocations and the port survive a restart, and Tailscale follows a changed port", async () => {
+  const { gateway, url, route, bin, create, pair, send, revokeFirst } = await start();
+  const { host, port } = new URL(url);
+  const serve = { TCP: { [port]: { HTTPS: true } }, Web: { [host]: { Handlers: { "/": { Proxy: `http://127.0.0.1:${route.port}` } } } } };
+  await writeFile(join(bin, "state.json"), JSON.stringify({ status: { BackendState: "Running", CertDomains: ["localhost"] }, serve }));
+  expect((await create({})).link).toContain(`${url}/pair/`);
+  const cookies = [await pair(), await pair()];
+  const statuses = () => Promise.all(cookies.map(async (cookie) => (await send("GET", "/api/v1/me", { cookie })).slice(0, 3)));
+  await revokeFirst();
+  await gateway.close();
+  const second = await startTestGateway({ env, dataDir: gateway.dataDir });
+  expect(await statuses()).toEqual(["403", "200"]);
+  await second.close();
+
+  const other = createServer().listen(route.port, "127.0.0.1");
+  onTestFinished(() => void other.close());
+  await once(other, "listening");
+  await startTestGateway({ env, dataDir: gateway.dataDir });
+  const storedPort = async () => JSON.parse(await readFile(join(gateway.dataDir, "paired-devices.json"), "utf8")).port;
+  await expect.poll(storedPort).not.toBe(route.port);
+  route.port = await storedPort();
+  expect(JSON.parse(await readFile(join(bin, "state.json"), "utf8")).serve.Web[host].Handlers["/"].Proxy).toContain(`:${route.port}`);
+  expect(await statuses()).toEqual(["403", "200"]);
+});
+
+testWith("Linux")("with a paired device, the machine stays awake during a turn", async () => {
+  const intervals = vi.spyOn(globalThis, "setInterval");
+  onTestFinished(() => intervals.mockRestore());
+  const agents = new ScriptedAgents();
+  const { gateway, bin, pair } = await start({ catalogue: agents.catalogue });
+  const sleep = async () => {
+    for (const [check, ms] of intervals.mock.calls) if (ms === 20_000) await check();
+    return readFile(join(bin, "sleep"), "utf8");
+  };
+  await pair();
+  const client = await gateway.connect();
+  const sessionId = await client.createSession("scripted");
+  await client.request({ type: "run_turn", sessionId, text: "Work" }, "ack");
+  const turn = await agents.next();
+  await expect.poll(sleep).toBe("awake\n");
+  turn.succeed();
+  await expect.poll(sleep).toBe("allowed\n");
+});
+
+testWith("Linux")("a tunnel to the main port gets the advice to pair, and one that is allowed works with a warning", async () => {
+  const lines: string[] = [];
+  const origins = { ALLOWED_ORIGINS: "https://old.example,http://localhost:3000" };
+  const { gateway, route, send } = await start({ env: { ...env, ...origins }, logLevel: "warn", logTo: (line) => lines.push(line) });
+  route.port = gateway.app.address.port;
+  expect(lines.filter((line) => line.includes("may be a tunnel"))).toEqual([expect.stringContaining("old.example")]);
+  expect(await send("GET", "/health", { host: "old.example" })).toMatch(/^200/);
+  for (const headers of [{ host: "new.example" }, { origin: "https://new.example" }]) {
+    expect(await send("GET", "/health", headers)).toMatch(/^403 (?!.*ALLOWED_ORIGINS).*diminuendo pair/);
+  }
+});
+
+test("only a user's own gateway pairs devices", async () => {
+  await stubPrograms();
+  const response = await (await startTestGateway()).request("POST", `${DEVICES}/links`, { body: {} });
+  expect(await response.json()).toMatchObject({ code: "INVALID_STATE", detail: expect.stringContaining("sign in instead") });
+});

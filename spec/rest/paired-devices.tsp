@@ -1,0 +1,68 @@
+using TypeSpec.Http;
+using Protocol;
+
+@OpenAPI.tagMetadata("Paired devices", #{ description: "Phones and other browsers that reach a user's own gateway through a tunnel." })
+namespace Diminuendo;
+
+/** ID of a paired device. */
+scalar PairedDeviceId extends Uuid;
+
+/** A browser that may use the gateway's port for tunnels, with the rights of the gateway's user. */
+model PairedDevice {
+  id: PairedDeviceId;
+
+  /** Browser and system, for example `Safari on iPhone`. */
+  name: string;
+
+  /** Origin of the tunnel through which it was paired. */
+  origin: string;
+
+  /** Time of the pairing. */
+  createdAt: Instant;
+}
+
+/** A page of paired devices. */
+model PairedDevicePage is Page<PairedDevice>;
+
+/** Request body for pairing a device. */
+model NewPairingLink {
+  /** HTTPS address of the user's own tunnel, without a path. By default, the gateway sets up `tailscale serve`. */
+  @maxLength(300)
+  url?: string;
+}
+
+/** A link that pairs one browser. */
+model PairingLink {
+  /** Secret URL of a page. Opening it changes nothing; its button pairs the browser and invalidates the link. */
+  link: string;
+
+  /** End of the link's validity, after `pairingTime`. A restart of the gateway also ends it. */
+  expiresAt: Instant;
+}
+
+@route("/api/v1/paired-devices")
+@tag("Paired devices")
+interface PairedDevices {
+  /**
+   * Creates a link that pairs a device. Opens a second loopback port, which rejects every request without the cookie of a paired device.
+   * Fails with `INVALID_STATE` if the gateway runs without `OWNER_ONLY`, or if the tunnel does not lead to that port; the message then names
+   * the port. A paired device cannot call it.
+   */
+  @post
+  @route("/links")
+  @forOperators
+  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.INVALID_STATE)
+  createLink(@body body: NewPairingLink): PairingLink | Problem;
+
+  /** Lists the paired devices, oldest first. */
+  @get
+  @forOperators
+  list(...PageRequest): PairedDevicePage | Problem;
+
+  /** Revokes a paired device. Closes its connections, and ends its push messages. */
+  @delete
+  @route("/{pairedDeviceId}")
+  @forOperators
+  @raises(ErrorCode.NOT_FOUND)
+  delete(@path pairedDeviceId: PairedDeviceId): Deleted | Problem;
+}
