@@ -34,12 +34,12 @@ export function readCommandLine(
   words: readonly string[],
   isInteractive = false,
 ): CommandLine | null {
-  const { values, positionals } = parseArguments(words, options, known.length > 0);
+  const { values, positionals: given } = parseArguments(words, options, known.length > 0);
   if (values["help"] === true) return null;
-  const isShort = positionals.length < known.filter(({ isOptional }) => !isOptional).length;
-  const omitsSession = isInteractive && hasDefaultSession(known) && isShort && !isIdPrefix(positionals[0] ?? "");
-  for (const [index, argument] of known.slice(omitsSession ? 1 : 0).entries()) checkArgument(argument, positionals[index]);
-  if (omitsSession) positionals.unshift("");
+  const isShort = given.length < known.filter(({ isOptional }) => !isOptional).length;
+  const omitsSession = isInteractive && hasDefaultSession(known) && isShort && !isIdPrefix(given[0] ?? "");
+  for (const [index, argument] of known.slice(omitsSession ? 1 : 0).entries()) checkArgument(argument, given[index]);
+  const positionals = omitsSession ? ["", ...given] : given;
   const superfluous = known.at(-1)?.isRest ? undefined : positionals[known.length];
   if (superfluous !== undefined) throw new UsageError(`Unexpected argument: ${superfluous}. Quote texts that contain spaces.`);
   return {

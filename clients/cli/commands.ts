@@ -13,6 +13,7 @@ const FILES = await Promise.all([
   import("./commands/agents/permission-rules.ts"),
   import("./commands/agents/host-grants.ts"),
   import("./commands/sessions/sessions.ts"),
+  import("./commands/sessions/turns.ts"),
   import("./commands/sessions/session-sharing.ts"),
   import("./commands/sessions/rewind.ts"),
   import("./commands/sessions/clear.ts"),

@@ -6,6 +6,7 @@ export const EXIT = {
   unreachable: 3,
   unauthorized: 4,
   unfinished: 5,
+  needsAnswer: 6,
   interrupted: 130,
   brokenPipe: 141,
 } as const;
@@ -23,6 +24,7 @@ export const EXIT_MEANINGS: readonly (readonly [code: ExitCode, meaning: string]
     EXIT.unfinished,
     "the agent did not finish: the turn was stopped, reached a limit or was rejected by the agent; or a landing is held or stopped",
   ],
+  [EXIT.needsAnswer, "for `sessions wait`: the agent waits for an answer"],
   // Shells report a process that a signal has ended as 128 plus its number.
   [EXIT.interrupted, "interrupted by Ctrl-C"],
   [EXIT.brokenPipe, "the reader of the output closed it, as `head` does"],

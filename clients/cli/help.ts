@@ -9,23 +9,22 @@ const MIN_COLUMNS = 30;
 /** Width of the overview, unless the terminal is narrower. */
 const OVERVIEW_COLUMNS = 80;
 
-/** Commands and groups that the overview explains. It only names the others. */
+/** Commands of a working day, which the overview explains. It only names the others. */
 const COMMON_COMMANDS = [
-  ["start", "start a gateway, with its web console"],
-  ["chat", "talk to an agent in the terminal"],
-  ["run", "run one turn, and print what the agent answers"],
-  ["sessions", "list, review, commit, fork and rewind sessions"],
-  ["repositories", "register the repositories that sessions work on"],
-  ["agents", "list the agents, and check them"],
-  ["login", "sign in to a gateway"],
-  ["acp", "connect an editor to the gateway"],
+  ["chat", "talk to an agent about this repository"],
+  ["run", "give an agent one task; with --detach, do not wait"],
+  ["sessions list", "see what runs and what asks; also: wait, answer, stop"],
+  ["sessions changes", "read the changes of your newest session; also: test"],
+  ["review", "let another agent review them"],
+  ["sessions ship", "commit them, and open a pull request"],
+  ["land", "let the gateway test, repair and merge them"],
 ] as const;
 
 /** Returns the help that fits a screen of 80 columns and 24 lines. Pure. @param columns columns of the terminal */
 export function overview(columns = OVERVIEW_COLUMNS): string {
   const width = Math.min(columns || OVERVIEW_COLUMNS, OVERVIEW_COLUMNS);
   const words = new Set(COMMANDS.map(({ name }) => name.replace(/ .*/, "")));
-  for (const [name] of COMMON_COMMANDS) words.delete(name);
+  for (const [name] of COMMON_COMMANDS) words.delete(name.replace(/ .*/, ""));
   const more = [
     ["diminuendo [--[no-]sandbox]", "in a git repository: open it in the web console"],
     ["diminuendo help COMMAND", "options of a command, with an example"],

@@ -1,7 +1,7 @@
 import { stripVTControlCharacters, styleText } from "node:util";
 
 /** A text style. */
-export type TextStyle = "bold" | "dim" | "red" | "green" | "yellow" | "cyan";
+export type TextStyle = "bold" | "italic" | "dim" | "red" | "green" | "yellow" | "cyan";
 
 /** Applies a style to a text, or returns it unchanged. */
 export type Style = (look: TextStyle, text: string) => string;

@@ -236,3 +236,30 @@ test("the history ends with the work that has not ended", async () => {
   await wait(() => printed().includes("sessions resume"));
   expect(printed()).toContain("In the background: npm test\nThe agent's sign-in has failed.");
 });
+
+test("the agent's commands are listed and passed on, and a mistyped one is not", async () => {
+  const commands = [{ name: "tidy", description: "Tidy the diff" }];
+  const { connection, conversation, printed } = await converse({ settings: { modes: null, options: [], commands } });
+  for (const line of ["/help", "/tydi", "/tidy all"]) conversation.line(line);
+  expect(await connection.next("run_turn")).toMatchObject({ text: "/tidy all" });
+  expect(printed()).toMatch(/\/tidy +Tidy the diff\nUnknown command: \/tydi/);
+});
+
+test("a script ends with the result of its background work", async () => {
+  const { connection, conversation, printed, wait } = await converse({}, { interactive: false });
+  conversation.line("hello");
+  conversation.end();
+  const message = await connection.next("run_turn");
+  connection.ack(message, { turnId: TURN_ID });
+  connection.send(started(1, message["clientTurnId"]), {
+    ...completed(2),
+    background: [{ kind: "command", title: "Tests", startedAt: 1 }],
+  });
+  await wait(() => printed().includes("Tests"));
+  await connection.roundTrip();
+  const turnId = crypto.randomUUID();
+  const failed = { ...delta(4), turnId, type: "turn_error", code: "AGENT_ERROR", message: "Crashed.", retryable: false };
+  connection.send({ ...started(3, undefined), turnId, startedBy: "agent" }, failed);
+  expect(await conversation.over).toBe(false);
+  expect(printed()).toContain("Crashed.");
+});

@@ -17,15 +17,17 @@ import { isYes } from "../confirmation.ts";
 import { errorText } from "../failure.ts";
 import { retryLine } from "../format/format-event.ts";
 import { formatFileContent, formatFiles, formatHistory, formatSessions } from "../format/listings.ts";
+import { formatMarkdown } from "../format/markdown.ts";
 import { lastTurnOf, rewindPreview } from "../format/rewind-preview.ts";
 import type { ActivityReader } from "../format/session-status.ts";
 import { shortId } from "../session-reference.ts";
-import { harmless, type Style } from "../style.ts";
+import { harmless, oneLine, type Style } from "../style.ts";
 import { HELP, type InputLine, readLine } from "./input-line.ts";
 import { type Question, questionOf } from "./question.ts";
-import { INITIAL_STATE, type RenderState, render, line as wholeLines } from "./render.ts";
+import { agentText, INITIAL_STATE, type Rendered, type RenderOptions, type RenderState, render, line as wholeLines } from "./render.ts";
 
 const HISTORY_LENGTH = 20;
+const HELP_LENGTH = 60;
 
 /** The terminal as used by a conversation. */
 export interface Screen {
@@ -73,6 +75,8 @@ export class Conversation {
   #interrupted = false;
   #succeeded = true;
   #isLost = false;
+  /** Whether a script's turn has left work in the background, for which the end of its input waits. */
+  #awaitsBackground = false;
 
   constructor(
     client: DiminuendoClient,
@@ -104,8 +108,7 @@ export class Conversation {
     this.#renderState = { ...this.#renderState, view: advance(EMPTY_VIEW, [this.#session.snapshot]) };
     if (activeTurn !== null) {
       this.#printLine(this.#style("dim", "A turn is running. Its output so far:"));
-      this.#screen.print(harmless(activeTurn.separatedText ?? activeTurn.text));
-      this.#renderState = { ...this.#renderState, flow: "text", atLineStart: activeTurn.text === "" || activeTurn.text.endsWith("\n") };
+      this.#print(agentText(this.#renderState, activeTurn.separatedText ?? activeTurn.text, this.#renderOptions));
       if (activeTurn.retry !== undefined) this.#printLine(retryLine(activeTurn.retry, Date.now(), this.#style));
     }
     for (const request of pendingRequests) this.#show(request);
@@ -154,11 +157,12 @@ export class Conversation {
 
   #show(event: SessionItem): void {
     if (this.#isOver || event.type === "queue") return;
-    const { text, state } = render(this.#renderState, event, {
-      style: this.#style,
-      cwd: this.#session.snapshot.session.cwd,
-      isTyped: (clientTurnId) => this.#screen.interactive && clientTurnId !== undefined && this.#typed.has(clientTurnId),
-    });
+    const { text, state } = render(this.#renderState, event, this.#renderOptions);
+    const isEnd = event.type === "turn_complete" || event.type === "turn_error" || event.type === "turn_stopped";
+    if (isEnd && !("withdrawn" in event) && !this.#screen.interactive && this.#typed.size > 0) {
+      if (this.#awaitsBackground) this.#succeeded = failureOf(event) === null;
+      this.#awaitsBackground = "background" in event;
+    }
     const running = this.#renderState.view.activeTurn;
     this.#renderState = state;
     if (this.#isRunning && this.#question === null) this.#screen.ask(null);
@@ -180,6 +184,15 @@ export class Conversation {
     this.#screen.restore(text);
   }
 
+  get #renderOptions(): RenderOptions {
+    return {
+      style: this.#style,
+      isInteractive: this.#screen.interactive,
+      cwd: this.#session.snapshot.session.cwd,
+      isTyped: (clientTurnId) => this.#screen.interactive && clientTurnId !== undefined && this.#typed.has(clientTurnId),
+    };
+  }
+
   /** Whether a turn is running, which another client may have started. */
   get #isRunning(): boolean {
     return this.#renderState.view.activeTurn !== null;
@@ -197,7 +210,9 @@ export class Conversation {
   #processLines(): void {
     for (let [line] = this.#lines; line !== undefined; [line] = this.#lines) {
       const question = this.#question;
-      const meaning = readLine(line);
+      // An agent that asks has started, and has reported any commands.
+      const offered = this.#renderState.view.commands ?? (question === null ? null : []);
+      const meaning = readLine(line, this.#screen.interactive ? offered : []);
       if (question === null && this.#rewinding !== null) {
         this.#lines.shift();
         this.#answerRewind(this.#rewinding, line);
@@ -229,7 +244,7 @@ export class Conversation {
   #close(): void {
     const question = this.#question;
     if (question !== null) this.#reply(question, { dismissed: true });
-    else if (!this.#busy) this.#finish();
+    else if (!this.#busy && !this.#awaitsBackground) this.#finish();
   }
 
   #prompt(): void {
@@ -243,7 +258,7 @@ export class Conversation {
     const taken = question.submit(line);
     switch (taken.kind) {
       case "invalid":
-        this.#printLine(this.#style("yellow", taken.problem));
+        this.#printLine(this.#style("yellow", harmless(taken.problem)));
         break;
       case "next":
         this.#asked = taken.question;
@@ -282,11 +297,14 @@ export class Conversation {
         break;
       case "help":
         this.#printLine(HELP);
+        for (const { name, description } of (this.#screen.interactive && this.#renderState.view.commands) || [])
+          this.#printLine(`/${oneLine(name, HELP_LENGTH).padEnd(14)} ${this.#style("dim", oneLine(description, HELP_LENGTH))}`);
         break;
       case "quit":
         this.#finish();
         break;
       case "say":
+      case "agentCommand":
         this.#runTask(() => this.#runTurn(meaning.text));
         break;
       case "stop":
@@ -341,7 +359,8 @@ export class Conversation {
       this.#client.getHistory({ sessionId: session.id, limit: HISTORY_LENGTH }),
       this.#readActivity(),
     ]);
-    this.#printLine(formatHistory(messages, this.#style, session.cwd));
+    const formatText = this.#screen.interactive ? (text: string) => formatMarkdown(text, this.#style) : harmless;
+    this.#printLine(formatHistory(messages, this.#style, session.cwd, formatText));
     const { pause, background } = activityOf(session);
     if (background !== undefined) this.#printLine(this.#style("cyan", harmless(backgroundText(background))));
     if (pause !== undefined) this.#printPause(pause);
@@ -413,9 +432,13 @@ export class Conversation {
   /** Prints a message of the client itself. */
   #printLine(text: string): void {
     if (this.#isOver) return;
-    const printed = wholeLines(this.#renderState, text);
-    this.#renderState = printed.state;
-    this.#screen.print(printed.text);
+    this.#print(agentText(this.#renderState, "", this.#renderOptions, true));
+    this.#print(wholeLines(this.#renderState, text));
+  }
+
+  #print({ text, state }: Rendered): void {
+    this.#renderState = state;
+    this.#screen.print(text);
   }
 }
 

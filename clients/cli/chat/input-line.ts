@@ -1,7 +1,7 @@
 /** A parsed input line. */
 export type InputLine =
   | { kind: "nothing" }
-  | { kind: "say"; text: string }
+  | { kind: "say" | "agentCommand"; text: string }
   | { kind: "stop" | "history" | "rewind" | "sessions" | "help" | "quit" }
   | { kind: "steer"; content: string }
   | { kind: "clear"; summary: string }
@@ -23,8 +23,8 @@ export const HELP = `/stop           stop the running turn (or press Ctrl-C)
 /** Words that exit the client, as in other programs. */
 const LEAVING = /^(exit|quit)$/i;
 
-/** Parses an input line. Pure. */
-export function readLine(line: string): InputLine {
+/** Parses an input line. Pure. @param offered commands of the agent; null if they are not known yet, so that any may exist */
+export function readLine(line: string, offered: readonly { readonly name: string }[] | null = []): InputLine {
   const text = line.trim();
   if (text === "") return { kind: "nothing" };
   // Pasted lines may begin with a path, a comment or indentation.
@@ -52,6 +52,7 @@ export function readLine(line: string): InputLine {
     case "read":
       return rest === "" ? { kind: "wrong", problem: "Usage: /read PATH" } : { kind: "read", path: rest };
     default:
+      if (offered?.some((command) => command.name === name) ?? name !== "") return { kind: "agentCommand", text };
       return { kind: "wrong", problem: `Unknown command: /${name}. Type /help for a list, or //${name} to send it to the agent.` };
   }
 }

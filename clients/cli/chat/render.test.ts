@@ -11,11 +11,15 @@ function event(fields: Fields): SessionItem {
   return { sessionId: "s", turnId: "t", seq: 1, ts: 1, ...fields } as unknown as SessionItem;
 }
 
-function printed(events: Fields[], style = plain, typed: string[] = []): string {
+function printed(events: Fields[], style = plain, typed: string[] = [], isInteractive = false): string {
   let state: RenderState = INITIAL_STATE;
   let all = "";
   for (const [index, fields] of events.entries()) {
-    const result = render(state, event({ seq: index + 1, ...fields }), { style, isTyped: (id) => id !== undefined && typed.includes(id) });
+    const result = render(state, event({ seq: index + 1, ...fields }), {
+      style,
+      isInteractive,
+      isTyped: (id) => id !== undefined && typed.includes(id),
+    });
     state = result.state;
     all += result.text;
   }
@@ -86,10 +90,11 @@ test.each<[string, Fields[], string]>([
     "an agent that is being started",
     [
       { type: "agent.starting", elapsedMs: 0, isWaiting: true },
-      { type: "agent.starting", elapsedMs: 1000, output: "Downloading" },
+      { type: "agent.starting", elapsedMs: 1000, output: "Installing Codex" },
+      { type: "agent.starting", elapsedMs: 2000, output: "[session/create] phase=settings" },
       { type: "agent.starting", elapsedMs: 11_000 },
     ],
-    "  Waiting for another agent to finish: the gateway is at its limit.\n  The agent is starting: Downloading\n  The agent is starting: 11 s\n",
+    "  Waiting for another agent to finish: the gateway is at its limit.\n  The agent is starting: Installing Codex\n  The agent is starting: 11 s\n",
   ],
   [
     "an agent that does not remember, but not one that does",
@@ -462,4 +467,20 @@ test("a limit that fails a turn is printed once", () => {
   const failed = { type: "turn_error", code: "AGENT_FAILED", message: "Too much. The agent exited.", retryable: false };
   expect(printed([started, exceeded, failed])).toBe("> go  ann\n! Too much.\nThe turn failed: The agent exited. (AGENT_FAILED)\n");
   expect(printed([started, failed])).toContain("The turn failed: Too much. The agent exited.");
+});
+
+test.each([false, true])("a person sees an edit once, after the text before it; with a request: %s", (asks) => {
+  const call = { toolCallId: "c", toolName: "Edit", title: "Edit a.js", kind: "edit" };
+  const content = [{ type: "diff", path: "a.js", oldText: "old\n", newText: "new\n" }];
+  const events = [
+    { type: "text_delta", text: "I **edit**" },
+    { type: "tool_call_start", ...call },
+    { type: "tool_call", ...call, locations: [{ path: "a.js" }] },
+    ...(asks ? [{ type: "permission_requested", requestId: "r", ...call, content, options: [] }] : []),
+    { type: "tool_result", ...call, output: null, content },
+    ...["a.js", "b.js"].map((path) => ({ type: "file_changed", path, change: "modified", iteration: 1, size: 4 })),
+  ];
+  const [diff, end] = ["  - old\n  + new\n", "✓ Edit a.js · +1 −1\n"];
+  const edit = asks ? `? Edit a.js\n  a.js\n${diff}${end}` : end + diff;
+  expect(printed(events, plain, [], true)).toBe(`I edit\n${edit}  modified b.js, version 1, 4 bytes\n`);
 });

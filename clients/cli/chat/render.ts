@@ -2,6 +2,7 @@ import type { SessionItem, TerminalStream } from "#sdk";
 import { advance, EMPTY_VIEW, type SessionView } from "#sdk/view";
 import { accountText } from "../../shared/account-text.ts";
 import { formatEvent, subagentMargin } from "../format/format-event.ts";
+import { EMPTY_STREAM, type MarkdownStream, streamMarkdown } from "../format/markdown.ts";
 import { harmless, type Style } from "../style.ts";
 import { printedPart, unprintedEnd } from "./terminal-output.ts";
 
@@ -14,6 +15,7 @@ export interface RenderState {
   readonly thoughtSeen: boolean;
   /** The session as printed so far, without earlier turns. */
   readonly view: SessionView;
+  readonly markdown: MarkdownStream;
 }
 
 /** A text to print, and the state after it. */
@@ -24,22 +26,41 @@ export interface Rendered {
 
 export interface RenderOptions {
   readonly style: Style;
+  /** Whether a person reads the output, who gets rendered Markdown and each edit once. */
+  readonly isInteractive?: boolean;
   /** Whether a turn was typed in this terminal, so that its text is already visible. */
   readonly isTyped: (clientTurnId: string | undefined) => boolean;
   /** The user's own folder, if the session works in it. */
   readonly cwd?: string | undefined;
 }
 
-export const INITIAL_STATE: RenderState = { flow: "none", atLineStart: true, thoughtSeen: false, view: EMPTY_VIEW };
+export const INITIAL_STATE: RenderState = { flow: "none", atLineStart: true, thoughtSeen: false, view: EMPTY_VIEW, markdown: EMPTY_STREAM };
 
 /** Formats an event of a session for a terminal. Pure. */
-export function render(before: RenderState, event: SessionItem, { style, isTyped, cwd }: RenderOptions): Rendered {
+export function render(before: RenderState, event: SessionItem, options: RenderOptions): Rendered {
+  const rendered = renderEvent(before, event, options);
+  const endsMessage = event.type === "turn_started" || (event.type === "tool_call_start" && event.parentToolCallId === undefined);
+  if (!options.isInteractive || event.type === "text_delta" || (rendered.text === "" && !endsMessage)) return rendered;
+  const held = agentText(before, "", options, true);
+  const { text, state } = held.text === "" ? rendered : renderEvent(held.state, event, options);
+  return { text: held.text + text, state: endsMessage ? { ...state, markdown: EMPTY_STREAM } : state };
+}
+
+/** Formats a piece of the agent's message. Pure. @param flushes whether other output follows, so that nothing may be held back */
+export function agentText(state: RenderState, piece: string, { style, isInteractive }: RenderOptions, flushes = false): Rendered {
+  if (!isInteractive) return flow(state, "text", harmless(piece), (text) => text);
+  const { text, stream } = streamMarkdown(state.markdown, piece, style, flushes);
+  return flow({ ...state, markdown: stream }, "text", text, () => text);
+}
+
+function renderEvent(before: RenderState, event: SessionItem, options: RenderOptions): Rendered {
+  const { style, isTyped, cwd, isInteractive } = options;
   const state = remember(before, event);
   // A turn that was withdrawn from the queue has never run.
   if ((event.type === "turn_started" || event.type === "turn_stopped") && event.withdrawn) return { text: "", state };
   switch (event.type) {
     case "text_delta":
-      return flow(state, "text", harmless(event.text), (text) => text);
+      return agentText(state, event.text, options);
     case "thinking.progress":
       return flow(state, "thought", harmless(event.text), (text) => style("dim", text));
     case "thinking.complete":
@@ -68,7 +89,7 @@ export function render(before: RenderState, event: SessionItem, { style, isTyped
       if (isTyped(event.clientTurnId)) return { text: "", state };
       return line(state, `${style("bold", `> ${harmless(event.text)}`)}${style("dim", `  ${harmless(event.userId)}`)}`);
     default: {
-      const formatted = formatEvent(event, before.view, style, cwd);
+      const formatted = formatEvent(event, before.view, style, cwd, isInteractive);
       return formatted === "" ? { text: "", state } : line(state, formatted);
     }
   }

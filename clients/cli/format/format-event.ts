@@ -39,11 +39,31 @@ const NOTICE_COLORS = { info: "dim", warning: "yellow", error: "red" } as const;
  *
  * @param view the session before the event
  * @param cwd the user's own folder, if the session works in it
+ * @param showsEditsOnce whether to omit what other events show of an edit
  */
-export function formatEvent(event: SessionItem, view: Pick<SessionView, "activeTurn" | "context">, style: Style, cwd?: string): string {
-  const lines = eventLines(event, view, style, cwd);
+export function formatEvent(
+  event: SessionItem,
+  view: Pick<SessionView, "activeTurn" | "context">,
+  style: Style,
+  cwd?: string,
+  showsEditsOnce = false,
+): string {
+  if (showsEditsOnce && repeatsEdit(event, view.activeTurn)) return "";
+  const lines = eventLines(event, view, style, cwd, showsEditsOnce);
   const parentId = parentToolCallId(event, view.activeTurn);
   return parentId === undefined || lines === "" ? lines : lines.replace(/^/gm, () => subagentMargin(parentId, view.activeTurn, style));
+}
+
+/** Whether an event only names an edit that the end of its tool call shows. */
+function repeatsEdit(event: SessionItem, turn: TurnView | null): boolean {
+  if (event.type === "tool_call_start") return event.kind === "edit";
+  if (event.type === "tool_call") return toolIn(turn, event.toolCallId)?.kind === "edit";
+  if (event.type !== "file_changed" || event.change === "deleted") return false;
+  return (turn?.items ?? []).some((item) => item.type === "tool" && item.status !== "failed" && hasDiff(item.content ?? [], event.path));
+}
+
+function hasDiff(content: readonly ToolContent[], path: string): boolean {
+  return content.some((block) => block.type === "diff" && block.path === path);
 }
 
 /** Returns the prefix of the lines of a sub-agent: the title of the tool call that started it. */
@@ -77,6 +97,7 @@ function eventLines(
   { activeTurn: turn, context }: Pick<SessionView, "activeTurn" | "context">,
   style: Style,
   cwd: string | undefined,
+  showsEditsOnce: boolean,
 ): string {
   const titled = (title: string) => oneLine(readableTitle(title, [], { cwd }), TITLE_LENGTH);
   switch (event.type) {
@@ -93,7 +114,7 @@ function eventLines(
         .join("\n");
     case "tool_result":
     case "tool_error":
-      return endLines(event, turn, style, cwd).join("\n");
+      return endLines(event, turn, style, cwd, showsEditsOnce).join("\n");
     case "terminal.complete":
       return style("dim", `    └ ${event.signal === undefined ? `exit ${event.exitCode ?? "unknown"}` : harmless(event.signal)}`);
     case "plan.updated":
@@ -161,10 +182,9 @@ function eventLines(
     case "agent.starting":
       if (event.workerLabels) return style("dim", `  The turn is ${oneLine(event.output ?? "waiting for a worker", RESULT_LENGTH)}.`);
       if (event.isWaiting) return style("dim", "  Waiting for another agent to finish: the gateway is at its limit.");
-      return style(
-        "dim",
-        `  The agent is starting: ${event.output === undefined ? seconds(event.elapsedMs) : oneLine(event.output, RESULT_LENGTH)}`,
-      );
+      if (event.output === undefined) return style("dim", `  The agent is starting: ${seconds(event.elapsedMs)}`);
+      // Except for the progress of an installation, the output is the log of the agent's program.
+      return event.output.startsWith("Installing ") ? style("dim", `  The agent is starting: ${oneLine(event.output, RESULT_LENGTH)}`) : "";
     case "agent.retrying":
       return retryLine(event, event.ts, style);
     case "agent.notice": {
@@ -283,7 +303,13 @@ function contextLine({ how, messages, leftOut = 0, reason }: ContextRestored, st
 }
 
 /** Returns the line of a tool call that has ended, with its result, and what people need of its output. */
-function endLines(event: ToolResult | ToolError, turn: TurnView | null, style: Style, cwd: string | undefined): string[] {
+function endLines(
+  event: ToolResult | ToolError,
+  turn: TurnView | null,
+  style: Style,
+  cwd: string | undefined,
+  showsEditsOnce: boolean,
+): string[] {
   const { toolCallId: id } = event;
   const known = toolIn(turn, id) ?? { type: "tool", key: id, id, terminals: [] };
   const tool: ToolItem =
@@ -305,10 +331,17 @@ function endLines(event: ToolResult | ToolError, turn: TurnView | null, style: S
   const isShown = text !== "" && text !== result && (hasFailed || !["read", "search", "plan"].includes(kind));
   // A command reports its failure at the end.
   const lines = hasFailed && kind === "execute" ? harmless(text).split("\n").slice(-RESULT_LINES) : fewLines(text, RESULT_LINES);
+  const asked = (turn?.items ?? []).flatMap((item) =>
+    item.type === "request" && item.request?.type === "permission_requested" && item.request.toolCallId === id
+      ? (item.request.content ?? [])
+      : [],
+  );
+  const unseen = diffs.filter(({ path }) => !showsEditsOnce || !hasDiff(asked, path));
+  const isNamed = (path: string) => showsEditsOnce && diffs.length === 1 && title.includes(path);
   return [
     `${mark} ${oneLine(title, TITLE_LENGTH)}${style("dim", facts.map((fact) => ` · ${fact}`).join(""))}`,
     ...(isShown ? lines.map((line) => `  ${line.length > OUTPUT_LENGTH ? oneLine(line, OUTPUT_LENGTH) : line}`) : []),
-    ...diffs.flatMap((block) => blockLines(block, style)),
+    ...unseen.flatMap((block) => blockLines(block, style).slice(isNamed(block.path) ? 1 : 0)),
   ];
 }
 

@@ -17,12 +17,12 @@ export function formatHeading(session: Session, url: string, { email, userId, ro
 }
 
 /** Formats the messages of a session, the oldest first. @param cwd the user's own folder, if the session works in it */
-export function formatHistory(messages: readonly HistoryMessage[], style: Style, cwd?: string): string {
+export function formatHistory(messages: readonly HistoryMessage[], style: Style, cwd?: string, formatText = harmless): string {
   if (messages.length === 0) return style("dim", "No messages yet.");
-  return messages.map((message) => formatMessage(message, style, cwd)).join("\n");
+  return messages.map((message) => formatMessage(message, style, formatText, cwd)).join("\n");
 }
 
-function formatMessage(message: HistoryMessage, style: Style, cwd?: string): string {
+function formatMessage(message: HistoryMessage, style: Style, formatText: (text: string) => string, cwd?: string): string {
   const {
     role,
     writtenBy,
@@ -40,7 +40,7 @@ function formatMessage(message: HistoryMessage, style: Style, cwd?: string): str
   const reason = isPaused ? "paused at a usage limit" : stopReason.replaceAll("_", " ");
   const end = stopReason === "end_turn" ? [] : [style("yellow", `  (${reason})`)];
   const empty = emptyReason === undefined ? [] : [style("red", `  ${harmless(emptyReason)}`)];
-  return [...tools, ...(text === "" ? [] : [harmless(separatedText)]), ...empty, ...end].join("\n") || style("dim", "  (no answer)");
+  return [...tools, ...(text === "" ? [] : [formatText(separatedText)]), ...empty, ...end].join("\n") || style("dim", "  (no answer)");
 }
 
 function callLine({ title, toolName, status, inBackground }: HistoryToolCall, cwd?: string): string {

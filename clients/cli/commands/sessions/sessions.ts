@@ -13,22 +13,19 @@ import { UsageError } from "../../errors.ts";
 import { EXIT } from "../../exit-codes.ts";
 import { formatHistory } from "../../format/listings.ts";
 import { memberNames } from "../../format/member-names.ts";
-import { type ActivityReader, activityReader, statusRows, statusText } from "../../format/session-status.ts";
+import { sessionList, sessionTable } from "../../format/session-list.ts";
+import { activityReader, statusRows } from "../../format/session-status.ts";
 import { settingsTable } from "../../format/settings-table.ts";
 import { noteMissingSandbox, readSettings, SETTING_OPTIONS } from "../../options/agent-settings.ts";
 import { NEW_SESSION_OPTIONS, newSession } from "../../options/new-session.ts";
 import { readSource } from "../../options/repository-options.ts";
 import { COMMON, OUTPUT_OPTION, SESSION, SOURCE_OPTIONS } from "../../options/shared-options.ts";
 import { printBody, styleOf } from "../../output.ts";
-import { shortId } from "../../session-reference.ts";
-import { harmless, oneLine, utcMinute } from "../../style.ts";
+import { harmless, oneLine } from "../../style.ts";
 
 const DEFAULT_LIMIT = 20;
 const SHOWN_MESSAGES = 10;
 const NAME_LENGTH = 80;
-/** Width of terminals from which on the list has a column for the time, and one for the agent. */
-const WITH_TIME = 68;
-const WITH_AGENT = 82;
 
 export const COMMANDS = [
   command({
@@ -48,7 +45,9 @@ export const COMMANDS = [
       const found = await collect(rest.sessions.list(filter), limit);
       if (found.length === 0)
         return { json: found, note: query === undefined ? "No sessions. Create one with: diminuendo chat" : "No session found." };
-      return { json: found, text: table(found, await activityReader(rest), process.stdout.columns) };
+      const all = found.map(await activityReader(rest));
+      const { stdout } = process;
+      return { json: found, text: stdout.isTTY ? sessionList(all, styleOf(stdout), stdout.columns || undefined) : sessionTable(all) };
     },
   }),
   command({
@@ -200,28 +199,6 @@ export const COMMANDS = [
     },
   }),
 ];
-
-/** Formats sessions, one in a line. Terminals show short IDs, and narrow ones fewer columns, so that there is room for the names. */
-function table(sessions: readonly Session[], activityOf: ActivityReader, width = Number.POSITIVE_INFINITY): string {
-  const rowOf = (id: string, status: string, time: string, agent: string, name: string) => [
-    id,
-    status,
-    ...(width < WITH_TIME ? [] : [time]),
-    ...(width < WITH_AGENT ? [] : [agent]),
-    name,
-  ];
-  const rows = sessions.map((session) => {
-    const { id, agentType, updatedAt, name, isPersonal, visibility } = session;
-    return rowOf(
-      process.stdout.isTTY ? shortId(id) : id,
-      statusText(activityOf(session)),
-      utcMinute(updatedAt),
-      agentType,
-      `${visibility === "private" ? "(private) " : ""}${isPersonal ? "(personal) " : ""}${oneLine(name, NAME_LENGTH)}`,
-    );
-  });
-  return columns([rowOf("ID", "STATUS", "UPDATED (UTC)", "AGENT", "NAME"), ...rows], width);
-}
 
 function sourceRows({ source }: Session): string[][] {
   if (source === undefined || source === null) return [];
