@@ -15,17 +15,11 @@ interface TestCommandHintProps {
   readonly repositoryId: string | undefined;
   /** Consequence of the missing command, as the end of a sentence. */
   readonly effect?: string;
-  readonly class?: string;
   readonly onSaved?: () => void;
 }
 
 /** Explains that nothing is tested, and opens the repository's form for people who may add a test command. */
-export function TestCommandHint({
-  repositoryId,
-  effect,
-  class: className = "comparison-note",
-  onSaved,
-}: TestCommandHintProps): JSX.Element {
+export function TestCommandHint({ repositoryId, effect, onSaved }: TestCommandHintProps): JSX.Element {
   const {
     task: edited,
     show,
@@ -37,7 +31,7 @@ export function TestCommandHint({
   });
   const { run, problem } = useAction();
   return (
-    <div class={className}>
+    <div class="comparison-note">
       <p>
         Without a test command, {effect ?? "only changes and cost are compared"}.{" "}
         {repositoryId === undefined
