@@ -43,7 +43,10 @@ test("several sessions land despite a failure, and a held one notifies and conti
   await dialog.getByText("The session has no changes to land.").waitFor();
   await page.keyboard.press("Escape");
   await page.getByRole("heading", { name: "1 of 2 landed. 1 is held." }).waitFor();
-  await page.getByRole("heading", { name: "Landing in main" }).waitFor();
+  await page.getByText("The landing is held.").waitFor();
+  expect(await page.locator(`.landings a[href*="${cheating}"]`).count()).toBe(0);
+  const [field, lists] = await Promise.all([".task-card", ".landings"].map((part) => page.locator(part).boundingBox()));
+  expect(field?.y).toBeLessThan(lists?.y ?? 0);
 
   await page.getByRole("link", { name: "Look at it" }).click();
   await page.getByRole("heading", { name: "1 changed file" }).waitFor();

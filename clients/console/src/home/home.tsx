@@ -65,6 +65,15 @@ export function Home(): JSX.Element {
         </nav>
       </div>
       <div class={`home-content ${isNew ? "first-visit" : ""}`}>
+        <div class="new-task">
+          <h1>What should be done?</h1>
+          {may("session:create") && <NewTask />}
+          {identity.value !== null && !may("session:create") && (
+            <p class="soft">You can read all sessions. Members can give tasks to agents.</p>
+          )}
+          {isNew && may("session:create") && <FirstSteps agent={chosenAgent()} draft={DRAFT} />}
+          {hasOnlyDemos && may("session:create") && sessions.value !== null && <SetupOffer isFirstVisit={isNew} />}
+        </div>
         {waiting > 0 && (
           <section class="needs-you-cards">
             <header>
@@ -83,15 +92,6 @@ export function Home(): JSX.Element {
         <div class="phone-only home-list">
           {!isNew && <SearchField search={search} onSearch={setSearch} />}
           <SessionList search={search} hasNeedsYou={false} />
-        </div>
-        <div class="new-task">
-          <h1>What should be done?</h1>
-          {may("session:create") && <NewTask />}
-          {identity.value !== null && !may("session:create") && (
-            <p class="soft">You can read all sessions. Members can give tasks to agents.</p>
-          )}
-          {isNew && may("session:create") && <FirstSteps agent={chosenAgent()} draft={DRAFT} />}
-          {hasOnlyDemos && may("session:create") && sessions.value !== null && <SetupOffer isFirstVisit={isNew} />}
         </div>
         {sessions.value !== null && !isNew && <OpenComparisons />}
       </div>

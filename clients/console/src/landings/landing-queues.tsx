@@ -27,7 +27,10 @@ export function LandingQueues(): JSX.Element {
   const statuses = [...(sessions.value?.values() ?? [])].flatMap(({ session }) => session.landing ?? []);
   const { value, problem } = useLoaded(readLandings, [JSON.stringify(statuses), recoveries.value]);
   const landings = (value ?? []).filter(({ id }) => !dismissed.all.value.has(id));
-  const queues = Map.groupBy(landings.filter(isOpenLanding), ({ repositoryId, base }) => `${repositoryId} ${base}`);
+  // A session that needs the person already has a card on the page.
+  const waiting = new Set(groups.value.needsYou.map(({ session }) => session.id));
+  const queued = landings.filter((landing) => isOpenLanding(landing) && !waiting.has(landing.sessionId));
+  const queues = Map.groupBy(queued, ({ repositoryId, base }) => `${repositoryId} ${base}`);
   const own = landings.filter(({ approvedBy }) => approvedBy === identity.value?.userId);
   const ended = own.filter((landing) => !isOpenLanding(landing));
   const idle = groups.value.recent.map(({ session }) => session).reverse();
@@ -84,7 +87,7 @@ function landingRow(landing: Landing): JSX.Element {
   return (
     <li key={id} class="setting">
       <div>
-        <Link to={firstPage({ id: sessionId, landing })}>{visibleText(subject)}</Link>
+        <Link to={firstPage({ id: sessionId, landing })}>{visibleText(sessions.value?.get(sessionId)?.session.name || subject)}</Link>
         <p class={state === "landed" && message ? "needs-you" : "soft"}>{visibleText(landingDetail(landing))}</p>
       </div>
       <span class={state === "held" ? "needs-you" : "soft"}>{landingStep(landing)}</span>

@@ -25,8 +25,9 @@ export function WaitingCard({ entry }: { entry: SessionActivity }): JSX.Element 
     <article class="waiting">
       <Heading session={session} since={Date.parse(session.updatedAt)} />
       <p>
-        {agentTitle(session.agentType)} {trueStatus(entry).text}.{" "}
-        {session.landing?.state === "held" && visibleText(session.landing.message ?? "")}
+        {session.landing?.state === "held" && entry.pause === undefined
+          ? visibleText(`The landing is held. ${session.landing.message ?? ""}`)
+          : `${agentTitle(session.agentType)} ${trueStatus(entry).text}.`}
       </p>
       <div class="options">
         <Link to={firstPage(session)} class="button primary">
