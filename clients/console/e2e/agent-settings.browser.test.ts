@@ -18,14 +18,15 @@ test("a task begins with the settings of its project and of the person, until th
   await dialog.getByRole("button", { name: "Create a project" }).click();
   await page.getByRole("button", { name: "New task in Website" }).click();
 
-  await page.getByRole("button", { name: "Mode, model and options" }).click();
+  await page.getByRole("button", { name: /^Options/ }).click();
+  await page.getByRole("button", { name: "All settings" }).click();
   await dialog.getByLabel("Mode").selectOption("Auto");
   await dialog.getByLabel("Comment").selectOption("Off");
   expect(await dialog.getByLabel("Greeting").locator("option:checked").textContent()).toBe("Default (Good day)");
   expect(await findings(page)).toEqual([]);
   await dialog.getByRole("button", { name: "Use these settings" }).click();
   await page.getByRole("button", { name: "Mode Auto" }).waitFor();
-  await page.getByRole("button", { name: "Comment: Off", exact: true }).waitFor();
+  await page.getByRole("button", { name: "Options Website · Auto · Good day, Comment: Off", exact: true }).waitFor();
   await page.getByRole("textbox").fill("/plan");
   await page.getByRole("textbox").press("Enter");
   const mode = page.getByLabel("Mode", { exact: true }).first();

@@ -30,6 +30,7 @@ test("a task on a folder with uncommitted work ends as a reviewed commit on a br
 
   const { items } = (await (await gateway.request("GET", "/api/v1/repositories")).json()) as { items: { id: string }[] };
   await page.goto(`${gateway.url}/?repository=${items[0]?.id}`);
+  await page.getByRole("button", { name: /^Options/ }).click();
   expect(await page.getByLabel("Include my 1 uncommitted file").isChecked()).toBe(false);
   await page.getByLabel("Include my 1 uncommitted file").check();
   await page.getByText("The agent gets notes.md.").waitFor();

@@ -29,6 +29,7 @@ test("MCP servers are added to an agent and a new task, are named when they fail
     await add("docs");
 
     await page.goto(gateway.url);
+    await page.getByRole("button", { name: /^Options/ }).click();
     await page.getByRole("button", { name: "MCP", exact: true }).click();
     await add("tickets");
     await page.getByRole("textbox", { name: "Describe a task" }).fill("Hello");

@@ -20,18 +20,20 @@ test("the choices of a task are remembered, and its session is listed by reposit
   await page.getByLabel("Repository", { exact: true }).selectOption("shop");
   await page.getByLabel("Branch").selectOption("next");
   await page.getByLabel("Agent", { exact: true }).selectOption("coding-agent");
-  await page.getByRole("button", { name: "Mode Default" }).click();
+  await page.getByRole("button", { name: /^Options/ }).click();
+  await page.getByRole("button", { name: "Mode Ask" }).click();
   await page.getByRole("button", { name: /^Auto\b(?!m)/ }).click();
+  await expect.poll(() => questions).toBe(2);
   await page.reload();
-  await page.getByRole("button", { name: "Mode Auto" }).waitFor();
+  await page.getByRole("button", { name: "Options Auto" }).waitFor();
   expect(await page.getByLabel("Branch").inputValue()).toBe("next");
   const prepared = page.waitForResponse(/\/prepared-session$/);
   await page.getByRole("textbox").fill("/hello Ada");
   expect((await prepared).request().postDataJSON()).toMatchObject({ source: { ref: "next" }, settings: { modeId: "auto" } });
   await page.getByRole("textbox").press("Enter");
   await page.getByText("Done ·").waitFor();
-  // Only opening the modes has started the agent.
-  expect(questions).toBe(1);
+  // Only the first visit and opening the modes have asked for the agent's settings.
+  expect(questions).toBe(2);
 
   await page.getByRole("link", { name: "New task" }).click();
   const list = page.getByRole("navigation", { name: "Sessions" });

@@ -9,6 +9,7 @@ test("a person starts a private session, invites a member, and finds it in the t
   const headers = { "content-type": "application/json" };
   await fetch(`${gateway.url}/api/v1/members`, { method: "POST", headers, body: JSON.stringify({ userId: "jonas", role: "member" }) });
   const { page, complaints } = await openConsole(await useBrowser(), gateway.url, { viewport: PHONE });
+  await page.getByRole("button", { name: /^Options/ }).click();
   await page.getByRole("button", { name: "Private session" }).click();
   await page.locator(".task-card textarea").fill("Plan the salaries");
   await expectNoOverflow(page);

@@ -63,7 +63,7 @@ test("a newcomer connects a provider, runs a task, sees its preview, comments on
   await page.getByLabel("API key").fill(` ${KEY} `);
   await button("Test and start").click();
 
-  await button("Model medium").waitFor();
+  await page.getByRole("button", { name: "Options medium" }).waitFor();
   expect(await page.getByLabel("Agent", { exact: true }).inputValue()).toBe("compatible");
   await page.getByRole("textbox", { name: "Describe a task" }).fill("Write a greeting");
   await page.keyboard.press("Enter");
@@ -143,6 +143,7 @@ test("an MCP server of the tenant is added, changed, chosen for a task and delet
   await page.keyboard.press("Escape");
 
   await page.getByRole("link", { name: "New task" }).click();
+  await page.getByRole("button", { name: /^Options/ }).click();
   await button("MCP").click();
   await page.getByRole("checkbox", { name: "tickets" }).check();
   expect(await findings(page)).toEqual([]);

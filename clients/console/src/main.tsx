@@ -15,12 +15,14 @@ import { keepFocus } from "./page/kept-focus.ts";
 import { guardInputMethods } from "./page/keyboard.ts";
 import { attempt } from "./page/problems.ts";
 import { route, startRouter } from "./page/router.ts";
-import { loadOthers, loadRooms } from "./shell/features-in-use.ts";
+import { hasLoaded, loadOthers, loadRooms } from "./shell/features-in-use.ts";
 import { loadDialogs } from "./shell/lazy-dialogs.ts";
 import "./styles/index.css";
 
 /** Time after the first connection at which preferences, dialogs and further pages are loaded, in ms. The page does not wait for them. */
 const LATER_MS = 1000;
+/** Maximum time for which a slow response hides the lists, in ms. */
+const MAX_WAIT_MS = 10_000;
 
 // First, because a client that does not connect rejects what the page asks for. Its state shows why it cannot.
 client.connect().catch(() => undefined);
@@ -57,14 +59,17 @@ returnFromSignIn()
   .finally(() => {
     isEntering.value = false;
   });
+let reloading: Promise<unknown> | undefined;
 client.on("state", ({ state }) => {
-  if (state === "open") void Promise.allSettled([loadAgents(), loadGithub()]);
+  if (state === "open") reloading = Promise.allSettled([loadAgents(), loadGithub()]);
 });
 const stop = client.on("state", async ({ state }) => {
   if (state !== "open") return;
   stop();
-  void loadOthers();
-  void loadRooms();
+  const loads = Promise.allSettled([reloading, loadOthers(), loadRooms(), followInbox()]);
+  void Promise.race([loads, new Promise((resolve) => setTimeout(resolve, MAX_WAIT_MS))]).then(() => {
+    hasLoaded.value = true;
+  });
   // Safari has no idle callbacks.
   if (typeof requestIdleCallback === "function") requestIdleCallback(preloadSessionPage, { timeout: LATER_MS });
   else setTimeout(preloadSessionPage);
@@ -77,7 +82,6 @@ const stop = client.on("state", async ({ state }) => {
     import("./files/files-tab.tsx"),
     import("./requests/question-form.tsx"),
   ]).catch(() => undefined);
-  followInbox().catch(() => undefined);
   const { syncPreferences } = await import("./gateway/preferences-sync.ts");
   // Without the configuration store the preferences stay in this browser.
   await syncPreferences().catch(() => undefined);

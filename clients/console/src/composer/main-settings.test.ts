@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Agent } from "#sdk";
-import { isOffer, mainSettings, namedModels, nameOfValue, type Offer, summaryOfOthers, valueIn, withValue } from "./main-settings.ts";
+import { isOffer, mainSettings, namedModels, nameOfValue, type Offer, settingsSummary, valueIn, withValue } from "./main-settings.ts";
 
 const PROGRAM = { kind: "acp" } as Agent;
 const select = (optionId: string, category: string, ...values: string[]) =>
@@ -15,7 +15,7 @@ const select = (optionId: string, category: string, ...values: string[]) =>
 
 test("the models of the catalogue are offered without asking the agent", () => {
   const [model, mode] = mainSettings({ ...PROGRAM, model: "s", models: [{ model: "s", title: "Small" }] }, undefined);
-  expect([nameOfValue(model, model.usual), mode.choices]).toEqual(["Small", null]);
+  expect([nameOfValue(model, model.usual ?? ""), mode.choices]).toEqual(["Small", null]);
 });
 
 test("options with other IDs serve as model and mode, and a choice changes no other value", () => {
@@ -26,10 +26,15 @@ test("options with other IDs serve as model and mode, and a choice changes no ot
   const [model, mode] = mainSettings(PROGRAM, offer);
   const values = withValue(withValue({ options: { effort: "low", fast: true } }, model, "b"), mode, "ask");
   expect(values).toEqual({ options: { effort: "low", fast: true, llm: "b", approval: "ask" } });
-  expect(nameOfValue(model, valueIn(values, model))).toBe("B");
+  expect(valueIn(values, model)).toBe("b");
   expect(nameOfValue(model, "retired")).toBe("retired (not offered)");
-  expect(summaryOfOthers(values, offer, [model, mode])).toBe("LOW, fast: On");
+  expect(settingsSummary(PROGRAM, offer, values)).toBe("B · ASK · LOW, fast: On");
   expect(withValue({ options: { llm: "b" } }, model, undefined)).toBeUndefined();
+});
+
+test("the summary has only names that the agent has reported", () => {
+  const offer: Offer = { modes: null, options: [select("model", "model", "default"), select("mode", "mode", "ask")] };
+  expect([undefined, offer].map((known) => settingsSummary(PROGRAM, known, undefined))).toEqual(["", "ASK"]);
 });
 
 test.each([null, 1, {}, { options: [] }, { options: [], modes: {} }])("%j is not taken for an offer", (stored) => {

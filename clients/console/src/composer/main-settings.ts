@@ -3,7 +3,10 @@ import type { Agent, AgentSettings, SessionOptionChoice, SettingValues } from "#
 /** ID of the option whose values `Agent.models` lists. */
 const MODEL_OPTION = "model";
 
-export type Offer = Pick<AgentSettings, "modes" | "options">;
+export interface Offer extends Pick<AgentSettings, "modes" | "options">, Partial<Pick<AgentSettings, "commands">> {
+  /** Time at which the browser has received it, in ms since the epoch. */
+  readonly receivedAt?: number;
+}
 
 /** The model or the mode of an agent. */
 export interface MainSetting {
@@ -40,7 +43,7 @@ export function mainSettings(agent: Agent, offer: Offer | undefined): [model: Ma
       label: "Mode",
       optionId: mode?.optionId ?? null,
       choices: modes ?? mode?.choices ?? unknown,
-      usual: mode === undefined ? offer?.modes?.currentModeId : String(mode.value),
+      usual: mode === undefined ? (offer?.modes?.currentModeId ?? agent.modeId) : String(mode.value),
     },
   ];
 }
@@ -75,9 +78,19 @@ export function withValue(
 }
 
 /** Returns the name of a value, and says so if the agent no longer offers it. Pure. */
-export function nameOfValue({ choices }: MainSetting, value: string | undefined): string {
-  if (value === undefined) return "Default";
+export function nameOfValue({ choices }: MainSetting, value: string): string {
   return choices === null ? value : (choices.find((choice) => choice.value === value)?.name ?? `${value} (not offered)`);
+}
+
+/** Names the model and the mode of a task, as far as they are known, and the chosen values of other options. Pure. */
+export function settingsSummary(agent: Agent, offer: Offer | undefined, values: SettingValues | undefined): string {
+  const shown = mainSettings(agent, offer);
+  const main = shown.map((setting) => {
+    const value = valueIn(values, setting) ?? setting.usual;
+    const name = value === undefined ? "" : nameOfValue(setting, value).replace(/ \(default\)$/, "");
+    return /^default\b/i.test(name) ? "" : name;
+  });
+  return [...main, summaryOfOthers(values, offer, shown)].filter(Boolean).join(" · ");
 }
 
 /** Lists the chosen values of the options besides model and mode. Pure. */

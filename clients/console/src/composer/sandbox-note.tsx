@@ -26,7 +26,7 @@ export function SandboxNote({ choices, approves = false, shown }: SandboxNotePro
   const [concerned, exposure] = shown !== "offered" && unasked.length > 0 ? [unasked, "unasked" as const] : [chosen, shown];
   if (concerned.length === 0 || exposure === undefined) return null;
   return (
-    <p class="soft sandbox-note">
+    <p key={exposure} class="soft sandbox-note">
       <Drawing node={ShieldOff} size={14} /> {unsandboxedText(concerned, exposure)}{" "}
       <Link to={{ page: "agents" }}>How to get {exposure === "offered" ? "a sandbox" : "one"}</Link>
     </p>

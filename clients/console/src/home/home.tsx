@@ -5,9 +5,10 @@ import type { Agent } from "#sdk";
 import { pauseText } from "../../../shared/pause-text.ts";
 import { Composer, type Message } from "../composer/composer.tsx";
 import { findInChosenRepository } from "../composer/find-files.ts";
+import { settingsSummary } from "../composer/main-settings.ts";
 import { SandboxNote } from "../composer/sandbox-note.tsx";
 import { startTask, type TaskOptions } from "../composer/start-task.ts";
-import { projectDefaults, taskSettings } from "../composer/task-choices.ts";
+import { settingsOf, taskSettings, useOffer } from "../composer/task-choices.ts";
 import { loadSessionPage } from "../conversation/lazy-session-page.tsx";
 import { agents, loadAgents, useCurrentLimits } from "../gateway/agents.ts";
 import { identity, may } from "../gateway/client.ts";
@@ -18,41 +19,38 @@ import { chosenProject, chosenRepository } from "../gateway/repositories.ts";
 import { runTurn } from "../gateway/run-turn.ts";
 import { groups, sessions } from "../gateway/sessions.ts";
 import { draftOf } from "../page/drafts.ts";
+import { counted } from "../page/format.ts";
 import { prefer, preferences } from "../page/preferences.ts";
 import { open } from "../page/router.ts";
 import { DecisionCard } from "../requests/decision-card.tsx";
-import { agentChoices, showsSharing } from "../shell/features-in-use.ts";
+import { agentChoices, hasLoaded, showsSharing } from "../shell/features-in-use.ts";
 import { SessionList } from "../shell/session-list.tsx";
 import { Brand, ConnectionState, PageLinks, SearchField, SettingsLink } from "../shell/sidebar.tsx";
 import { Button } from "../ui/button.tsx";
 import { ChipSelect } from "../ui/chip-select.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { Lazy, lazy } from "../ui/lazy.tsx";
-import { TaskSettings, TaskSettingsControls } from "./task-settings.tsx";
+import { TaskSettingsControls } from "./task-settings.tsx";
 
 /** Name of the draft of a new task. */
 const DRAFT = "new";
 
 const loadMcp = async () => (await import("../mcp/mcp-dialog.tsx")).McpDialog;
 const loadSources = () => import("../repositories/source-bar.tsx");
-const WaitingCard = lazy(async () => (await import("../requests/waiting-card.tsx")).WaitingCard, true);
-const SourceBar = lazy(async () => (await loadSources()).SourceBar, true);
-const WorkplaceNote = lazy(async () => (await loadSources()).WorkplaceNote, true);
-const RepositorySetupCard = lazy(async () => (await import("../repositories/setup-card.tsx")).RepositorySetupCard, true);
-const FirstSteps = lazy(async () => (await import("./first-steps.tsx")).FirstSteps, true);
+const WaitingCard = lazy(async () => (await import("../requests/waiting-card.tsx")).WaitingCard);
+const SourceBar = lazy(async () => (await loadSources()).SourceBar);
+const SourceOptions = lazy(async () => (await loadSources()).SourceOptions, true);
+const SourceNotes = lazy(async () => (await loadSources()).SourceNotes, true);
+const RepositorySetupCard = lazy(async () => (await import("../repositories/setup-card.tsx")).RepositorySetupCard);
+const FirstSteps = lazy(async () => (await import("./first-steps.tsx")).FirstSteps);
 const TaskPreparation = lazy(async () => (await import("./task-preparation.tsx")).TaskPreparation, true);
 const CompareTask = lazy(async () => (await import("../comparisons/compare-task.tsx")).CompareTask, true);
 const OpenComparisons = lazy(async () => (await import("../comparisons/open-comparisons.tsx")).OpenComparisons, true);
-const LandingQueues = lazy(async () => (await import("../landings/landing-queues.tsx")).LandingQueues, true);
-const SetupOffer = lazy(async () => (await import("../setup/setup-offer.tsx")).SetupOffer, true);
+const LandingQueues = lazy(async () => (await import("../landings/landing-queues.tsx")).LandingQueues);
+const SetupOffer = lazy(async () => (await import("../setup/setup-offer.tsx")).SetupOffer);
 
-/** What needs the person, and the field for a new task. On a phone it is also the list of sessions. */
+/** The field for a new task, and the work that needs the person. On a phone it is also the list of sessions. */
 export function Home(): JSX.Element {
-  const [search, setSearch] = useState("");
-  const { needsYou } = groups.value;
-  const waiting = needsYou.length + decisions.value.length;
-  const isNew = sessions.value?.size === 0;
-  const hasOnlyDemos = agents.value?.every(({ kind }) => kind === "demo");
   return (
     <div class="home">
       <div class="phone-only">
@@ -60,41 +58,53 @@ export function Home(): JSX.Element {
           <ConnectionState />
         </Brand>
         <nav class="pages" aria-label="Pages">
-          <PageLinks />
-          <SettingsLink />
+          {hasLoaded.value && <PageLinks />}
+          {hasLoaded.value && <SettingsLink />}
         </nav>
       </div>
-      <div class={`home-content ${isNew ? "first-visit" : ""}`}>
-        <div class="new-task">
-          <h1>What should be done?</h1>
-          {may("session:create") && <NewTask />}
-          {identity.value !== null && !may("session:create") && (
-            <p class="soft">You can read all sessions. Members can give tasks to agents.</p>
-          )}
-          {isNew && may("session:create") && <FirstSteps agent={chosenAgent()} draft={DRAFT} />}
-          {hasOnlyDemos && may("session:create") && sessions.value !== null && <SetupOffer isFirstVisit={isNew} />}
-        </div>
-        {waiting > 0 && (
-          <section class="needs-you-cards">
-            <header>
-              <h2>Needs you</h2>
-              <span>{waiting}</span>
-            </header>
-            {needsYou.map((entry) => (
-              <WaitingCard key={entry.session.id} entry={entry} />
-            ))}
-            {decisions.value.map((item) => (
-              <DecisionCard key={item.itemId} item={item} />
-            ))}
-          </section>
+      <div class="home-content">
+        <h1>What should be done?</h1>
+        {may("session:create") && <NewTask />}
+        {identity.value !== null && !may("session:create") && (
+          <p class="soft task-notes">You can read all sessions. Members can give tasks to agents.</p>
         )}
-        {sessions.value !== null && <LandingQueues />}
-        <div class="phone-only home-list">
-          {!isNew && <SearchField search={search} onSearch={setSearch} />}
-          <SessionList search={search} hasNeedsYou={false} />
-        </div>
-        {sessions.value !== null && !isNew && <OpenComparisons />}
+        {hasLoaded.value && sessions.value !== null && <Overview isNew={sessions.value.size === 0} />}
       </div>
+    </div>
+  );
+}
+
+/** Everything besides the form. A part renders a `Skeleton` while it loads, which hides the parts after it, so that none of them moves. */
+function Overview({ isNew }: { isNew: boolean }): JSX.Element {
+  const [search, setSearch] = useState("");
+  const { needsYou } = groups.value;
+  const waiting = needsYou.length + decisions.value.length;
+  const mayStart = may("session:create") && agents.value !== null;
+  return (
+    <div class="home-overview">
+      {waiting > 0 && (
+        <section class="needs-you-cards">
+          <header>
+            <h2>Needs you</h2>
+            <span>{waiting}</span>
+          </header>
+          {needsYou.map((entry) => (
+            <WaitingCard key={entry.session.id} entry={entry} />
+          ))}
+          {decisions.value.map((item) => (
+            <DecisionCard key={item.itemId} item={item} />
+          ))}
+        </section>
+      )}
+      <div class="phone-only home-list">
+        {!isNew && <SearchField search={search} onSearch={setSearch} />}
+        <SessionList search={search} hasNeedsYou={false} />
+      </div>
+      {mayStart && isNew && <FirstSteps agent={chosenAgent()} draft={DRAFT} />}
+      {mayStart && <RepositorySetupCard agentType={chosenAgent()?.agentType} />}
+      <LandingQueues />
+      {mayStart && agents.value?.every(({ kind }) => kind === "demo") && <SetupOffer isFirstVisit={isNew} />}
+      {!isNew && <OpenComparisons />}
     </div>
   );
 }
@@ -135,19 +145,69 @@ function NewTask(): JSX.Element {
   const fill = (prompt: string) => {
     draftOf(DRAFT).value = prompt;
   };
+  const [showsOptions, setShowsOptions] = useState(false);
+  const offer = useOffer(chosen);
+  const mcpCount = Object.keys(chosenMcpServers.value).length + chosenMcpNames.value.length;
+  const summary = [
+    project?.name,
+    isPrivate && "Private",
+    chosen && settingsSummary(chosen, offer, settingsOf(chosen)),
+    mcpCount > 0 && counted(mcpCount, "MCP server"),
+  ]
+    .filter(Boolean)
+    .join(" · ");
   return (
     <>
-      <div class="task-card">
-        <div class="source-bar">
-          <SourceBar draft={DRAFT} onIssue={fill} />
+      <div class="new-task">
+        <div class="task-card">
+          <Composer
+            draft={DRAFT}
+            placeholder="Describe a task"
+            onSend={start}
+            commands={offer?.commands ?? []}
+            findFiles={findInChosenRepository}
+            autoFocus
+          >
+            <Button
+              variant="plain"
+              class="choice-chip"
+              aria-label={`Options ${summary}`}
+              aria-expanded={showsOptions}
+              onClick={() => setShowsOptions(!showsOptions)}
+            >
+              <span>
+                <Icon name="options" size={15} />
+                <span class="cut">{summary || "Options"}</span>
+              </span>
+            </Button>
+          </Composer>
+          {showsOptions && (
+            <div class="task-options">
+              {chosen !== undefined && <TaskSettingsControls key={chosen.agentType} agent={chosen} />}
+              {project !== null && (
+                <Button variant="plain" class="choice-chip" title={`Not in ${project.name}`} onClick={leaveProject}>
+                  <span class="cut">{project.name}</span> <Icon name="close" size={12} />
+                </Button>
+              )}
+              {(isPrivate || showsSharing.value) && (
+                <Button variant="plain" class="choice-chip" aria-pressed={isPrivate} onClick={() => setPrivate(!isPrivate)}>
+                  <span>{isPrivate ? <Icon name="check" size={14} /> : <Drawing node={Lock} size={14} />} Private session</span>
+                </Button>
+              )}
+              {(mcpCount > 0 || usesMcp(chosen)) && (
+                <Button variant="plain" class="choice-chip" title="MCP servers" onClick={() => setChoosingMcp(true)}>
+                  MCP
+                </Button>
+              )}
+              <Button variant="plain" class="choice-chip" onClick={() => setComparing(true)}>
+                <Icon name="plus" size={14} /> Compare
+              </Button>
+              <SourceOptions isSandboxed={chosen?.sandbox?.state === "active"} />
+            </div>
+          )}
         </div>
-        <Composer
-          draft={DRAFT}
-          placeholder="Describe a task. It keeps running when you close this page."
-          onSend={start}
-          findFiles={findInChosenRepository}
-          autoFocus
-        >
+        <div class="source-bar">
+          <SourceBar onIssue={fill} />
           {chosen !== undefined && (
             <ChipSelect
               label="Agent"
@@ -156,43 +216,21 @@ function NewTask(): JSX.Element {
               choices={agentChoices(chosen.agentType)}
               onChange={(agent) => prefer({ agent })}
             >
-              <span class="soft label">Agent</span>
+              <Icon name="agent" size={15} />
               <span class="cut">{chosen.title}</span>
             </ChipSelect>
           )}
-          {chosen !== undefined && <TaskSettingsControls key={chosen.agentType} agent={chosen} />}
-          {project !== null && (
-            <Button variant="plain" class="agent-choice cut" title={`Not in ${project.name}`} onClick={leaveProject}>
-              {project.name} <Icon name="close" size={12} />
-            </Button>
-          )}
-          {(isPrivate || showsSharing.value) && (
-            <Button
-              variant={isPrivate ? "plain" : "icon"}
-              class={isPrivate ? "agent-choice" : undefined}
-              aria-label="Private session"
-              title="Private session"
-              aria-pressed={isPrivate}
-              onClick={() => setPrivate(!isPrivate)}
-            >
-              <Drawing node={Lock} size={14} /> {isPrivate && "Private"}
-            </Button>
-          )}
-          <McpChoice agent={chosen} onClick={() => setChoosingMcp(true)} />
-          <Button variant="plain" class="choice-chip" onClick={() => setComparing(true)}>
-            <Icon name="plus" size={14} /> Compare
-          </Button>
-        </Composer>
+        </div>
+      </div>
+      <div class="task-notes">
+        {chosen !== undefined && <ReachedLimits agent={chosen} />}
+        {chosen !== undefined && <SandboxNote choices={[{ agentType: chosen.agentType, settings: settingsOf(chosen) }]} shown="always" />}
+        {hasLoaded.value && <SourceNotes draft={DRAFT} />}
       </div>
       {!isComparing && may("session:write") && <TaskPreparation draft={DRAFT} optionsOf={optionsOf} />}
       {isComparing && chosen !== undefined && (
         <CompareTask draft={DRAFT} agentType={chosen.agentType} optionsOf={optionsOf} onClose={() => setComparing(false)} />
       )}
-      {chosen !== undefined && <ReachedLimits agent={chosen} />}
-      <WorkplaceNote isSandboxed={chosen?.sandbox?.state === "active"} />
-      {chosen !== undefined && <TaskSandboxNote agent={chosen} />}
-      {agents.value !== null && <RepositorySetupCard agentType={chosen?.agentType} />}
-      {chosen !== undefined && <TaskSettings agent={chosen} />}
       {isChoosingMcp && chosen !== undefined && (
         <Lazy
           load={loadMcp}
@@ -215,22 +253,5 @@ function chosenAgent(): Agent | undefined {
 function ReachedLimits({ agent: { title, limits = [] } }: { agent: Agent }): JSX.Element | null {
   const reached = limits.filter(({ usedPercent }) => usedPercent === 100);
   const texts = reached.map(({ name, resetsAt }) => pauseText({ reason: "usageLimit", limit: name, ...(resetsAt && { resetsAt }) }, title));
-  return texts.length === 0 ? null : <p class="reached-limits needs-you">{texts.join(" ")}</p>;
-}
-
-function TaskSandboxNote({ agent: { agentType } }: { agent: Agent }): JSX.Element {
-  const [usual, chosen] = [projectDefaults(agentType), taskSettings.all.value.get(agentType)];
-  const settings = { ...usual, ...chosen, options: { ...usual?.options, ...chosen?.options } };
-  return <SandboxNote choices={[{ agentType, settings }]} shown="always" />;
-}
-
-/** Button for the MCP servers of a new task. Chosen servers stay visible for every agent, so that they can be removed. */
-function McpChoice({ agent, onClick }: { agent: Agent | undefined; onClick: () => void }): JSX.Element | null {
-  const count = Object.keys(chosenMcpServers.value).length + chosenMcpNames.value.length;
-  if (count === 0 && !usesMcp(agent)) return null;
-  return (
-    <Button variant="plain" class="agent-choice" title="MCP servers" onClick={onClick}>
-      {count === 0 ? "MCP" : `MCP · ${count}`}
-    </Button>
-  );
+  return texts.length === 0 ? null : <p class="needs-you">{texts.join(" ")}</p>;
 }

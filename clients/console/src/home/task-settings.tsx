@@ -1,16 +1,7 @@
-import { signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useId, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Agent } from "#sdk";
-import {
-  defaultLabel,
-  type MainSetting,
-  mainSettings,
-  nameOfValue,
-  summaryOfOthers,
-  valueIn,
-  withValue,
-} from "../composer/main-settings.ts";
+import { defaultLabel, type MainSetting, mainSettings, nameOfValue, valueIn, withValue } from "../composer/main-settings.ts";
 import { loadOffer, offers, projectDefaults, taskSettings } from "../composer/task-choices.ts";
 import { Button } from "../ui/button.tsx";
 import { Problem } from "../ui/form.tsx";
@@ -20,39 +11,21 @@ import { placeMenu } from "../ui/menu.tsx";
 
 const loadDialog = async () => (await import("./task-settings-dialog.tsx")).TaskSettingsDialog;
 
-const isChoosing = signal(false);
-
-/** Model and mode of a new task, and a button that shows its other options and opens their dialog. */
+/** Model and mode of a new task, and a button that opens the dialog with all options of its agent. */
 export function TaskSettingsControls({ agent }: { agent: Agent }): JSX.Element {
   const { agentType } = agent;
-  const offer = offers.all.value.get(agentType);
-  const [model, mode] = mainSettings(agent, offer);
-  const summary = summaryOfOthers(taskSettings.all.value.get(agentType), offer, [model, mode]);
-  const openDialog = () => {
-    isChoosing.value = true;
-  };
+  const [model, mode] = mainSettings(agent, offers.all.value.get(agentType));
+  const [isChoosing, setChoosing] = useState(false);
   return (
     <>
       <SettingChip agentType={agentType} setting={model} isListed={agent.models !== undefined} />
       <SettingChip agentType={agentType} setting={mode} isListed={false} />
-      <Button
-        variant={summary === "" ? "icon" : "plain"}
-        class={summary === "" ? undefined : "agent-choice cut"}
-        title="Mode, model and options"
-        onClick={openDialog}
-      >
-        {summary === "" ? <Icon name="options" size={18} /> : summary}
+      <Button variant="plain" class="choice-chip" onClick={() => setChoosing(true)}>
+        All settings
       </Button>
+      {isChoosing && <Lazy load={loadDialog} properties={{ agent, onClose: () => setChoosing(false) }} isQuiet />}
     </>
   );
-}
-
-/** The dialog of `TaskSettingsControls`. It has a form, so it must be outside of the composer. */
-export function TaskSettings({ agent }: { agent: Agent }): JSX.Element | null {
-  const onClose = () => {
-    isChoosing.value = false;
-  };
-  return isChoosing.value ? <Lazy load={loadDialog} properties={{ agent, onClose }} isQuiet /> : null;
 }
 
 interface SettingChipProps {
@@ -62,7 +35,7 @@ interface SettingChipProps {
   readonly isListed: boolean;
 }
 
-/** The model or the mode of a new task. The agent is asked for its choices only when the person opens them. */
+/** The model or the mode of a new task. Opening it asks for the current choices. */
 function SettingChip({ agentType, setting, isListed }: SettingChipProps): JSX.Element | null {
   const id = useId();
   const button = useRef<HTMLButtonElement>(null);
@@ -77,6 +50,7 @@ function SettingChip({ agentType, setting, isListed }: SettingChipProps): JSX.El
   const values = taskSettings.all.value.get(agentType);
   const chosen = valueIn(values, setting);
   const usual = valueIn(projectDefaults(agentType), setting) ?? setting.usual;
+  const current = chosen ?? usual;
   if (choices?.length === 0 && chosen === undefined && !isOpen) return null;
   const toggle = ({ newState }: ToggleEvent) => {
     setOpen(newState === "open");
@@ -99,8 +73,7 @@ function SettingChip({ agentType, setting, isListed }: SettingChipProps): JSX.El
     <>
       <Button variant="plain" class="choice-chip" ref={button} popovertarget={id}>
         <span>
-          <span class={chosen === undefined && usual === undefined ? "soft" : "soft label"}>{label}</span>{" "}
-          <span class={chosen === undefined && usual === undefined ? "label" : "cut"}>{nameOfValue(setting, chosen ?? usual)}</span>
+          <span class="soft">{label}</span> {current !== undefined && <span class="cut">{nameOfValue(setting, current)}</span>}
         </span>
         <Icon name="open" size={14} />
       </Button>

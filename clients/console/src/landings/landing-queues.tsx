@@ -12,6 +12,7 @@ import { Button } from "../ui/button.tsx";
 import { Problem } from "../ui/form.tsx";
 import { lazy } from "../ui/lazy.tsx";
 import { Link } from "../ui/link.tsx";
+import { Skeleton } from "../ui/status.tsx";
 import { useDialog } from "../ui/use-dialog.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { dismissed } from "./landing-state.ts";
@@ -38,6 +39,7 @@ export function LandingQueues(): JSX.Element {
   const dismiss = () => {
     for (const { id } of ended) dismissed.set(id, true);
   };
+  if (value === null && problem === null) return <Skeleton />;
   return (
     <div class="landings">
       <Problem message={problem && `The landings were not loaded. ${problem.message}`} />

@@ -12,11 +12,11 @@ import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Choice } from "../ui/fields.tsx";
 import { Checkbox, Problem, useAction } from "../ui/form.tsx";
-import { Icon } from "../ui/icon.tsx";
 import { requested } from "../ui/requested.ts";
+import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { SetupFields, setupInForm } from "./setup-fields.tsx";
-import { choice, chosen, reloadOffered } from "./source-choice.ts";
+import { choice, chosen, isLoadingSources, reloadOffered } from "./source-choice.ts";
 import { Programs, TrustSetting } from "./trust.tsx";
 
 /** IDs of the repositories whose programs the person has dismissed in this browser. Their sessions still offer them. */
@@ -25,31 +25,36 @@ const dismissed = stored("console.dismissedPrograms", (json): unknown[] => (Arra
 /** Proposes the set-up of the repository that is chosen for a new task, and asks for consent to the programs that the agent would run. */
 export function RepositorySetupCard({ agentType }: { agentType: string | undefined }): JSX.Element | null {
   const [repository, { ref }] = [chosen.value, choice.value];
-  const isAsked = repository !== undefined && repository.state !== "failed" && may("integration:manage");
-  const { value } = useLoaded(async () => {
-    if (!isAsked || (repository.kind !== "folder" && repository.state !== "ready")) return null;
+  const isAsked =
+    repository !== undefined &&
+    (repository.kind === "folder" ? repository.state !== "failed" : repository.state === "ready") &&
+    may("integration:manage");
+  const { value, problem } = useLoaded(async () => {
+    if (!isAsked) return null;
     const query = { ...(ref !== undefined && { ref }), ...(agentType !== undefined && { agentType }) };
     const { body } = await rest.repositorySetups.propose({ repositoryId: repository.id, ...query });
     return { id: repository.id, proposal: body };
   }, [repository, ref, isAsked, agentType]);
+  if (isLoadingSources.value || (isAsked && value === null && problem === null)) return <Skeleton />;
   if (repository === undefined || value?.id !== repository.id) return null;
   const { proposal } = value;
   const consent = dismissed.current.value.includes(repository.id) ? undefined : proposal.consent;
   if (!proposal.needsReview && consent === undefined) return null;
   return (
     <section class="card repository-setup" aria-label={`Set-up of ${repository.name}`}>
-      <header>
-        <Icon name="tool" size={14} />
-        <h2 class="cut">Set up {repository.name}</h2>
-      </header>
-      {/* With the key, a click that has begun on one proposal cannot accept another. */}
-      <SetupForm
-        key={JSON.stringify(value)}
-        repository={repository}
-        proposal={proposal}
-        consent={consent}
-        onDone={() => void reloadOffered()}
-      />
+      <details open={consent !== undefined}>
+        <summary>
+          Set up {repository.name} <span class="soft">· Review the proposed commands</span>
+        </summary>
+        {/* With the key, a click that has begun on one proposal cannot accept another. */}
+        <SetupForm
+          key={JSON.stringify(value)}
+          repository={repository}
+          proposal={proposal}
+          consent={consent}
+          onDone={() => void reloadOffered()}
+        />
+      </details>
     </section>
   );
 }

@@ -1,6 +1,4 @@
 import Folder from "lucide/dist/esm/icons/folder.mjs";
-import GitBranch from "lucide/dist/esm/icons/git-branch.mjs";
-import ShieldCheck from "lucide/dist/esm/icons/shield-check.mjs";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import type { Repository } from "#sdk";
@@ -10,10 +8,12 @@ import { chosenRepository, hasGithub, repositoryName } from "../gateway/reposito
 import { messageOf } from "../page/drafts.ts";
 import { counted } from "../page/format.ts";
 import { useRecovery, useWindowFocus } from "../page/reloading.ts";
+import { hasLoaded } from "../shell/features-in-use.ts";
 import { Button } from "../ui/button.tsx";
 import { ChipSelect } from "../ui/chip-select.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { lazy } from "../ui/lazy.tsx";
+import { Skeleton } from "../ui/status.tsx";
 import { useDialog } from "../ui/use-dialog.ts";
 import { BranchPicker } from "./branch-picker.tsx";
 import { MirrorState, useMirroring } from "./mirror-state.tsx";
@@ -22,6 +22,7 @@ import {
   choose,
   chooseRepository,
   chosen,
+  isLoadingSources,
   offered,
   offersUpstream,
   reloadOffered,
@@ -39,14 +40,12 @@ const RegistrationDialog = lazy(async () => (await import("./registration-dialog
 const MAX_NAMED = 10;
 
 interface SourceBarProps {
-  /** Name of the draft of the task. */
-  readonly draft: string;
   /** Called with the text of a chosen issue at GitHub. */
   readonly onIssue: (prompt: string) => void;
 }
 
 /** The repository and the branch that a new task begins with. */
-export function SourceBar({ draft, onIssue }: SourceBarProps): JSX.Element {
+export function SourceBar({ onIssue }: SourceBarProps): JSX.Element {
   const { task: dialog, show, close } = useDialog<"github" | "registration">();
   const reload = () => void reloadOffered();
   useEffect(reload, []);
@@ -56,14 +55,13 @@ export function SourceBar({ draft, onIssue }: SourceBarProps): JSX.Element {
   useMirroring(repository?.state === "mirroring" ? offered.value : null, reloadOffered);
   const repositories = offered.value ?? [];
   const atGithub = chosenRepository.value;
-  // Without a mirror, creating the session waits for the repository's server.
-  const isWaiting = repository !== undefined && repository.state !== "ready" && messageOf(draft).sending.value !== null;
   const none = atGithub === null ? "No repository" : "GitHub";
   const mayAdd = may("integration:manage");
   const added = ({ id }: Repository) => {
     chooseRepository(id);
     close();
   };
+  if (isLoadingSources.value || !hasLoaded.value) return <Skeleton />;
   return (
     <>
       {repositories.length > 0 && (
@@ -81,23 +79,70 @@ export function SourceBar({ draft, onIssue }: SourceBarProps): JSX.Element {
           onChange={(id) => chooseRepository(id || null)}
         >
           {repository === undefined || repository.kind === "folder" ? <Drawing node={Folder} size={15} /> : <Icon name="fetch" size={15} />}
-          {repository === undefined ? none : <strong class="cut">{repository.name}</strong>}
-          {repository !== undefined && <span class="soft cut label">{repository.location}</span>}
+          <span class="cut">{repository?.name ?? none}</span>
         </ChipSelect>
       )}
-      {repository !== undefined && <Details key={repository.id} repository={repository} />}
+      {repository !== undefined && <BranchPicker key={repository.id} repository={repository} />}
       {repository === undefined && hasGithub.value && (
-        <Button variant="plain" class="agent-choice cut" title="Repository" onClick={() => show("github")}>
-          {atGithub !== null ? repositoryName(atGithub) : repositories.length > 0 ? "Browse GitHub" : "No repository"}
+        <Button variant="plain" class="choice-chip" title="Repository" onClick={() => show("github")}>
+          <span class="cut">
+            {atGithub !== null ? repositoryName(atGithub) : repositories.length > 0 ? "Browse GitHub" : "No repository"}
+          </span>
         </Button>
       )}
       {offered.value !== null && repository === undefined && atGithub === null && mayAdd && (
-        <Button variant="quiet" onClick={() => show("registration")}>
+        <Button variant="plain" class="choice-chip" onClick={() => show("registration")}>
           <Icon name="plus" size={14} />
-          Add a repository
+          <span class="cut">Add a repository</span>
         </Button>
       )}
       {offered.value?.length === 0 && !hasGithub.value && !mayAdd && <span class="soft">No repository</span>}
+      {dialog === "github" && <GithubDialog onIssue={onIssue} onClose={close} />}
+      {dialog === "registration" && <RegistrationDialog onDone={added} onClose={close} />}
+    </>
+  );
+}
+
+/** The choice of uncommitted files for a new task, the place where its agent works, and its set-up command. */
+export function SourceOptions({ isSandboxed }: { isSandboxed: boolean }): JSX.Element {
+  const repository = chosen.value;
+  const places = [isSandboxed && "in a sandbox", repository && "on its own copy and branch"].filter(Boolean);
+  return (
+    <>
+      {uncommittedFiles.value > 0 && (
+        <label class="check" title={repository?.uncommittedPaths?.join("\n")}>
+          <input
+            type="checkbox"
+            checked={choice.value.includeUncommitted}
+            onChange={({ currentTarget }) => choose({ includeUncommitted: currentTarget.checked })}
+          />
+          Include my {counted(uncommittedFiles.value, "uncommitted file")}
+        </label>
+      )}
+      {places.length > 0 && (
+        <p class="soft">
+          The agent works {places.join(", ")}. {isSandboxed && repository?.kind === "folder" && "Your folder stays as it is."}
+        </p>
+      )}
+      {repository?.setupCommand !== undefined && (
+        <p class="soft">
+          Set-up: <code>{repository.setupCommand}</code>
+        </p>
+      )}
+    </>
+  );
+}
+
+/** Notices about the files that a new task begins with. @param draft name of the draft of the task */
+export function SourceNotes({ draft }: { draft: string }): JSX.Element {
+  const repository = chosen.value;
+  const named = visibleText(someFilesNote(repository?.uncommittedPaths?.slice(0, MAX_NAMED) ?? [], uncommittedFiles.value));
+  // Without a mirror, creating the session waits for the repository's server.
+  const isWaiting = repository !== undefined && repository.state !== "ready" && messageOf(draft).sending.value !== null;
+  return (
+    <>
+      {choice.value.includeUncommitted && uncommittedFiles.value > 0 && <p class="soft">{named}</p>}
+      {repository !== undefined && <MirrorState repository={repository} />}
       {isWaiting && (
         <p class="soft" role="status">
           Starting the task…
@@ -108,52 +153,9 @@ export function SourceBar({ draft, onIssue }: SourceBarProps): JSX.Element {
           {sourceProblem}
         </p>
       )}
-      {dialog === "github" && <GithubDialog onIssue={onIssue} onClose={close} />}
-      {dialog === "registration" && <RegistrationDialog onDone={added} onClose={close} />}
-    </>
-  );
-}
-
-/** Shows where the agent of a new task works. */
-export function WorkplaceNote({ isSandboxed }: { isSandboxed: boolean }): JSX.Element | null {
-  const repository = chosen.value;
-  if (repository === undefined && !isSandboxed) return null;
-  const copy = repository === undefined ? "" : ", on its own copy and branch";
-  return (
-    <p class={`soft workplace ${isSandboxed ? "sandboxed" : ""}`}>
-      <Drawing node={isSandboxed ? ShieldCheck : GitBranch} size={15} />
-      {isSandboxed
-        ? `The agent works in a sandbox${copy}.${repository?.kind === "folder" ? " Your folder stays as it is." : ""}`
-        : "The agent works on its own copy and branch."}
-    </p>
-  );
-}
-
-function Details({ repository }: { repository: Repository }): JSX.Element {
-  const { setupCommand, uncommittedPaths = [] } = repository;
-  const { includeUncommitted } = choice.value;
-  const named = visibleText(someFilesNote(uncommittedPaths.slice(0, MAX_NAMED), uncommittedFiles.value));
-  return (
-    <>
-      <BranchPicker repository={repository} />
-      {uncommittedFiles.value > 0 && (
-        <label class="check" title={uncommittedPaths.join("\n")}>
-          <input
-            type="checkbox"
-            checked={includeUncommitted}
-            onChange={({ currentTarget }) => choose({ includeUncommitted: currentTarget.checked })}
-          />
-          Include my {counted(uncommittedFiles.value, "uncommitted file")}
-        </label>
+      {offersUpstream.value && repository?.state === "ready" && (
+        <UpstreamNote key={`${repository.id} ${repository.defaultBranch}`} repositoryId={repository.id} />
       )}
-      {setupCommand !== undefined && (
-        <span class="soft cut setup" title={setupCommand}>
-          <Icon name="tool" size={14} /> Set-up <code>{setupCommand}</code>
-        </span>
-      )}
-      {includeUncommitted && uncommittedFiles.value > 0 && <p class="soft">{named}</p>}
-      {offersUpstream.value && repository.state === "ready" && <UpstreamNote key={repository.defaultBranch} repositoryId={repository.id} />}
-      <MirrorState repository={repository} />
     </>
   );
 }

@@ -32,6 +32,7 @@ export const choice = signal<Choice>(remembered());
 export const offered = signal<readonly Repository[] | null>(null);
 /** Reason why the repositories are unknown, or why the one in the address is not chosen. */
 export const sourceProblem = signal<string | null>(null);
+export const isLoadingSources = computed(() => offered.value === null && sourceProblem.value === null);
 
 /** The chosen repository. One of the GitHub integration takes precedence. */
 export const chosen = computed(() =>

@@ -6,6 +6,9 @@ import { preferences } from "../page/preferences.ts";
 
 /* Parts of the console that appear when they are of use, or with the preference `everything`. */
 
+/** Whether the responses that decide on the layout have arrived. Lists wait for it, so that they do not move. */
+export const hasLoaded = signal(false);
+
 const hasOthers = signal(false);
 const hasRooms = signal(false);
 
@@ -13,7 +16,7 @@ const hasRooms = signal(false);
 export const showsSharing = computed(() => hasOthers.value || preferences.value.everything);
 
 /** Whether the sidebar links to rooms. */
-export const showsRooms = computed(() => hasRooms.value || showsSharing.value);
+export const showsRooms = computed(() => hasLoaded.value && (hasRooms.value || showsSharing.value));
 
 /** Returns the agents to choose from: demonstrations only if there is no other agent. @param kept type of one that is listed in any case */
 export function offeredAgents(kept: string): readonly Agent[] {

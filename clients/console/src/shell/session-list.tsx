@@ -183,6 +183,7 @@ function Archived(): JSX.Element | null {
     <>
       {isShown && <Group title="Archived" entries={entries} />}
       {isWanted && archived.isOver.value && entries.length === 0 && <p class="soft none">No session is archived.</p>}
+      {isLoading && <Skeleton lines={1} />}
       {!isLoading && (
         <More pages={archived} label={isWanted ? "Show more archived sessions" : "Show archived sessions"} onLoad={() => setWanted(true)} />
       )}

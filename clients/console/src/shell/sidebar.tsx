@@ -7,7 +7,8 @@ import { menuPages, open, route } from "../page/router.ts";
 import { PAGES } from "../page/routes.ts";
 import { Icon, Logo } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
-import { loadRooms, showsRooms } from "./features-in-use.ts";
+import { Skeleton } from "../ui/status.tsx";
+import { hasLoaded, loadRooms, showsRooms } from "./features-in-use.ts";
 import { SessionList } from "./session-list.tsx";
 
 const CONNECTION_STATES = { connecting: "Connecting …", open: "Connected", lost: "Reconnecting …", closed: "Disconnected" };
@@ -51,11 +52,11 @@ export function Sidebar(): JSX.Element {
         </Link>
         <PageLinks />
       </nav>
-      <nav class="sessions" aria-label="Sessions">
-        <SessionList search={search} hasNeedsYou />
+      <nav key={hasLoaded.value} class="sessions" aria-label="Sessions">
+        {hasLoaded.value ? <SessionList search={search} hasNeedsYou /> : <Skeleton lines={6} />}
       </nav>
       <footer class="pages">
-        {may("session:read") && (
+        {(identity.value === null || may("session:read")) && (
           <Link to={{ page: "agents" }} aria-current={currentIf(route.value.page === "agents")}>
             <Icon name="agent" />
             Agents and models
@@ -111,7 +112,7 @@ export function PageLinks(): JSX.Element {
           group === undefined &&
           (to.page !== "rooms" || showsRooms.value || isRoomPage()) &&
           permission !== "operator" &&
-          (permission === undefined || may(permission)) && (
+          (permission === undefined || (hasLoaded.value && may(permission))) && (
             <Link key={to.page} to={to} aria-current={currentIf(paths[0] === section)}>
               <Icon name={icon} />
               {title}
@@ -135,7 +136,7 @@ export function SettingsLink(): JSX.Element {
 export function ConnectionState(): JSX.Element {
   const state = connection.value;
   return (
-    <span class="connection" title={identity.value?.userId}>
+    <span key={state} class="connection" title={identity.value?.userId}>
       <span class={`light ${state}`} aria-hidden="true" />
       {CONNECTION_STATES[state]}
     </span>
