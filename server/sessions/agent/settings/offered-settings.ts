@@ -1,4 +1,5 @@
 import type { AgentCheck, AgentSettings, SettingValues } from "../../../../generated/gateway/types.ts";
+import { waitAtMost } from "../../../../packages/async/timeout.ts";
 import type { AgentCatalogue, Catalogues } from "../../../agents/catalogue.ts";
 import type { Podium } from "../../../agents/podium/podium.ts";
 import type { AgentContext, AgentRuntime } from "../../../agents/runtime/agent-runtime.ts";
@@ -18,6 +19,8 @@ import { SettingsRestorer } from "./settings-restorer.ts";
 /** Time for which the settings of an agent are kept, in ms. */
 const CACHE_MS = 10 * 60_000;
 const MAX_CACHED = 200;
+/** Maximum wait for the commands of an ACP agent, in ms. It reports them after its session has opened, or never. */
+const COMMANDS_MS = 1500;
 
 type Caller = Pick<Membership, "tenantId" | "userId" | "key">;
 /** A caller as JSON. `key` is null unless they use an API key. */
@@ -122,7 +125,8 @@ export class OfferedSettings {
     let offer: Offer | undefined;
     const { message = "" } = await checks.check(agentType, caller, async (runtime, context) => {
       try {
-        offer = await readOffer(runtime, context, (await catalogues.of(caller.tenantId, agentType)).settings(agentType));
+        const catalogue = await catalogues.of(caller.tenantId, agentType);
+        offer = await readOffer(runtime, context, catalogue.settings(agentType), catalogue.entries.get(agentType)?.runtime === "acp");
       } finally {
         await podium?.records.releaseSession(context.sessionId);
       }
@@ -133,7 +137,13 @@ export class OfferedSettings {
 }
 
 /** Starts an agent with the defaults of its entry, and shuts it down. */
-async function readOffer(runtime: AgentRuntime, context: AgentContext, defaults: SettingValues | undefined): Promise<Offer> {
+async function readOffer(
+  runtime: AgentRuntime,
+  context: AgentContext,
+  defaults: SettingValues | undefined,
+  awaitsCommands: boolean,
+): Promise<Offer> {
+  const commandsReported = Promise.withResolvers<void>();
   let settings: AgentSettings = { modes: null, options: [], commands: [] };
   const restorer = new SettingsRestorer(wantedSettings(NO_CHOICES, defaults), ({ modes, options }) => {
     settings = { ...settings, modes, options: [...options] };
@@ -145,6 +155,7 @@ async function readOffer(runtime: AgentRuntime, context: AgentContext, defaults:
     settingsChanged: (reported) => restorer.settingsChanged(reported),
     commandsChanged: (commands) => {
       settings = { ...settings, commands: [...commands] };
+      commandsReported.resolve();
     },
   };
   const redacted = redactedContext(listening, new SecretValues(context.launchSettings.secrets));
@@ -153,6 +164,7 @@ async function readOffer(runtime: AgentRuntime, context: AgentContext, defaults:
     context.signal,
     () => undefined,
   );
+  if (awaitsCommands) await waitAtMost(commandsReported.promise, COMMANDS_MS);
   await instance.close();
   return { settings, failure: restorer.failure };
 }
