@@ -16,7 +16,11 @@ enum SearchRules {
 
   /** A search finds the tool calls of a turn that has ended, as a message with the `activity` `tool_call`. */
   `REST-SEARCH-4`,
+}
 
+/** Searches that find nothing. */
+@requirements("rest-v4")
+enum RelaxedSearchRules {
   /** Only with `relax`, a search without matches corrects a typo, and names the query that it has used as `relaxedQuery`. */
   `REST-SEARCH-5`,
 }

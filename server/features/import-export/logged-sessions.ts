@@ -133,7 +133,7 @@ export async function inPlaceLogs(storage: Storage, tenantId: string): Promise<s
 export function matchingRepository<Repository extends Pick<RepositoryFields, "kind" | "name" | "location">>(
   all: readonly WithWorktrees<Repository>[],
   { folder, remote }: Pick<Checkout, "folder" | "remote">,
-): Repository | undefined {
+): WithWorktrees<Repository> | undefined {
   const path = withSlashes(folder).split("/.claude/worktrees/", 1)[0] ?? "";
   const folders = all.flatMap((repository) => (repository.kind === "folder" ? { location: repository.location, repository } : []));
   const worktrees = all.flatMap((repository) => repository.worktrees?.map(({ location }) => ({ location, repository })) ?? []);
