@@ -9015,7 +9015,8 @@ type SearchFindParams struct {
 	// Whether to add results with a similar meaning. Has no effect with quotes in the query, or without an embedding model. Default: `true`.
 	Meaning *bool `query:"meaning"`
 	// Whether to search for a similar query if the words of `q` match nothing: without its numbers, with its typos corrected, or without
-	// some of its words. Words in double quotes stay as they are.
+	// some of its words. Words in double quotes stay as they are. If they match only weakly, such as inside other words, those results stay
+	// beside those of the similar query.
 	//
 	// Default: `false`.
 	Relax *bool `query:"relax"`
@@ -9035,7 +9036,7 @@ type SearchPage struct {
 	Facets SearchFacets `json:"facets"`
 	// False while the index lacks some data, for example because it is being built. Repeat the request to get more results.
 	Complete bool `json:"complete"`
-	// Query that the results match instead of `q`, on the first page of a relaxed search. An ellipsis stands for each omitted word.
+	// Similar query that was searched for, on the first page of a relaxed search. An ellipsis stands for each omitted word.
 	RelaxedQuery *string `json:"relaxedQuery,omitzero"`
 }
 

@@ -9616,7 +9616,7 @@ export interface SearchPage {
   facets: SearchFacets;
   /** False while the index lacks some data, for example because it is being built. Repeat the request to get more results. */
   complete: boolean;
-  /** Query that the results match instead of `q`, on the first page of a relaxed search. An ellipsis stands for each omitted word. */
+  /** Similar query that was searched for, on the first page of a relaxed search. An ellipsis stands for each omitted word. */
   relaxedQuery?: string;
 }
 

@@ -148,7 +148,7 @@ model SearchPage {
   /** False while the index lacks some data, for example because it is being built. Repeat the request to get more results. */
   complete: boolean;
 
-  /** Query that the results match instead of `q`, on the first page of a relaxed search. An ellipsis stands for each omitted word. */
+  /** Similar query that was searched for, on the first page of a relaxed search. An ellipsis stands for each omitted word. */
   relaxedQuery?: string;
 }
 
@@ -210,7 +210,8 @@ interface Search {
 
     /**
      * Whether to search for a similar query if the words of `q` match nothing: without its numbers, with its typos corrected, or without
-     * some of its words. Words in double quotes stay as they are.
+     * some of its words. Words in double quotes stay as they are. If they match only weakly, such as inside other words, those results stay
+     * beside those of the similar query.
      */
     @query relax?: boolean = false,
   ): SearchPage | Problem;

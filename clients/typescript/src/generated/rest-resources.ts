@@ -2269,7 +2269,8 @@ export interface SearchFindParams {
   readonly meaning?: boolean;
   /**
    * Whether to search for a similar query if the words of `q` match nothing: without its numbers, with its typos corrected, or without
-   * some of its words. Words in double quotes stay as they are.
+   * some of its words. Words in double quotes stay as they are. If they match only weakly, such as inside other words, those results stay
+   * beside those of the similar query.
    */
   readonly relax?: boolean;
 }

@@ -9,7 +9,7 @@ import type { FindRequest, ResultPage } from "./calls.ts";
 import { agentIdTag, COLUMNS, changeExpression, kindOf, type StoredDocument, searchedText, sessionOf } from "./document.ts";
 import type { Matcher } from "./engine.ts";
 import { type Candidate, facetsOf, fuse, keyOf, newestFirst, remaining } from "./ranking.ts";
-import { relax } from "./relax.ts";
+import { positionsIn, relax } from "./relax.ts";
 
 /** One more than is ranked, which shows that there are more. */
 const MAX_MATCHES = LIMITS.searchMatches + 1;
@@ -21,8 +21,8 @@ const NAME_WEIGHT = 2;
 const PHRASE_WEIGHT = 2;
 /** Puts a session before the texts that mention its agent's ID. */
 const AGENT_ID_WEIGHT = 10;
-/** Lets texts with the meaning of a query compete with the matches of its relaxed form, which are in three lists or more. */
-const RELAXED_MEANING_WEIGHT = 3;
+/** Lets the results of a query compete with those of its relaxed form, which are in several lists. */
+const UNRELAXED_WEIGHT = 5;
 /** Prefix of a relaxed query among the keys of a page. Later pages reuse that query, because new documents could lead to another. */
 const RELAXED_KEY = "relaxed ";
 
@@ -43,16 +43,17 @@ interface Matches {
   readonly lists: readonly { ids: number[]; weight: number }[];
   readonly needles: readonly Needle[];
   readonly widest: Expression;
+  /** Whether a document has the words in their order. */
+  readonly isInOrder?: boolean;
+  /** Whether all matches can be accidents: a typo inside another word, or a line number somewhere else in a long output. */
+  readonly isWeak?: boolean;
+  readonly relaxedQuery?: string;
 }
 
 /** Searches an index. */
 export async function find(matcher: Matcher, request: FindRequest): Promise<ResultPage> {
   const { text, offset, earlier, limit, meaning } = request;
-  const continued = earlier?.keys.find((key) => key.startsWith(RELAXED_KEY))?.slice(RELAXED_KEY.length);
-  const asked = await matchWords(matcher, continued ?? text);
-  const mayRelax = request.relax && earlier === undefined && !matcher.isCutShort && asked.lists.every(({ ids }) => ids.length === 0);
-  const relaxedQuery = mayRelax ? await relax(matcher, text, asked.widest) : null;
-  const { lists, needles } = relaxedQuery === null ? asked : await matchWords(matcher, relaxedQuery);
+  const { lists, needles, relaxedQuery } = await matchOrRelax(matcher, request);
   const firstList = new Map(lists.flatMap(({ ids }, at) => ids.map((id) => [id, at] as const)).reverse());
   const closestFirst = (one: Candidate, other: Candidate) =>
     (firstList.get(one.id) ?? 0) - (firstList.get(other.id) ?? 0) || newestFirst(one, other);
@@ -64,7 +65,7 @@ export async function find(matcher: Matcher, request: FindRequest): Promise<Resu
   const candidatesOf = (ids: readonly number[]) => ids.flatMap((id) => byId.get(id) ?? []);
   const fused = fuse([
     ...lists.map(({ ids, weight }) => ({ candidates: candidatesOf(ids).sort(closestFirst), weight })),
-    { candidates: candidatesOf(similar), weight: relaxedQuery || continued ? RELAXED_MEANING_WEIGHT : 1 },
+    { candidates: candidatesOf(similar), weight: relaxedQuery === undefined ? 1 : UNRELAXED_WEIGHT },
   ]);
   const ranked = fused.slice(0, LIMITS.searchMatches);
   const rest = (earlier === undefined ? ranked : remaining(ranked, earlier)).slice(offset);
@@ -76,15 +77,29 @@ export async function find(matcher: Matcher, request: FindRequest): Promise<Resu
     const agentId = document.type === "session" ? document.text.split("\n").find((id) => agentIdTag(id) === agentIdTag(text)) : undefined;
     items.push(hitOf({ ...document, text: agentId ?? searchedText(document) }, needles, byWords.has(document.id) ? "words" : "meaning"));
   }
-  const keys = [...page.map(keyOf), ...(relaxedQuery === null ? [] : [RELAXED_KEY + relaxedQuery])];
+  const keys = [...page.map(keyOf), ...(relaxedQuery === undefined ? [] : [RELAXED_KEY + relaxedQuery])];
   return {
     items,
     total: ranked.length,
     truncated: matcher.isCutShort === true || fused.length > ranked.length || lists.some(({ ids }) => ids.length === MAX_MATCHES),
     facets: facetsOf(ranked),
-    ...(relaxedQuery !== null && { relaxedQuery }),
+    ...(relaxedQuery !== undefined && earlier === undefined && { relaxedQuery }),
     ...(rest.length > limit && { next: { keys, newest: Math.max(...ranked.map(({ time }) => time)) } }),
   };
+}
+
+/** Relaxes a query that has no matches. One with weak matches keeps them, and gains those of a mild change that occurs word for word. */
+async function matchOrRelax(matcher: Matcher, { text, earlier, relax: isWanted }: FindRequest): Promise<Matches> {
+  const asked = await matchWords(matcher, text);
+  const own = new Set(asked.lists.flatMap(({ ids }) => ids));
+  const continued = earlier?.keys.find((key) => key.startsWith(RELAXED_KEY))?.slice(RELAXED_KEY.length) ?? null;
+  const isTried = isWanted && earlier === undefined && asked.isWeak && !matcher.isCutShort;
+  const relaxedQuery = isTried ? await relax(matcher, text, own.size === 0 ? asked.widest : null) : continued;
+  if (relaxedQuery === null) return asked;
+  const { lists, needles, widest, isInOrder } = await matchWords(matcher, relaxedQuery);
+  if (isTried && own.size > 0 && !isInOrder) return asked;
+  const kept = { ids: [...own.difference(new Set(lists.flatMap(({ ids }) => ids)))], weight: UNRELAXED_WEIGHT };
+  return { lists: [...lists, kept], needles: kept.ids.length === 0 ? needles : [...needles, ...asked.needles], widest, relaxedQuery };
 }
 
 /** Returns the matches of ever looser forms of a query. The closer a document matches, the more lists it is in. */
@@ -100,6 +115,7 @@ async function matchWords(matcher: Matcher, text: string): Promise<Matches> {
   const adjacent = ordered.length === 0 || whole.length === 0 ? [] : await newest(ordered, whole.at(-1));
   const changing = [...paths.flatMap(changeExpression), ...exact];
   const isWhole = new Set(whole);
+  const pasted = await changesOfPastedPath(matcher, text);
   const lists = [
     { ids: paths.length === 0 || whole.length === 0 ? [] : await newest(changing), weight: CHANGE_WEIGHT },
     { ids: await matcher.newest("names", loose, MAX_MATCHES), weight: NAME_WEIGHT },
@@ -107,10 +123,12 @@ async function matchWords(matcher: Matcher, text: string): Promise<Matches> {
     { ids: whole, weight: 1 },
     { ids: begun, weight: 1 },
     { ids: isDeepStrictEqual(widest, loose) ? begun : await newest(widest), weight: 1 },
-    { ids: await changesOfPastedPath(matcher, text), weight: CHANGE_WEIGHT },
+    { ids: pasted, weight: CHANGE_WEIGHT },
     { ids: /\s/.test(text.trim()) ? [] : await newest([[exactly(agentIdTag(text))]]), weight: AGENT_ID_WEIGHT },
   ];
-  return { lists, widest, needles: [...needles, ...forms.map((form): Needle => ({ text: form, place: "whole" }))] };
+  const isInOrder = adjacent.length > 0;
+  const isWeak = pasted.length === 0 && (begun.length === 0 || (!isInOrder && positionsIn(text).size > 0));
+  return { lists, widest, isInOrder, isWeak, needles: [...needles, ...forms.map((form): Needle => ({ text: form, place: "whole" }))] };
 }
 
 /** Returns the expression that also matches the words of a query in other forms and inside other words, and those forms. */

@@ -14,6 +14,15 @@ test("a query without matches is relaxed as little as possible, and only on requ
   }
 });
 
+test("a match by accident stays, and does not hide the text that was meant", async () => {
+  const { page } = await indexTexts(["cart.ts:12: merge failed", "failed after 47 s in cart.ts, homegear merge", "Dampfschifffahrt fahre"]);
+  for (const query of ["cart.ts:47: merge failed", "mege failed"]) {
+    expect((await page(query))?.total).toBe(1);
+    expect((await page(query, { relax }))?.items.map(({ subject }) => subject)).toEqual(["files/0", "files/1"]);
+  }
+  for (const query of ["fahrt", "merging failed", "cart.ts:12"]) expect(await page(query, { relax })).toEqual(await page(query));
+});
+
 test("texts that the caller may not read change nothing in the response", async () => {
   const secrets = ["merger with zebra", "rotate the token", "rotate the tokne", "rotate the toke", "rotate the toke"];
   const others = secrets.flatMap((text) => [

@@ -7,8 +7,6 @@ import type { Matcher } from "./engine.ts";
 const MAX_TRIED_WORDS = 6;
 /** Number of the newest matches among whose spellings the most frequent is chosen. */
 const MAX_COMPARED = 10;
-/** Lines and columns: `:12`, `(12,3)`, `line 12`. */
-const POSITION = /(?<=[:(,]|\b(?:line|col|column) )\d+/gi;
 
 /** A way to relax a query. */
 interface Attempt {
@@ -20,12 +18,12 @@ interface Attempt {
  * Returns a similar query that has matches; null if there is none. Every choice rests on documents that pass the filter, so the result
  * reveals nothing about the others.
  *
- * @param widest all phrases that meet each condition of the query
+ * @param widest all phrases that meet each condition of the query; null to change only its positions and typos
  */
-export async function relax(matcher: Matcher, text: string, widest: Expression): Promise<string | null> {
-  const all = parseQuery(text).conditions.map((condition, at): Condition => ({ ...condition, loose: widest[at] ?? [] }));
+export async function relax(matcher: Matcher, text: string, widest: Expression | null): Promise<string | null> {
+  const all = parseQuery(text).conditions.map((condition, at): Condition => ({ ...condition, loose: widest?.[at] ?? condition.loose }));
   const textCount = (conditions: readonly Condition[]) => conditions.filter((one) => !hasDigit(one)).length;
-  for await (const { omitted = [], corrected = [] } of attempts(matcher, text, all)) {
+  for await (const { omitted = [], corrected = [] } of attempts(matcher, text, all, widest !== null)) {
     const kept = all.filter((one) => !omitted.includes(one));
     // With half of its words or fewer, a query means something else.
     if (omitted.length + corrected.length === 0 || textCount(kept) <= textCount(all) / 2) continue;
@@ -37,18 +35,24 @@ export async function relax(matcher: Matcher, text: string, widest: Expression):
   return null;
 }
 
+/** Returns the numbers of lines and columns in a query: `:12`, `(12,3)`, `line 12`. Pure. */
+export function positionsIn(text: string): Set<string> {
+  return new Set(text.match(/(?<=[:(,]|\b(?:line|col|column) )\d+/gi));
+}
+
 /** Yields the ways to relax a query, the mildest first. */
-async function* attempts(matcher: Matcher, text: string, conditions: readonly Condition[]): AsyncGenerator<Attempt> {
+async function* attempts(matcher: Matcher, text: string, conditions: readonly Condition[], mayOmit: boolean): AsyncGenerator<Attempt> {
   const words = conditions.filter(({ word }) => word !== "");
   const [numbers, others] = [words.filter(hasDigit), words.filter((one) => !hasDigit(one))];
-  const positions = new Set(text.match(POSITION));
+  const positions = positionsIn(text);
   yield { omitted: numbers.filter(({ word }) => positions.has(word)) };
-  yield { omitted: numbers.filter(({ word }) => /^\d/.test(word)) };
+  if (mayOmit) yield { omitted: numbers.filter(({ word }) => /^\d/.test(word)) };
   const unknown: Condition[] = [];
   for (const one of words) if ((await matcher.newest("words", [one.loose], 1)).length === 0) unknown.push(one);
   // A typo can also be a word that occurs elsewhere.
   const suspects = unknown.length > 0 ? [unknown] : others.length > MAX_TRIED_WORDS ? [] : others.map((one) => [one]);
   for (const corrected of suspects) if (corrected.length <= MAX_TRIED_WORDS) yield { corrected };
+  if (!mayOmit) return;
   yield { omitted: unknown };
   yield { omitted: numbers };
   for (const omitted of suspects.toReversed()) yield { omitted: [...numbers, ...omitted] };

@@ -10378,7 +10378,8 @@ class SyncSearchOperations:
         - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
         - meaning: Whether to add results with a similar meaning. Has no effect with quotes in the query, or without an embedding model.
         - relax: Whether to search for a similar query if the words of `q` match nothing: without its numbers, with its typos corrected, or without
-          some of its words. Words in double quotes stay as they are.
+          some of its words. Words in double quotes stay as they are. If they match only weakly, such as inside other words, those results stay
+          beside those of the similar query.
         """
         request = Request(
             "GET",

@@ -9843,7 +9843,7 @@ class SearchPage(TypedDict):
     complete: bool
     """False while the index lacks some data, for example because it is being built. Repeat the request to get more results."""
     relaxedQuery: NotRequired[str]
-    """Query that the results match instead of `q`, on the first page of a relaxed search. An ellipsis stands for each omitted word."""
+    """Similar query that was searched for, on the first page of a relaxed search. An ellipsis stands for each omitted word."""
 
 
 SearchQuery: TypeAlias = str

@@ -22,7 +22,8 @@ import java.util.Objects;
  * @param cursor The {@code nextCursor} of the previous page. Omit it to get the first page. Optional.
  * @param meaning Whether to add results with a similar meaning. Has no effect with quotes in the query, or without an embedding model. Default: {@code true}. Optional.
  * @param relax Whether to search for a similar query if the words of {@code q} match nothing: without its numbers, with its typos corrected, or without
- * some of its words. Words in double quotes stay as they are.
+ * some of its words. Words in double quotes stay as they are. If they match only weakly, such as inside other words, those results stay
+ * beside those of the similar query.
  * <p>Default: {@code false}. Optional.
  */
 public record SearchFindParams(
@@ -88,7 +89,8 @@ public record SearchFindParams(
     public Builder meaning(boolean value) { this.meaning = value; return this; }
     /**
      * Whether to search for a similar query if the words of {@code q} match nothing: without its numbers, with its typos corrected, or without
-     * some of its words. Words in double quotes stay as they are.
+     * some of its words. Words in double quotes stay as they are. If they match only weakly, such as inside other words, those results stay
+     * beside those of the similar query.
      * <p>Default: {@code false}. Optional.
      */
     public Builder relax(boolean value) { this.relax = value; return this; }

@@ -13,7 +13,7 @@ import java.util.List;
  * @param truncated Whether there may be more matches than {@code total}. Only the newest are ranked and counted; use filters to reach the others.
  * @param facets Numbers of the results by the values of their fields. Each list has the 20 most frequent values, the most frequent first.
  * @param complete False while the index lacks some data, for example because it is being built. Repeat the request to get more results.
- * @param relaxedQuery Query that the results match instead of {@code q}, on the first page of a relaxed search. An ellipsis stands for each omitted word. Optional.
+ * @param relaxedQuery Similar query that was searched for, on the first page of a relaxed search. An ellipsis stands for each omitted word. Optional.
  */
 public record SearchPage(
     List<SearchHit> items,
