@@ -2,8 +2,8 @@ import { signal } from "@preact/signals";
 import { FitAddon } from "@xterm/addon-fit";
 import { Terminal } from "@xterm/xterm";
 import type { ProcessScreen } from "#sdk";
+import { InputQueue } from "../../../shared/input-queue.ts";
 import { client } from "../gateway/client.ts";
-import { InputQueue } from "./input-queue.ts";
 import { actionOf } from "./keys.ts";
 import { terminalTheme } from "./theme.ts";
 
