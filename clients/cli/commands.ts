@@ -17,6 +17,7 @@ const FILES = await Promise.all([
   import("./commands/sessions/session-sharing.ts"),
   import("./commands/sessions/rewind.ts"),
   import("./commands/sessions/clear.ts"),
+  import("./commands/sessions/continue.ts"),
   import("./commands/sessions/session-changes.ts"),
   import("./commands/sessions/session-branch.ts"),
   import("./commands/sessions/discard.ts"),

@@ -788,7 +788,7 @@ func (s *SessionProcessesService) Create(ctx context.Context, sessionID string, 
 	return fetch[*SessionProcess](ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/processes", path: []any{sessionID}, body: body, statuses: []int{201}, mode: modeKeyed, options: options})
 }
 
-// Delete ends a process as if its terminal were closed, and removes it from the list.
+// Delete ends a process as if its terminal were closed, and removes it from the list. For the agent, it responds once the session has the turns.
 //
 // `DELETE /api/v1/sessions/{sessionId}/processes/{processId}`. Requires `session:write`.
 func (s *SessionProcessesService) Delete(ctx context.Context, sessionID string, processID string, options ...CallOption) error {

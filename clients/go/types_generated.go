@@ -5452,6 +5452,8 @@ type SessionProcess struct {
 	ID string `json:"id"`
 	// The command line. Absent for an interactive shell.
 	Command *string `json:"command,omitzero"`
+	// True for the terminal interface of the session's agent. Only the session's creator can use it.
+	IsAgent *bool `json:"isAgent,omitzero"`
 	// User who started it, or in whose turn the agent did.
 	CreatedBy string `json:"createdBy"`
 	// Time of its start.
@@ -5484,6 +5486,12 @@ type ProcessNotice struct {
 type NewSessionProcess struct {
 	// Command for the shell, on one line. By default the shell is interactive.
 	Command *string `json:"command,omitzero"`
+	// Opens the terminal interface of the session's agent with its conversation, in place of `command`, or returns the one that is running.
+	// Until it ends, turns fail with `INVALID_STATE`, and changes such as a rewind with `TURN_IN_PROGRESS`. The session then gets its turns.
+	// Fails with `FORBIDDEN` unless the session's creator calls a single gateway in development mode from its machine, and with
+	// `TURN_IN_PROGRESS` if a turn is running or queued. Fails with `INVALID_STATE` during a landing, with prices or restrictions, and for
+	// agents other than Claude Code and Codex.
+	IsAgent *bool `json:"isAgent,omitzero"`
 	// Width of a terminal, in characters. Default: `80`.
 	Columns *int64 `json:"columns,omitzero"`
 	// Height of a terminal, in lines. Default: `24`.

@@ -7726,18 +7726,30 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.createdBy !== undefined){
-let data2 = data.createdBy;
+if(data.isAgent !== undefined){
 const _errs6 = errors;
-const _errs7 = errors;
-if(errors === _errs7){
-if(typeof data2 === "string"){
-if(data2.length > 255 && func_0044e423799d(data2) > 255){
+if(typeof data.isAgent !== "boolean"){
+validate_type_SessionProcess.errors = [{instancePath:instancePath+"/isAgent",schemaPath:"#/properties/isAgent/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.createdBy !== undefined){
+let data3 = data.createdBy;
+const _errs8 = errors;
+const _errs9 = errors;
+if(errors === _errs9){
+if(typeof data3 === "string"){
+if(data3.length > 255 && func_0044e423799d(data3) > 255){
 validate_type_SessionProcess.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data2.length < 1){
+if(data3.length < 1){
 validate_type_SessionProcess.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -7748,41 +7760,41 @@ validate_type_SessionProcess.errors = [{instancePath:instancePath+"/createdBy",s
 return false;
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = _errs8 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.createdAt !== undefined){
-let data3 = data.createdAt;
-const _errs9 = errors;
-const _errs10 = errors;
-if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
+let data4 = data.createdAt;
+const _errs11 = errors;
+const _errs12 = errors;
+if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
 validate_type_SessionProcess.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/UnixMillis/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs10){
-if((typeof data3 == "number") && (isFinite(data3))){
-if(data3 < 0 || isNaN(data3)){
+if(errors === _errs12){
+if((typeof data4 == "number") && (isFinite(data4))){
+if(data4 < 0 || isNaN(data4)){
 validate_type_SessionProcess.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/UnixMillis/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid0 = _errs9 === errors;
+var valid0 = _errs11 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.exitCode !== undefined){
-let data4 = data.exitCode;
-const _errs12 = errors;
-const _errs13 = errors;
-let valid4 = false;
+let data5 = data.exitCode;
 const _errs14 = errors;
-if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
+const _errs15 = errors;
+let valid4 = false;
+const _errs16 = errors;
+if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
 const err0 = {instancePath:instancePath+"/exitCode",schemaPath:"#/properties/exitCode/anyOf/0/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err0];
@@ -7792,9 +7804,9 @@ vErrors.push(err0);
 }
 errors++;
 }
-if(errors === _errs14){
-if((typeof data4 == "number") && (isFinite(data4))){
-if(data4 > 2147483647 || isNaN(data4)){
+if(errors === _errs16){
+if((typeof data5 == "number") && (isFinite(data5))){
+if(data5 > 2147483647 || isNaN(data5)){
 const err1 = {instancePath:instancePath+"/exitCode",schemaPath:"#/properties/exitCode/anyOf/0/maximum",keyword:"maximum",params:{comparison: "<=", limit: 2147483647},message:"must be <= 2147483647"};
 if(vErrors === null){
 vErrors = [err1];
@@ -7805,7 +7817,7 @@ vErrors.push(err1);
 errors++;
 }
 else {
-if(data4 < -2147483648 || isNaN(data4)){
+if(data5 < -2147483648 || isNaN(data5)){
 const err2 = {instancePath:instancePath+"/exitCode",schemaPath:"#/properties/exitCode/anyOf/0/minimum",keyword:"minimum",params:{comparison: ">=", limit: -2147483648},message:"must be >= -2147483648"};
 if(vErrors === null){
 vErrors = [err2];
@@ -7818,11 +7830,11 @@ errors++;
 }
 }
 }
-var _valid0 = _errs14 === errors;
+var _valid0 = _errs16 === errors;
 valid4 = valid4 || _valid0;
 if(!valid4){
-const _errs16 = errors;
-if(data4 !== null){
+const _errs18 = errors;
+if(data5 !== null){
 const err3 = {instancePath:instancePath+"/exitCode",schemaPath:"#/properties/exitCode/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err3];
@@ -7832,7 +7844,7 @@ vErrors.push(err3);
 }
 errors++;
 }
-var _valid0 = _errs16 === errors;
+var _valid0 = _errs18 === errors;
 valid4 = valid4 || _valid0;
 }
 if(!valid4){
@@ -7848,57 +7860,45 @@ validate_type_SessionProcess.errors = vErrors;
 return false;
 }
 else {
-errors = _errs13;
+errors = _errs15;
 if(vErrors !== null){
-if(_errs13){
-vErrors.length = _errs13;
+if(_errs15){
+vErrors.length = _errs15;
 }
 else {
 vErrors = null;
 }
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = _errs14 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.notices !== undefined){
-let data5 = data.notices;
-const _errs18 = errors;
-if(errors === _errs18){
-if(Array.isArray(data5)){
-var valid5 = true;
-const len0 = data5.length;
-for(let i0=0; i0<len0; i0++){
-let data6 = data5[i0];
+let data6 = data.notices;
 const _errs20 = errors;
-const _errs21 = errors;
-if(errors === _errs21){
-if(data6 && typeof data6 == "object" && !Array.isArray(data6)){
+if(errors === _errs20){
+if(Array.isArray(data6)){
+var valid5 = true;
+const len0 = data6.length;
+for(let i0=0; i0<len0; i0++){
+let data7 = data6[i0];
+const _errs22 = errors;
+const _errs23 = errors;
+if(errors === _errs23){
+if(data7 && typeof data7 == "object" && !Array.isArray(data7)){
 let missing1;
-if((data6.title === undefined) && (missing1 = "title")){
+if((data7.title === undefined) && (missing1 = "title")){
 validate_type_SessionProcess.errors = [{instancePath:instancePath+"/notices/" + i0,schemaPath:"spec://protocol/#/$defs/ProcessNotice/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"}];
 return false;
 }
 else {
-if(data6.title !== undefined){
-const _errs23 = errors;
-if(typeof data6.title !== "string"){
-validate_type_SessionProcess.errors = [{instancePath:instancePath+"/notices/" + i0+"/title",schemaPath:"spec://protocol/#/$defs/ProcessNotice/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-var valid7 = _errs23 === errors;
-}
-else {
-var valid7 = true;
-}
-if(valid7){
-if(data6.description !== undefined){
+if(data7.title !== undefined){
 const _errs25 = errors;
-if(typeof data6.description !== "string"){
-validate_type_SessionProcess.errors = [{instancePath:instancePath+"/notices/" + i0+"/description",schemaPath:"spec://protocol/#/$defs/ProcessNotice/properties/description/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+if(typeof data7.title !== "string"){
+validate_type_SessionProcess.errors = [{instancePath:instancePath+"/notices/" + i0+"/title",schemaPath:"spec://protocol/#/$defs/ProcessNotice/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid7 = _errs25 === errors;
@@ -7907,10 +7907,10 @@ else {
 var valid7 = true;
 }
 if(valid7){
-if(data6.code !== undefined){
+if(data7.description !== undefined){
 const _errs27 = errors;
-if(typeof data6.code !== "string"){
-validate_type_SessionProcess.errors = [{instancePath:instancePath+"/notices/" + i0+"/code",schemaPath:"spec://protocol/#/$defs/ProcessNotice/properties/code/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+if(typeof data7.description !== "string"){
+validate_type_SessionProcess.errors = [{instancePath:instancePath+"/notices/" + i0+"/description",schemaPath:"spec://protocol/#/$defs/ProcessNotice/properties/description/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid7 = _errs27 === errors;
@@ -7919,10 +7919,10 @@ else {
 var valid7 = true;
 }
 if(valid7){
-if(data6.host !== undefined){
+if(data7.code !== undefined){
 const _errs29 = errors;
-if(typeof data6.host !== "string"){
-validate_type_SessionProcess.errors = [{instancePath:instancePath+"/notices/" + i0+"/host",schemaPath:"spec://protocol/#/$defs/ProcessNotice/properties/host/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+if(typeof data7.code !== "string"){
+validate_type_SessionProcess.errors = [{instancePath:instancePath+"/notices/" + i0+"/code",schemaPath:"spec://protocol/#/$defs/ProcessNotice/properties/code/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid7 = _errs29 === errors;
@@ -7931,13 +7931,25 @@ else {
 var valid7 = true;
 }
 if(valid7){
-if(data6.isGrantable !== undefined){
+if(data7.host !== undefined){
 const _errs31 = errors;
-if(typeof data6.isGrantable !== "boolean"){
-validate_type_SessionProcess.errors = [{instancePath:instancePath+"/notices/" + i0+"/isGrantable",schemaPath:"spec://protocol/#/$defs/ProcessNotice/properties/isGrantable/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+if(typeof data7.host !== "string"){
+validate_type_SessionProcess.errors = [{instancePath:instancePath+"/notices/" + i0+"/host",schemaPath:"spec://protocol/#/$defs/ProcessNotice/properties/host/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid7 = _errs31 === errors;
+}
+else {
+var valid7 = true;
+}
+if(valid7){
+if(data7.isGrantable !== undefined){
+const _errs33 = errors;
+if(typeof data7.isGrantable !== "boolean"){
+validate_type_SessionProcess.errors = [{instancePath:instancePath+"/notices/" + i0+"/isGrantable",schemaPath:"spec://protocol/#/$defs/ProcessNotice/properties/isGrantable/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid7 = _errs33 === errors;
 }
 else {
 var valid7 = true;
@@ -7953,7 +7965,7 @@ validate_type_SessionProcess.errors = [{instancePath:instancePath+"/notices/" + 
 return false;
 }
 }
-var valid5 = _errs20 === errors;
+var valid5 = _errs22 === errors;
 if(!valid5){
 break;
 }
@@ -7964,10 +7976,11 @@ validate_type_SessionProcess.errors = [{instancePath:instancePath+"/notices",sch
 return false;
 }
 }
-var valid0 = _errs18 === errors;
+var valid0 = _errs20 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

@@ -258,6 +258,8 @@ export const LIMITS = {
   tenantProcesses: 64,
   /** Time without an attached connection or a turn after which the processes of a session end. In ms. */
   processIdle: 1800000,
+  /** Interval at which the terminal interface of an agent is checked. It ends after one without output and without a client. In ms. */
+  agentTerminalIdle: 30000,
   /** Maximum rate at which the output of a process is read. A faster process blocks. In bytes/s. */
   processOutputRate: 1048576,
   /** Amount of unread input from which `write_process` is rejected. In bytes. */

@@ -4268,7 +4268,7 @@ export interface SessionProcessesOperations<Call> {
    */
   readonly create: (input: SessionProcessesCreateInput, call: Call) => Promise<SessionProcessesCreateResult>;
 
-  /** Ends a process as if its terminal were closed, and removes it from the list. */
+  /** Ends a process as if its terminal were closed, and removes it from the list. For the agent, it responds once the session has the turns. */
   readonly delete: (input: SessionProcessesDeleteInput, call: Call) => Promise<SessionProcessesDeleteResult>;
 }
 

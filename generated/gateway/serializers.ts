@@ -880,6 +880,7 @@ export function serializeSessionProcessList(value: SessionProcessList): string {
 export function serializeSessionProcess(value: SessionProcess): string {
   let json = "{\"id\":\"" + value.id + "\",\"createdBy\":" + JSON.stringify(value.createdBy) + ",\"createdAt\":" + jsonNumber(value.createdAt);
   if (value.command !== undefined) json += ",\"command\":" + JSON.stringify(value.command);
+  if (value.isAgent !== undefined) json += ",\"isAgent\":" + value.isAgent;
   if (value.exitCode !== undefined) json += ",\"exitCode\":" + (value.exitCode === null ? "null" : jsonNumber(value.exitCode));
   if (value.notices !== undefined) json += ",\"notices\":" + `[${value.notices.map(serializeProcessNotice).join(",")}]`;
   return json + "}";

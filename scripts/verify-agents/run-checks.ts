@@ -7,6 +7,7 @@ import { PLAN_CHECKS, QUESTION_CHECKS } from "./checks/questions.ts";
 import { REVIEW_SCENARIOS } from "./checks/reviews.ts";
 import { COMPARISON_SCENARIO, SHORT_SCENARIO } from "./checks/scenarios.ts";
 import { SIX_SESSIONS_SCENARIO } from "./checks/six-sessions.ts";
+import { TERMINAL_CHECKS } from "./checks/terminal.ts";
 import type { CheckResult } from "./expected-failures.ts";
 import { LLAMA_CHECKS } from "./llama/checks.ts";
 import { LlamaRig } from "./llama/llama-rig.ts";
@@ -45,6 +46,7 @@ async function startSuite({ target, pace, ...options }: CheckPlan): Promise<Suit
     ...REVIEW_SCENARIOS,
     ...SIX_SESSIONS_SCENARIO,
     ...QUESTION_CHECKS,
+    ...TERMINAL_CHECKS,
     ...PLAN_CHECKS,
     ...ALL_CHECKS,
   }).map(([name, check]) => [

@@ -30,9 +30,12 @@ export function withTable(page: string, results: Results): string {
   return `${page.slice(0, from)}${[BEGIN, ...parts.filter((part) => part !== "")].join("\n\n")}\n\n${page.slice(to)}`;
 }
 
-/** @param targets all have the same checks */
+/** @param targets the first one has all checks */
 function table(targets: readonly [Target, ...Target[]], titles: readonly string[], results: Results): string {
-  const rows = checksOf(targets[0]).map((check) => [check, ...targets.map((target) => cell(results(target, check)))]);
+  const rows = checksOf(targets[0]).map((check) => [
+    check,
+    ...targets.map((target) => (checksOf(target).includes(check) ? cell(results(target, check)) : "-")),
+  ]);
   const header = ["check", ...titles];
   return [header, header.map(() => "---"), ...rows].map((cells) => `| ${cells.join(" | ")} |`).join("\n");
 }

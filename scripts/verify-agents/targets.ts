@@ -3,6 +3,7 @@ import { PLAN_CHECKS, QUESTION_CHECKS } from "./checks/questions.ts";
 import { REVIEW_SCENARIOS } from "./checks/reviews.ts";
 import { COMPARISON_SCENARIO, SHORT_SCENARIO } from "./checks/scenarios.ts";
 import { SIX_SESSIONS_SCENARIO } from "./checks/six-sessions.ts";
+import { TERMINAL_CHECKS } from "./checks/terminal.ts";
 import { LLAMA_CHECKS } from "./llama/checks.ts";
 import { AGENT_NAMES } from "./rig/agents.ts";
 
@@ -15,6 +16,11 @@ export function checksOf(target: Target, isShort = false): string[] {
   if (target === "llama.cpp") return isShort ? [] : Object.keys(LLAMA_CHECKS);
   const asking = target === "claude" ? { ...QUESTION_CHECKS, ...PLAN_CHECKS } : target === "codex" && QUESTION_CHECKS;
   if (!isShort)
-    return Object.keys({ ...ALL_CHECKS, ...asking, ...(target === "codex" && { ...REVIEW_SCENARIOS, ...SIX_SESSIONS_SCENARIO }) });
+    return Object.keys({
+      ...ALL_CHECKS,
+      ...asking,
+      ...(asking && TERMINAL_CHECKS),
+      ...(target === "codex" && { ...REVIEW_SCENARIOS, ...SIX_SESSIONS_SCENARIO }),
+    });
   return Object.keys({ ...SHORT_SCENARIO, ...(target === "codex" && COMPARISON_SCENARIO) });
 }

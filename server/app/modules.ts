@@ -94,6 +94,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     onTenantOpened: (tenantId) => sessions.attemptAccess.settle(tenantId),
     async onLoaded(tenantId, session) {
       await sessions.rewinds.repositories.resume(tenantId, session);
+      await modules.processes.onLoaded(tenantId, session);
       // It may come from a gateway that could not clone.
       if (cluster !== null && !session.record.archived) repositories.repositories.continueClone(tenantId, session.record);
     },
@@ -193,7 +194,13 @@ export async function createModules(core: Core, port: number, connections: () =>
     comparisons,
     githubResults: githubResultsModule(contextOf("githubResults"), { people, integrations, automations, repositories }),
     leavers: leaversModule(contextOf("leavers"), { parts }),
-    processes: processesModule(contextOf("processes"), { parts, people, previews }),
+    processes: processesModule(contextOf("processes"), {
+      parts,
+      people,
+      previews,
+      ownTenant: cluster === null ? developerTenant : null,
+      readVisit: async (...visit) => (await import("../features/import-export/terminal-turns.ts")).readVisit(...visit),
+    }),
     search: searchModule(contextOf("search"), { parts, files, settings, sharedIndexes: shared?.searchIndexes ?? null }),
     setup,
     storage: storageModule(contextOf("storage"), { sessions, diskMonitor }),

@@ -57,6 +57,11 @@ export function sessionChanging(code: "TURN_IN_PROGRESS" | "INVALID_STATE"): Gat
   });
 }
 
+/** Returns the error for a request that has to wait until the session's agent has left its terminal. */
+export function sessionInTerminal(code: "TURN_IN_PROGRESS" | "INVALID_STATE"): GatewayError {
+  return new GatewayError(code, "The session's agent is open in a terminal. Exit it there, or close it in the console's tab Terminal.");
+}
+
 /** Checks that a session has a worker. @param heldFor see `Placement.heldFor` @throws GatewayError OWNER_UNAVAILABLE */
 export function assertPlaced(heldFor: readonly string[] | undefined): void {
   if (heldFor === undefined) return;

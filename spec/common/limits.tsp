@@ -374,6 +374,9 @@ enum Limit {
   /** Time without an attached connection or a turn after which the processes of a session end. */
   @unit("ms") processIdle: 1800000,
 
+  /** Interval at which the terminal interface of an agent is checked. It ends after one without output and without a client. */
+  @unit("ms") agentTerminalIdle: 30000,
+
   /** Maximum rate at which the output of a process is read. A faster process blocks. */
   @unit("bytes/s") processOutputRate: 1048576,
 

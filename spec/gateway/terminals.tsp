@@ -24,6 +24,9 @@ model SessionProcess {
   /** The command line. Absent for an interactive shell. */
   command?: string;
 
+  /** True for the terminal interface of the session's agent. Only the session's creator can use it. */
+  isAgent?: boolean;
+
   /** User who started it, or in whose turn the agent did. */
   createdBy: UserId;
 

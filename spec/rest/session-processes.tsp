@@ -21,6 +21,15 @@ model NewSessionProcess {
   @pattern("^[^\\x00\\n]*$")
   command?: string;
 
+  /**
+   * Opens the terminal interface of the session's agent with its conversation, in place of `command`, or returns the one that is running.
+   * Until it ends, turns fail with `INVALID_STATE`, and changes such as a rewind with `TURN_IN_PROGRESS`. The session then gets its turns.
+   * Fails with `FORBIDDEN` unless the session's creator calls a single gateway in development mode from its machine, and with
+   * `TURN_IN_PROGRESS` if a turn is running or queued. Fails with `INVALID_STATE` during a landing, with prices or restrictions, and for
+   * agents other than Claude Code and Codex.
+   */
+  isAgent?: boolean;
+
   columns?: TerminalColumns = 80;
   rows?: TerminalRows = 24;
 }
@@ -79,6 +88,7 @@ interface SessionProcesses {
     ErrorCode.SESSION_NOT_FOUND,
     ErrorCode.SESSION_ARCHIVED,
     ErrorCode.INVALID_STATE,
+    ErrorCode.TURN_IN_PROGRESS,
     ErrorCode.AGENT_UNAVAILABLE
   )
   create(@path sessionId: SessionId, ...IdempotentRequest, @body body: NewSessionProcess): {
@@ -87,7 +97,7 @@ interface SessionProcesses {
     @body body: SessionProcess;
   } | Problem;
 
-  /** Ends a process as if its terminal were closed, and removes it from the list. */
+  /** Ends a process as if its terminal were closed, and removes it from the list. For the agent, it responds once the session has the turns. */
   @summary("Ends a process")
   @delete
   @route("/{processId}")

@@ -75,7 +75,7 @@ async function assertWithheld(session: ScriptedSession, other: Stage["other"], m
   return notices.find(({ consent }) => consent !== undefined)?.consent;
 }
 
-async function marksOf({ workspace }: ScriptedSession): Promise<string[]> {
+export async function marksOf({ workspace }: ScriptedSession): Promise<string[]> {
   return (await readdir(workspace)).flatMap((name) => /^ran-(.+)/.exec(name)?.[1] ?? []).sort();
 }
 
@@ -92,7 +92,7 @@ async function whenEmpty(read: () => Promise<string[]>, limitMs = START_MS): Pro
 }
 
 /** Returns a check during which the user has a hook. */
-function staged(check: (rig: Rig, stage: Stage) => Promise<void>): Check {
+export function staged(check: (rig: Rig, stage: Stage) => Promise<void>): Check {
   return async (_, rig) => {
     const { instructions, user } = AGENT_FILES[rig.agent];
     const location = await mkdtemp(join(dirname(rig.home), "project-"));

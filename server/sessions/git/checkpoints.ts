@@ -169,8 +169,12 @@ export class Checkpoints {
   }
 
   /** Takes the checkpoint at the end of the running turn. Never rejects; resolves to null if there is none. */
-  async afterTurn(tenantId: string, session: CheckpointedSession, stop: AbortSignal): Promise<TakenCheckpoint | null> {
-    const turnId = session.state.active?.turn.turnId;
+  async afterTurn(
+    tenantId: string,
+    session: CheckpointedSession,
+    stop: AbortSignal,
+    turnId = session.state.active?.turn.turnId,
+  ): Promise<TakenCheckpoint | null> {
     if (turnId === undefined || !this.#hasRepository(session)) return null;
     return untilAborted(this.#takeForTurn(tenantId, session, { moment: "after_turn", turnId, signal: stop }), stop).catch(() => null);
   }

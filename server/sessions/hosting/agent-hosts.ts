@@ -8,6 +8,7 @@ import type { Isolation } from "../../agents/process/isolation.ts";
 import { ALLOCATOR, HEAP_FLAGS } from "../../core/config/memory.ts";
 import { podiumVariables } from "../../core/config/podium.ts";
 import type { Logger } from "../../core/observability/logger.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
 import { ownVersion } from "../../core/util/own-version.ts";
 import type { HostLink } from "./host-link.ts";
 import { portsSocket } from "./host-protocol.ts";
@@ -149,10 +150,13 @@ export class AgentHosts {
   }
 
   /** Returns the connection for a new process: to the agent host of the session's other processes, else to that of its agent. */
-  async forProcess(sessionId: string, hasAgent: boolean): Promise<ProcessLink> {
+  async forProcess(sessionId: string, hasAgent: boolean, isAgent = false): Promise<ProcessLink> {
     const ofAgent = this.#links.values().find((link) => hasAgent && link.version !== undefined && link.isListening(sessionId));
     const link = this.#withProcesses(sessionId) ?? ofAgent ?? (await this.own());
     if (link.version === undefined) throw new Error("The kept agent host is outdated. Restart it.");
+    // An older host would start it without the key proxy.
+    if (isAgent && link.version !== this.#version)
+      throw new GatewayError("INVALID_STATE", "The session has terminals from before an upgrade. Close them first.");
     return link.processes;
   }
 

@@ -16,6 +16,7 @@ import type { AgentEvent, AgentLaunchSettings } from "../../agents/runtime/agent
 import { createSandbox } from "../../agents/sandbox/create-sandbox.ts";
 import { PtyProcess } from "../../agents/sandbox/runner/pty-process.ts";
 import { SandboxSharing, TERMINAL_MARKER } from "../../agents/sandbox/sandbox-sharing.ts";
+import { startAgentTerminal, type TerminalConversation } from "../../agents/terminals/agent-terminal.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { found } from "../../core/request/resource.ts";
 import { SecretValues } from "../../core/security/secret-values.ts";
@@ -26,7 +27,7 @@ import type { FromHost } from "./host-protocol.ts";
 import { entryDigest } from "./start-digests.ts";
 
 /** `PROMPT_DIRTRIM` shortens the long path of the workspace in the prompt of bash. */
-const TERMINAL_VARIABLES = { TERM: "xterm-256color", COLORTERM: "truecolor", PROMPT_DIRTRIM: "1", [TERMINAL_MARKER]: "1" };
+const TERMINAL_VARIABLES = { TERM: "xterm-256color", COLORTERM: "truecolor", PROMPT_DIRTRIM: "1" };
 
 /** The connection to the current gateway. Messages are lost while there is none. */
 export interface GatewayChannel {
@@ -44,6 +45,8 @@ export interface ProcessOrder extends Size {
   readonly workspace: string;
   /** The launch settings, under the name that hosts of all versions know. */
   readonly provisions: AgentLaunchSettings;
+  /** Set if the process is the agent. The launch settings then have its keys. */
+  readonly conversation?: TerminalConversation | undefined;
 }
 
 /** Methods that the gateway calls. */
@@ -195,6 +198,7 @@ export class SessionTerminals {
     entry,
     workspace,
     provisions: launchSettings,
+    conversation,
     columns,
     rows,
   }: ProcessOrder): Promise<PtyProcess> {
@@ -202,8 +206,27 @@ export class SessionTerminals {
     const warn = (message: string, detail: unknown) => send({ type: "warn", sessionId, message, detail });
     const share = { sharing: this.sharing, role: "terminals" } as const;
     const report = (event: AgentEvent) => this.#report(new SecretValues(launchSettings.secrets).removeFrom(event));
+    const onUpdate = (update: ScreenUpdate) => {
+      send({ type: "screen", sessionId, processId, update });
+      return drained();
+    };
+    if (conversation !== undefined && entry.runtime === "acp") {
+      const terminal = { env: TERMINAL_VARIABLES, columns, rows, onUpdate };
+      const show = (event: AgentEvent) => this.#addNotice(new SecretValues(launchSettings.secrets).removeFrom(event));
+      return startAgentTerminal(
+        conversation,
+        { entry, workspace, launchSettings, share: { ...share, role: "agent" }, warn, report: show },
+        terminal,
+      );
+    }
     this.#sandbox ??= createSandbox({ entry, workspace, launchSettings, share, warn, report, reportsAllHosts: true });
-    const env = { LANG: "C.UTF-8", ...minimalEnvironment(process.env), ...launchSettings.environment, ...TERMINAL_VARIABLES };
+    const env = {
+      LANG: "C.UTF-8",
+      ...minimalEnvironment(process.env),
+      ...launchSettings.environment,
+      ...TERMINAL_VARIABLES,
+      [TERMINAL_MARKER]: "1",
+    };
     return PtyProcess.start({
       sandbox: this.#sandbox,
       isolation: launchSettings.isolation,
@@ -213,10 +236,7 @@ export class SessionTerminals {
       columns,
       rows,
       warn,
-      onUpdate(update) {
-        send({ type: "screen", sessionId, processId, update });
-        return drained();
-      },
+      onUpdate,
     });
   }
 }

@@ -39,6 +39,8 @@ interface StartRequest {
   readonly admit?: () => Promise<void>;
   /** Returns further statements for the transaction that records the start. */
   readonly also?: () => Statement[];
+  /** Returns the conversation for a process that is the agent. */
+  readonly conversation?: (order: ProcessOrder) => Promise<ProcessOrder["conversation"]>;
 }
 
 /** Decides whether a process may start, prepares its place, and records it. */
@@ -55,7 +57,7 @@ export class ProcessStarter {
   async start(
     process: SessionProcess,
     size: Pick<ProcessOrder, "columns" | "rows">,
-    { session, actor, admit, also }: StartRequest,
+    { session, actor, admit, also, conversation }: StartRequest,
   ): Promise<void> {
     const { hosts, storage } = this.#options;
     const { tenantId } = session.log;
@@ -67,11 +69,13 @@ export class ProcessStarter {
     try {
       await admit?.();
       const workspace = workspaceOf(storage.layout, record);
-      const launchSettings = await this.#provide(tenantId, session, workspace);
-      const link = await hosts.forProcess(record.id, LIVE_SESSION_STATUS.has(session.state.status));
+      const launchSettings = await this.#provide(tenantId, session, workspace, process.isAgent);
+      const link = await hosts.forProcess(record.id, LIVE_SESSION_STATUS.has(session.state.status), process.isAgent);
+      const order = { tenantId, process, entry, workspace, provisions: launchSettings, ...size };
+      const complete = { ...order, conversation: await conversation?.(order) };
       checkOpen(session);
       session.hadProcesses = true;
-      await link.call(record.id, "start", { tenantId, process, entry, workspace, provisions: launchSettings, ...size });
+      await link.call(record.id, "start", complete);
     } catch (error) {
       throw error instanceof AgentError && error.isSafe ? new GatewayError("AGENT_UNAVAILABLE", error.failure.message) : error;
     } finally {
@@ -107,17 +111,22 @@ export class ProcessStarter {
     throw new GatewayError("INVALID_STATE", `The tenant has the maximum of ${LIMITS.tenantProcesses} terminals. Close one first.`);
   }
 
-  async #provide(tenantId: string, session: SessionRuntime, workspace: string): Promise<AgentLaunchSettings> {
+  async #provide(tenantId: string, session: SessionRuntime, workspace: string, isAgent = false): Promise<AgentLaunchSettings> {
     const { launchSettings, storage } = this.#options;
     await createWorkspace(storage.layout, session.record.id);
     const signal = AbortSignal.timeout(CLONE_MS);
     const filesPlaced = (folder: string) => session.workspace.filesPlaced(folder);
     const starting = { tenantId, session: session.record, workspace, filesPlaced, signal, isTerminal: true };
-    const { home, ...provided } = await launchSettings.collect(starting).catch((error: unknown) => {
-      if (signal.aborted)
+    // A timeout would stop the set-up command, or the installation of the agent.
+    const collecting = isAgent
+      ? session.workspace.prepare(new AbortController().signal).then((agent) => agent.launchSettings)
+      : launchSettings.collect(starting);
+    const { home, ...provided } = await collecting.catch((error: unknown) => {
+      if (signal.aborted && !isAgent)
         throw new GatewayError("INVALID_STATE", "The repository is still being cloned or set up. Try again when it is ready.");
       throw error instanceof AgentError ? new GatewayError("AGENT_UNAVAILABLE", error.failure.message) : error;
     });
+    if (isAgent) return { ...provided, home };
     // Without the sign-ins of the agent.
     return { ...provided, home: home && { path: home.path, mounts: home.mounts, readable: home.readable ?? [] } };
   }

@@ -6,11 +6,13 @@ import { omitUndefined } from "../../core/util/objects.ts";
 import type { AgentHosts } from "../hosting/agent-hosts.ts";
 import type { PortWatcher } from "../previews/port-watcher.ts";
 import type { SessionCall } from "../session-call.ts";
+import type { AgentTerminals } from "./agent-terminals.ts";
 import type { ProcessStarter } from "./process-starter.ts";
 import type { ProcessesService } from "./processes-service.ts";
 
 export interface SessionProcessesOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly hosts: Pick<AgentHosts, "processesOf">;
+  readonly agents: AgentTerminals;
   readonly starter: ProcessStarter;
   readonly service: ProcessesService;
   readonly ports: Pick<PortWatcher, "refresh">;
@@ -30,8 +32,8 @@ export class SessionProcessesOperations implements rest.SessionProcessesOperatio
     return { status: 200, body: { items, ...(ports.length > 0 && { ports }) } } as const;
   }
 
-  async create({ body: { command, columns, rows } }: rest.SessionProcessesCreateInput, call: SessionCall) {
-    const { starter, now } = this.#options;
+  async create({ body: { command, isAgent, columns, rows } }: rest.SessionProcessesCreateInput, call: SessionCall) {
+    const { agents, starter, now } = this.#options;
     const { session, actor, membership } = call;
     const process: SessionProcess = {
       id: await call.resourceId(),
@@ -39,6 +41,7 @@ export class SessionProcessesOperations implements rest.SessionProcessesOperatio
       createdBy: membership.userId,
       createdAt: now(),
     };
+    if (isAgent) return { status: 201, body: await agents.open(process, { columns, rows }, call) } as const;
     const answer = { status: 201, body: process } as const;
     await starter.start(
       process,
@@ -49,8 +52,9 @@ export class SessionProcessesOperations implements rest.SessionProcessesOperatio
   }
 
   async delete({ sessionId, processId }: rest.SessionProcessesDeleteInput, call: SessionCall) {
-    const { storage, service } = this.#options;
+    const { storage, service, agents } = this.#options;
     await (await service.admit(processId, call)).call(sessionId, "remove", processId);
+    await agents.whenBack(call.session);
     const data = { processId };
     const draft = { type: "session.process_removed", subject: `sessions/${sessionId}`, data, before: data, after: null } as const;
     await storage.transact({ kind: "registry", tenantId: call.membership.tenantId }, [eventEntry(call.actor, draft)]);

@@ -3,6 +3,7 @@ import { serializeProcessesUpdated } from "../../../generated/gateway/serializer
 import type { HostedProcesses, HostedScreen } from "../../../generated/gateway/types.ts";
 import { textFrame } from "../../../packages/event-log/text-frame.ts";
 import { Topics } from "../../../packages/event-log/topics.ts";
+import { isLoopbackHost } from "../../../packages/network/public-address.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { found } from "../../core/request/resource.ts";
@@ -14,6 +15,12 @@ import type { SessionCall } from "../session-call.ts";
 import { type ViewerConnection, Viewers } from "./viewers.ts";
 
 type ViewerCall = Call<SessionRuntime, ViewerConnection>;
+
+/** Checks that a caller may use the terminal interface of the session's agent, which has its keys. @throws GatewayError FORBIDDEN */
+export function requireLocalCreator({ session, membership, actor, pairedDeviceId }: SessionCall): void {
+  if (membership.userId === session.record.createdBy && isLoopbackHost(actor.address ?? "") && pairedDeviceId === undefined) return;
+  throw new GatewayError("FORBIDDEN", "Only the session's creator can use its agent in a terminal, and only on the gateway's machine.");
+}
 
 /** Connects clients to the terminals of processes, which run in agent hosts. */
 export class ProcessesService {
@@ -60,16 +67,17 @@ export class ProcessesService {
   async admit(processId: string, call: SessionCall): Promise<ProcessLink> {
     const { session } = call;
     const link = this.#hosts.processesOf(session.record.id);
-    const exists = link?.sessions.get(session.record.id)?.items.some(({ id }) => id === processId);
-    const own = found(exists ? link : null, "process");
+    const process = link?.sessions.get(session.record.id)?.items.find(({ id }) => id === processId);
+    const own = found(process ? link : null, "process");
+    if (process?.isAgent) requireLocalCreator(call);
     await session.scope.admit(call);
     session.hadProcesses = true;
     return own;
   }
 
-  /** Whether a connection is attached to a process of a session. */
-  isWatched(sessionId: string): boolean {
-    return [...(this.#viewers.get(sessionId)?.values() ?? [])].some(({ isEmpty }) => !isEmpty);
+  /** Whether a connection is attached to a process of a session, by default to any. */
+  isWatched(sessionId: string, processId?: string): boolean {
+    return [...(this.#viewers.get(sessionId) ?? [])].some(([id, { isEmpty }]) => !isEmpty && id === (processId ?? id));
   }
 
   /** Passes the reports about the processes of a session to a function. Returns a function that stops this. */

@@ -17,6 +17,7 @@ export interface AgentControlOptions {
   readonly driver: () => SessionDriver;
   readonly approvers: Approvers;
   readonly assertPlaced: () => void;
+  readonly assertNoTerminal: () => void;
 }
 
 /** Starts the agent of a session and changes its settings. */
@@ -42,6 +43,7 @@ export class AgentControl {
       if (status === "ready" || status === "running" || status === "waiting") return;
       log.assertNotStalled();
       this.#options.assertPlaced();
+      this.#options.assertNoTerminal();
       loop.dispatch({ kind: "activate" });
       const failure = await loop.nextStatusChange();
       if (failure !== null) throw new GatewayError(failure.code, failure.message);

@@ -17,7 +17,7 @@ import type { SessionDriver } from "../agent/session-driver.ts";
 import { LastSettings } from "../agent/settings/last-settings.ts";
 import { TurnHosts } from "../agent/turn-hosts.ts";
 import { CredentialScopeGuard } from "../credential-scope.ts";
-import { assertPlaced, sessionArchived, sessionChanging, sessionNotFound, turnInProgress } from "../errors.ts";
+import { assertPlaced, sessionArchived, sessionChanging, sessionInTerminal, sessionNotFound, turnInProgress } from "../errors.ts";
 import { CheckpointFiles } from "../git/checkpoint-files.ts";
 import type { PendingWork } from "../history/pending-work.ts";
 import type { FormerAgent } from "../hosting/agent-hosts.ts";
@@ -101,6 +101,8 @@ export class SessionRuntime {
   recovering: Promise<void> | null = null;
   /** Whether a terminal may have changed files since the last turn has begun. */
   hadProcesses = false;
+  /** Resolves when the session is back from the terminal interface of its agent. Null if it is not there. */
+  inTerminal: Promise<void> | null = null;
   /** False if the agent is known to have been informed of all discards, so that a turn need not read the log. */
   mayHaveDiscards: boolean;
   /** False if the session is known to be in its first conversation, so that the start of an agent need not read the log. */
@@ -179,12 +181,15 @@ export class SessionRuntime {
     this.turn = new TurnControl({ record, loop, log, hosts, approvers, hooks });
     this.queue = new TurnQueue({ loop, log, control: this.turn, broadcaster });
     const change = () => (loop.state.isHeld ? null : this.#change);
-    this.#intake = new TurnIntake({ services, loop, log, charges, hosts, pauses, logger, isNew, change });
+    const assertNoTerminal = () => {
+      if (this.inTerminal !== null) throw sessionInTerminal("INVALID_STATE");
+    };
+    this.#intake = new TurnIntake({ services, loop, log, charges, hosts, pauses, logger, isNew, change, assertNoTerminal });
     const workspace = new SessionWorkspace({ services, session: this, loop, files: this.#files, lastSettings: this.lastSettings, logger });
     this.workspace = workspace;
     this.#driver = this.#createDriver();
     const driver = () => this.#driver;
-    this.agent = new AgentControl({ record, loop, log, driver, approvers, assertPlaced: () => this.assertPlaced() });
+    this.agent = new AgentControl({ record, loop, log, driver, approvers, assertNoTerminal, assertPlaced: () => this.assertPlaced() });
     const slot = new AgentSlot({ services, session: this, tenantId, record, loop, driver });
     this.slot = slot;
     const onTitle = (title: string) => hooks.onTitle(title, this, log.tenantId);
@@ -317,11 +322,11 @@ export class SessionRuntime {
     return this.#localAgent?.entry?.runtime === "demo";
   }
 
-  /** Whether a turn started by a user is running, queued or being recorded, or the session is changed between two turns. */
+  /** Whether a turn started by a user is running, queued or being recorded, or the session is changed between two turns or in a terminal. */
   get isBusy(): boolean {
     const { active } = this.#loop.state;
     const ofAgent = active?.turn.startedBy === "agent" ? 1 : 0;
-    return this.#change !== null || turnsBefore(this.#loop.state, this.#intake.recording) > ofAgent;
+    return this.#change !== null || this.inTerminal !== null || turnsBefore(this.#loop.state, this.#intake.recording) > ofAgent;
   }
 
   get #writer(): FileActivity["writer"] {
@@ -333,7 +338,7 @@ export class SessionRuntime {
   /** Whether the session can be dropped from memory without losing state. */
   get canUnload(): boolean {
     const { queue, pause } = this.#loop.state;
-    return queue.length === 0 && pause === null && this.runningRequests === 0 && !this.#hasLeftTurn && this.isSettled;
+    return queue.length === 0 && pause === null && this.runningRequests === 0 && !this.#hasLeftTurn && !this.inTerminal && this.isSettled;
   }
 
   /** Whether nothing runs, and everything is committed, including the queued turns. */
@@ -491,6 +496,7 @@ export class SessionRuntime {
 
   /** @throws GatewayError TURN_IN_PROGRESS if `isBusy` */
   assertNotBusy(): void {
+    if (this.inTerminal !== null) throw sessionInTerminal("TURN_IN_PROGRESS");
     if (this.#change !== null && this.#loop.state.active === null) throw sessionChanging("TURN_IN_PROGRESS");
     if (this.isBusy) throw turnInProgress();
   }

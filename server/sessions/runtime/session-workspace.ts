@@ -275,6 +275,33 @@ export class SessionWorkspace {
     });
   }
 
+  /** Records the files before the agent works in a terminal. */
+  async beforeTerminal(processId: string): Promise<void> {
+    const { services, session, files } = this.#options;
+    const taken = await services.checkpoints.take(session.log.tenantId, session).catch(() => null);
+    await files.beforeTurn(readingOf(taken), true, new AbortController().signal);
+    await files.storeTurnStart(processId);
+  }
+
+  /** Records the changes since `beforeTerminal`: as those of a turn, or without one as edits of the user. Never rejects. */
+  async afterTerminal(processId: string, turnId: string | undefined): Promise<void> {
+    const { services, session, files, logger } = this.#options;
+    const { signal } = new AbortController();
+    session.hadProcesses = true;
+    try {
+      if (turnId === undefined) return void (await services.checkpoints.take(session.log.tenantId, session));
+      await files.continueTurn(processId);
+      const taken = await services.checkpoints.afterTurn(session.log.tenantId, session, signal, turnId);
+      const report: CaptureReport = {
+        changed: (change) => session.append([{ type: "file_changed", turnId, ...change }]),
+        skipped: (skipped) => session.append([{ type: "files_skipped", turnId, ...skipped }]),
+      };
+      await files.captureAll(signal, report, Promise.resolve(readingOf(taken)));
+    } catch (error) {
+      logger.warn({ error }, "storing file versions failed");
+    }
+  }
+
   /** Returns what the agent gets of the conversations before its own. Never rejects. */
   async #ofEarlierConversations(): Promise<Partial<AgentLaunchSettings>> {
     const { services, session, logger } = this.#options;

@@ -67,6 +67,7 @@ export interface TurnIntakeOptions {
   readonly isNew: boolean;
   /** Returns a promise that resolves when the change that a new turn must wait for is complete; null if there is none. */
   readonly change: () => Promise<void> | null;
+  readonly assertNoTerminal: () => void;
 }
 
 /** Number of the latest turns of a session whose `clientTurnId` stays in memory. The log has the others. */
@@ -149,6 +150,7 @@ export class TurnIntake {
   async #acceptNow(request: RunTurnReceived, userId: string, terms: AcceptTerms): Promise<TurnAcceptance> {
     const { services, loop, log, charges, logger } = this.#options;
     for (let change = this.#options.change(); change !== null; change = this.#options.change()) await change;
+    this.#options.assertNoTerminal();
     const rejection = turnRejection(loop.state, request.whenBusy, this.#recording);
     if (rejection === "TURN_IN_PROGRESS")
       throw new GatewayError(rejection, "A turn is already running. Wait for its end, stop it, or set whenBusy.");

@@ -14,7 +14,7 @@ import { EDITORS, type Editor, editorLink } from "./editor-links.ts";
 /** Kept in the browser, because each machine has its own editors. */
 const chosen = remembered("editor", (value): value is Editor => typeof value === "string" && Object.hasOwn(EDITORS, value));
 /** Whether the browser may be on the machine of a gateway in development mode. */
-const IS_LOCAL = SIGN_IN === null && /(^|\.)localhost$|^127\.|^\[::1]$/.test(location.hostname);
+export const IS_LOCAL = SIGN_IN === null && /(^|\.)localhost$|^127\.|^\[::1]$/.test(location.hostname);
 
 interface EditorItemsProps {
   readonly sessionId: string;

@@ -29,6 +29,7 @@ import { Elapsed } from "./turn.tsx";
 const loadSkills = async () => (await import("../skills/session-skills.tsx")).SessionSkills;
 const loadSharing = async () => (await import("../sharing/sharing-dialog.tsx")).SharingDialog;
 const EditorItems = lazy(async () => (await import("../content/editor-items.tsx")).EditorItems, true);
+const AgentItem = lazy(async () => (await import("../terminal/agent-item.tsx")).AgentItem, true);
 const loadHosts = async () => (await import("../hosts/hosts-dialog.tsx")).HostsDialog;
 const loadMcp = async () => (await import("../mcp/mcp-dialog.tsx")).McpDialog;
 
@@ -82,6 +83,7 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
       )}
       <Menu label="More actions" icon="more">
         {hasRepository(session) && <EditorItems sessionId={sessionId} />}
+        {agent?.kind === "acp" && mayChange(session) && <AgentItem session={session} />}
         {mayChange(session) && (
           <MenuItem
             onClick={() => {

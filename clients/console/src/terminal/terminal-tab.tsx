@@ -59,8 +59,10 @@ function Terminals({ sessionId }: { sessionId: string }): JSX.Element {
     if (shown === undefined) void open();
     else choose(shown.id);
   }, [isAskedFor, processes === null]);
+  const agent = processes?.find(({ isAgent, exitCode }) => isAgent && exitCode === undefined);
+  useEffect(() => agent && choose(agent.id), [agent?.id]);
   // `exit` closes a shell, as in other terminals.
-  const left = shown?.command === undefined && shown?.exitCode === 0 ? shown : undefined;
+  const left = (shown?.command === undefined || shown.isAgent) && shown?.exitCode === 0 ? shown : undefined;
   useEffect(() => left && close(left), [left?.id]);
   return (
     <section class="terminals" aria-label="Terminals">

@@ -3869,7 +3869,7 @@ export class SessionProcessesRest {
   }
 
   /**
-   * Ends a process as if its terminal were closed, and removes it from the list.
+   * Ends a process as if its terminal were closed, and removes it from the list. For the agent, it responds once the session has the turns.
    *
    * Requires `session:write`. `DELETE /api/v1/sessions/{sessionId}/processes/{processId}`.
    */

@@ -6208,6 +6208,14 @@ export interface NewSessionPreview {
 export interface NewSessionProcess {
   /** Command for the shell, on one line. By default the shell is interactive. */
   command?: string;
+  /**
+   * Opens the terminal interface of the session's agent with its conversation, in place of `command`, or returns the one that is running.
+   * Until it ends, turns fail with `INVALID_STATE`, and changes such as a rewind with `TURN_IN_PROGRESS`. The session then gets its turns.
+   * Fails with `FORBIDDEN` unless the session's creator calls a single gateway in development mode from its machine, and with
+   * `TURN_IN_PROGRESS` if a turn is running or queued. Fails with `INVALID_STATE` during a landing, with prices or restrictions, and for
+   * agents other than Claude Code and Codex.
+   */
+  isAgent?: boolean;
   columns?: TerminalColumns;
   rows?: TerminalRows;
 }
@@ -8655,6 +8663,8 @@ export interface SessionProcess {
   id: ProcessId;
   /** The command line. Absent for an interactive shell. */
   command?: string;
+  /** True for the terminal interface of the session's agent. Only the session's creator can use it. */
+  isAgent?: boolean;
   /** User who started it, or in whose turn the agent did. */
   createdBy: UserId;
   /** Time of its start. */

@@ -44,6 +44,8 @@ export interface PtyOptions extends Size, Pick<PtySettings, "command"> {
   readonly env: Environment;
   /** Receives output and snapshots. No more is read until the result has resolved. */
   readonly onUpdate: (update: ScreenUpdate) => Promise<void>;
+  /** Runs before the exit is reported. */
+  readonly onExit?: () => Promise<void>;
   readonly warn: (message: string, detail: unknown) => void;
 }
 
@@ -58,7 +60,7 @@ export class PtyProcess {
   #isFull = false;
   #hasExited = false;
 
-  private constructor(program: RunningProcess, onUpdate: PtyOptions["onUpdate"]) {
+  private constructor(program: RunningProcess, onUpdate: PtyOptions["onUpdate"], onExit: PtyOptions["onExit"]) {
     this.#program = program;
     this.#onUpdate = onUpdate;
     const reading = this.#read().catch(() => program.kill().catch(() => undefined));
@@ -69,12 +71,13 @@ export class PtyProcess {
       this.#opened.resolve(false);
       // For those who have asked too late.
       this.requestSnapshot();
+      await onExit?.().catch(() => undefined);
       return exitCode;
     });
   }
 
   /** @throws GatewayError AGENT_UNAVAILABLE; AgentError if the sandbox cannot be opened */
-  static async start({ sandbox, isolation, cwd, env, command, columns, rows, onUpdate, warn }: PtyOptions): Promise<PtyProcess> {
+  static async start({ sandbox, isolation, cwd, env, command, columns, rows, onUpdate, onExit, warn }: PtyOptions): Promise<PtyProcess> {
     const libraries = ptyLibraries();
     if (libraries === null) throw unavailable("The package @lydell/node-pty is not installed for the gateway's platform.");
     const settings: PtySettings = { libraries, command, columns, rows, limits: PTY_LIMITS };
@@ -87,7 +90,7 @@ export class PtyProcess {
       stderr.push(text);
       if (stderr.read().truncated) program.stderr.pause();
     });
-    const pty = new PtyProcess(program, onUpdate);
+    const pty = new PtyProcess(program, onUpdate, onExit);
     if (await waitAtMost(pty.#opened.promise, START_MS)) return pty;
     await pty.end();
     warn("opening a terminal failed", stderr.read().text);

@@ -50,10 +50,13 @@ const shell = [process.env.SHELL ?? "", "/bin/bash"].find((path) => existsSync(p
 const variables = Object.entries({ ...process.env, SHELL: shell, PWD: process.cwd() }).map(([name, value]) => `${name}=${value}`);
 // The terminals of macOS and WSL start a login shell. Elsewhere a shell inherits what the login has set.
 const interactive = process.platform === "darwin" || process.env.WSL_DISTRO_NAME ? ["-l"] : [];
+// Further arguments name a program that runs without a shell.
+const [file, ...args] =
+  process.argv.length > 3 ? process.argv.slice(3) : [shell, ...(command === undefined ? interactive : ["-c", command])];
 const exit = Promise.withResolvers();
 const { pid, fd, pty } = addon.fork(
-  shell,
-  command === undefined ? interactive : ["-c", command],
+  file,
+  args,
   variables,
   process.cwd(),
   size.columns,

@@ -21,6 +21,8 @@ export type TimedEvent = readonly [event: DurableEventBody, ts: number];
 export interface EventOptions {
   readonly sessionId: string;
   readonly userId: string;
+  /** Prefix of the IDs of tool calls, for a session that has imported calls already. */
+  readonly callPrefix?: string;
   /** Time of messages that have none, and before which there is none. */
   readonly start: number;
   readonly mediaOf: (file: FilePart) => Media;
@@ -105,7 +107,7 @@ class EventWriter {
     { name, title, kind, input = null, paths = [], steps = [], result }: ToolPart,
     parent?: { parentToolCallId: string },
   ): void {
-    const call = { turnId, toolCallId: `imported-${++this.#calls}` };
+    const call = { turnId, toolCallId: `${this.#options.callPrefix ?? "imported"}-${++this.#calls}` };
     const toolName = labelOf(name) || "tool";
     const locations = paths.map((path) => ({ path }));
     const isTooDeep = typeof input === "object" && input !== null && isDeeper(input, LIMITS.jsonDepth);

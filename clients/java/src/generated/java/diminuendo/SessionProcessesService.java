@@ -30,7 +30,7 @@ public final class SessionProcessesService {
   }
 
   /**
-   * Ends a process as if its terminal were closed, and removes it from the list.
+   * Ends a process as if its terminal were closed, and removes it from the list. For the agent, it responds once the session has the turns.
    * <p><code>DELETE /api/v1/sessions/{sessionId}/processes/{processId}</code>. Requires {@code session:write}.
    */
   public void delete(String sessionId, String processId, CallOption... options) {

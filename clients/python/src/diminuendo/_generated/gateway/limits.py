@@ -362,6 +362,9 @@ TENANT_PROCESSES: Final = 64
 PROCESS_IDLE: Final = 1800000
 """Time without an attached connection or a turn after which the processes of a session end. In ms."""
 
+AGENT_TERMINAL_IDLE: Final = 30000
+"""Interval at which the terminal interface of an agent is checked. It ends after one without output and without a client. In ms."""
+
 PROCESS_OUTPUT_RATE: Final = 1048576
 """Maximum rate at which the output of a process is read. A faster process blocks. In bytes/s."""
 

@@ -3114,6 +3114,7 @@ class SessionProcessesOperations:
         session_id: SessionId,
         idempotency_key: Optional[str] = None,
         command: Optional[str] = None,
+        is_agent: Optional[bool] = None,
         columns: Optional[TerminalColumns] = None,
         rows: Optional[TerminalRows] = None,
     ) -> SessionProcess:
@@ -3130,6 +3131,11 @@ class SessionProcessesOperations:
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
           different request, or if the first request is still being processed.
         - command: Command for the shell, on one line. By default the shell is interactive.
+        - is_agent: Opens the terminal interface of the session's agent with its conversation, in place of `command`, or returns the one that is running.
+          Until it ends, turns fail with `INVALID_STATE`, and changes such as a rewind with `TURN_IN_PROGRESS`. The session then gets its turns.
+          Fails with `FORBIDDEN` unless the session's creator calls a single gateway in development mode from its machine, and with
+          `TURN_IN_PROGRESS` if a turn is running or queued. Fails with `INVALID_STATE` during a landing, with prices or restrictions, and for
+          agents other than Claude Code and Codex.
         """
         request = Request(
             "POST",
@@ -3149,6 +3155,7 @@ class SessionProcessesOperations:
                 {},
                 {
                     "command": command,
+                    "isAgent": is_agent,
                     "columns": columns,
                     "rows": rows,
                 },
@@ -3164,7 +3171,7 @@ class SessionProcessesOperations:
         session_id: SessionId,
         process_id: ProcessId,
     ) -> None:
-        """Ends a process as if its terminal were closed, and removes it from the list.
+        """Ends a process as if its terminal were closed, and removes it from the list. For the agent, it responds once the session has the turns.
 
         `DELETE /api/v1/sessions/{sessionId}/processes/{processId}`. Requires `session:write`.
         """

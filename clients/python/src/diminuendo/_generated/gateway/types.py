@@ -8301,6 +8301,13 @@ class NewSessionProcess(TypedDict):
 
     command: NotRequired[str]
     """Command for the shell, on one line. By default the shell is interactive."""
+    isAgent: NotRequired[bool]
+    """Opens the terminal interface of the session's agent with its conversation, in place of `command`, or returns the one that is running.
+    Until it ends, turns fail with `INVALID_STATE`, and changes such as a rewind with `TURN_IN_PROGRESS`. The session then gets its turns.
+    Fails with `FORBIDDEN` unless the session's creator calls a single gateway in development mode from its machine, and with
+    `TURN_IN_PROGRESS` if a turn is running or queued. Fails with `INVALID_STATE` during a landing, with prices or restrictions, and for
+    agents other than Claude Code and Codex.
+    """
     columns: NotRequired[TerminalColumns]
     rows: NotRequired[TerminalRows]
 
@@ -8773,6 +8780,8 @@ class SessionProcess(TypedDict):
     id: ProcessId
     command: NotRequired[str]
     """The command line. Absent for an interactive shell."""
+    isAgent: NotRequired[bool]
+    """True for the terminal interface of the session's agent. Only the session's creator can use it."""
     createdBy: UserId
     """User who started it, or in whose turn the agent did."""
     createdAt: UnixMillis

@@ -9,6 +9,7 @@ import java.util.List;
  * A shell or command that runs on a terminal in the workspace of a session.
  * @param id ID of a process that the gateway runs for a session.
  * @param command The command line. Absent for an interactive shell. Optional.
+ * @param isAgent True for the terminal interface of the session's agent. Only the session's creator can use it. Optional.
  * @param createdBy User who started it, or in whose turn the agent did.
  * @param createdAt Time of its start.
  * @param exitCode Absent while it runs. 128 and the number of the signal if one ended it; null if its terminal or sandbox was killed. Optional.
@@ -18,6 +19,7 @@ import java.util.List;
 public record SessionProcess(
     String id,
     String command,
+    Boolean isAgent,
     String createdBy,
     long createdAt,
     OrNull<Long> exitCode,

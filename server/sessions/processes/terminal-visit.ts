@@ -1,0 +1,116 @@
+import { realpath } from "node:fs/promises";
+import { homedir } from "node:os";
+import { join, relative } from "node:path";
+import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
+import type { CheckpointCreated } from "../../../generated/gateway/types.ts";
+import { copiesOf, readStoredSession } from "../../agents/acp/session/agent-memory.ts";
+import { formatConversation } from "../../agents/acp/session/conversation-text.ts";
+import { operatorFile } from "../../agents/home/home-plan.ts";
+import { filesBelow } from "../../agents/home/home-sources.ts";
+import type { KnownAgent } from "../../agents/known-agents.ts";
+import { operatorEnvironment } from "../../agents/sandbox/keys/key-plan.ts";
+import type { TerminalConversation } from "../../agents/terminals/agent-terminal.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { parsedRecord } from "../../core/util/json.ts";
+import { isWithin } from "../../files/workspace/workspace-path.ts";
+import { MemoryFile } from "../agent/agent-files.ts";
+import { EarlierConversation } from "../history/earlier-conversation.ts";
+import { upToDateQuery } from "../history/history.ts";
+import type { ProcessOrder } from "../hosting/session-terminals.ts";
+import type { SessionRuntime } from "../runtime/session-runtime.ts";
+
+type Storage = ModuleContext["storage"];
+
+/** A conversation in the agent's own terminal interface. The agent's memory has this record until the session has the turns. */
+export interface TerminalVisit {
+  readonly processId: string;
+  /** Unix milliseconds. */
+  readonly since: number;
+  /** End of the session's log at the start. */
+  readonly seq: number;
+  /** Folder with the agent's logs, below a root that no symlink may leave. */
+  readonly logs: { readonly root: string; readonly path: string };
+  /** ID of the agent's session that was resumed. */
+  readonly id: string | undefined;
+  /** Workspace whose other conversations also belong to the session. Null for a user's own folder. */
+  readonly folder: string | null;
+}
+
+/** Returns the turns of a visit, and the IDs of the agent's sessions that have them. */
+export type ReadVisit = (visit: TerminalVisit, userId: string) => Promise<{ events: DurableEventBody[]; ids: string[] }>;
+
+/** Maximum size of the messages for a new session of the agent. They have to fit into one argument. */
+const CONTEXT_BYTES = 48 * 1024;
+const TURN_EVENTS =
+  "SELECT type FROM events WHERE seq > ? AND type IN ('turn_started', 'turn_complete', 'turn_stopped') ORDER BY seq DESC LIMIT 1";
+const CHECKPOINT = "SELECT json FROM events WHERE seq <= ? AND type = 'checkpoint.created' ORDER BY seq DESC LIMIT 1";
+
+/** Records the start of a visit, and returns its conversation. @throws GatewayError INVALID_STATE */
+export async function beginVisit(
+  storage: Storage,
+  session: SessionRuntime,
+  { home }: KnownAgent,
+  { process: { id: processId }, entry, workspace, provisions }: ProcessOrder,
+): Promise<Omit<TerminalConversation, "program">> {
+  const { record, log } = session;
+  const memory = new MemoryFile(storage.layout, record.id);
+  const stored = await readStoredSession(memory);
+  const env = { ...operatorEnvironment(entry, process.env), ...provisions.environment };
+  const place = operatorFile(home, home.conversations?.[0] ?? "", env, homedir());
+  const path = join(place?.folder ?? "", place?.path ?? "");
+  const root = provisions.home && isWithin(provisions.home.path, path) ? provisions.home.path : path;
+  const isCurrent = stored !== null && stored.attempts === undefined && stored.movedTo === undefined;
+  const id = isCurrent && (await filesBelow(path, "")).some((name) => name.includes(stored.acpSessionId)) ? stored.acpSessionId : undefined;
+  const folder = record.inPlaceFolder === null ? await realpath(workspace) : null;
+  if (id === undefined && folder === null) throw new GatewayError("INVALID_STATE", "The agent has no conversation yet. Run a turn first.");
+  await session.workspace.beforeTerminal(processId);
+  await log.whenPersisted();
+  const visit: TerminalVisit = { processId, since: Date.now(), seq: log.lastSeq, logs: { root, path: relative(root, path) }, id, folder };
+  // Without a revision, a fork gets only the conversation that its own log has.
+  await memory.write(JSON.stringify({ ...stored, revision: undefined, visit }));
+  if (id !== undefined) return { id };
+  const earlier = new EarlierConversation(storage, record.id);
+  const count = await earlier.count();
+  const history = count === 0 ? "" : formatConversation(await earlier.newest(CONTEXT_BYTES), count, CONTEXT_BYTES).text;
+  return { context: `${provisions.instructions}\n\n${history}`.replaceAll("\0", "").trim() };
+}
+
+/** Returns the visit of a session that has not ended yet. */
+export async function openVisit({ layout }: Storage, sessionId: string): Promise<TerminalVisit | undefined> {
+  return parsedRecord((await new MemoryFile(layout, sessionId).read()) ?? "")?.["visit"] as TerminalVisit | undefined;
+}
+
+/** Adds the turns of a visit to its session. The last one gets the changed files. After a crash, it adds only what the log lacks. */
+export async function endVisit(storage: Storage, session: SessionRuntime, read: ReadVisit): Promise<void> {
+  const { record, log, workspace } = session;
+  const visit = await openVisit(storage, record.id);
+  if (visit === undefined) return;
+  const { events, ids } = await read(visit, record.createdBy);
+  const query = await upToDateQuery(storage, record.id);
+  const [logged] = await query<{ type: string }>(TURN_EVENTS, [visit.seq]);
+  const end = events.pop();
+  if (logged === undefined) {
+    const [before] = await query<{ json: string }>(CHECKPOINT, [visit.seq]);
+    session.append(
+      events.flatMap((event) => (event.type === "turn_started" && before ? [event, beforeTurn(before.json, event.turnId)] : event)),
+    );
+  }
+  if (logged === undefined || logged.type === "turn_started") {
+    await workspace.afterTerminal(visit.processId, events.findLast((event) => event.type === "turn_started")?.turnId);
+    if (end !== undefined) session.append([end]);
+  }
+  await log.whenPersisted();
+  const memory = new MemoryFile(storage.layout, record.id);
+  const stored = await readStoredSession(memory);
+  const others = ids.filter((id) => id !== visit.id);
+  // No session of the agent has the whole conversation then, so the next turn sends it as text.
+  const retold = others.length > 0 && { acpSessionId: others[0], attempts: 0, copies: [...copiesOf(stored).ids, ...others] };
+  await memory.write(JSON.stringify({ ...stored, ...retold }));
+}
+
+/** Repeats a logged checkpoint as that before a turn. Pure. */
+function beforeTurn(json: string, turnId: string): DurableEventBody {
+  const { sessionId: _id, seq: _seq, ts: _ts, changedPaths: _paths, ...checkpoint } = JSON.parse(json) as CheckpointCreated;
+  return { ...checkpoint, turnId, moment: "before_turn" };
+}
