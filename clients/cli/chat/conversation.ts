@@ -18,12 +18,12 @@ import { errorText } from "../failure.ts";
 import { retryLine } from "../format/format-event.ts";
 import { formatFileContent, formatFiles, formatHistory, formatSessions } from "../format/listings.ts";
 import { formatMarkdown } from "../format/markdown.ts";
+import { type Question, questionOf } from "../format/question.ts";
 import { lastTurnOf, rewindPreview } from "../format/rewind-preview.ts";
 import type { ActivityReader } from "../format/session-status.ts";
 import { shortId } from "../session-reference.ts";
 import { harmless, oneLine, type Style } from "../style.ts";
 import { HELP, type InputLine, readLine } from "./input-line.ts";
-import { type Question, questionOf } from "./question.ts";
 import { agentText, INITIAL_STATE, type Rendered, type RenderOptions, type RenderState, render, line as wholeLines } from "./render.ts";
 
 const HISTORY_LENGTH = 20;

@@ -1,10 +1,10 @@
 import type { Answer, PendingRequest, RestClient, SessionActivity } from "#sdk";
 import { pauseText } from "../../../shared/pause-text.ts";
-import { questionOf } from "../../chat/question.ts";
 import { command } from "../../command.ts";
 import { askToConfirm, isInteractive } from "../../confirmation.ts";
 import { CommandError, UsageError } from "../../errors.ts";
 import { EXIT } from "../../exit-codes.ts";
+import { questionOf } from "../../format/question.ts";
 import { statusText } from "../../format/session-status.ts";
 import { follow } from "../../gateway/follow.ts";
 import { COMMON, SESSION } from "../../options/shared-options.ts";
