@@ -14,7 +14,7 @@ test("the commands for scripts run as written", async () => {
   const installed = await temporaryFolder();
   await symlink(join(ROOT, "clients/cli/diminuendo.js"), join(installed, "diminuendo"));
   const path = [installed, dirname(process.execPath), process.env["PATH"]].join(delimiter);
-  const { stdout, stderr, code } = await PAGE.runShell("diminuendo run", url, { PATH: path });
+  const { stdout, stderr, code } = await PAGE.runShell("answer.txt", url, { PATH: path });
   expect([stderr, code], stdout).toEqual(["", 0]);
   expect(await readFile(answer, "utf8")).toMatch(/Done: `hello\.mjs` greets world/);
   expect(stdout).toContain('"text": "What is left to do?\\n"');
