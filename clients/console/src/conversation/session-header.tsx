@@ -3,6 +3,7 @@ import type { Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { backgroundText } from "../../../shared/turn-text.ts";
+import { Elapsed } from "../content/elapsed.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { agents, agentTitle } from "../gateway/agents.ts";
 import { client, identity, may } from "../gateway/client.ts";
@@ -24,7 +25,6 @@ import { Menu, MenuItem } from "../ui/menu.tsx";
 import { useDialog } from "../ui/use-dialog.ts";
 import { clearing } from "./continuing.ts";
 import { DeliveryButton, hasRepository, LandingBar, RepositoryLine } from "./repository-parts.ts";
-import { Elapsed } from "./turn.tsx";
 
 const loadSkills = async () => (await import("../skills/session-skills.tsx")).SessionSkills;
 const loadSharing = async () => (await import("../sharing/sharing-dialog.tsx")).SharingDialog;

@@ -210,11 +210,6 @@ function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
   );
 }
 
-/** Time since a turn began, counted while it is shown. */
-export function Elapsed({ since }: { since: number }): JSX.Element {
-  return <>{duration(Math.max(0, Math.floor((now.value - since) / 1000) * 1000))}</>;
-}
-
 /** An incident of a turn in one line. */
 function Note({ event }: { event: NoteEvent }): JSX.Element | null {
   if (event.type === "steered") {

@@ -187,5 +187,5 @@ function eventsBetween(events: readonly WorkspaceEvent[], previous: TurnLimits, 
 }
 
 function actorOf({ userId, doneBy }: { userId: string; doneBy?: "gateway" }): string {
-  return doneBy === undefined ? nameInSentence(userId) : "the gateway";
+  return doneBy === undefined ? nameInSentence(userId) : "The gateway";
 }
