@@ -1,11 +1,14 @@
 import { expect, test } from "vitest";
 import type { AgentSettings, Project, Session } from "../../../generated/gateway/types.ts";
+import { testAgentEntry } from "../../agents/acp/testing/start-test-agent.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
 import { TransferClient } from "../../features/import-export/testing/transfer-client.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 
 const DEMO = { runtime: "demo", script: "coding-agent" } as const;
+const COMMANDS = { sessionUpdate: "available_commands_update", availableCommands: [{ name: "review", description: "Reviews" }] };
 const CATALOGUE = new AgentCatalogue({
+  late: testAgentEntry(["--late-updates", `--setup=${JSON.stringify({ updates: [COMMANDS] })}`]),
   coder: { ...DEMO, settings: { modeId: "auto", options: { greeting: "good-day", comment: false } } },
   misspelt: { ...DEMO, settings: { modeId: "atuo" } },
 });
@@ -41,6 +44,11 @@ test("the session takes precedence over its project, and that over the catalogue
   expect(await run(sessionId)).toEqual(["ask", "good-day", false]);
   expect(await run(fork.id)).toEqual(["ask", "good-day", false]);
   expect(await run(await create({ projectId, agentType: "coding-agent" }))).toEqual(["ask", "hello", true]);
+});
+
+test("an agent offers the commands that it reports after its session has opened", async () => {
+  const { call } = await start();
+  expect(await call("GET", "agents/late/settings")).toMatchObject({ commands: [{ name: "review" }] });
 });
 
 test("a fork adds its settings to those of the original, unless it has another agent", async () => {

@@ -574,7 +574,8 @@ if (has("--deaf")) {
   /** Sends the updates that follow a response immediately. */
   const follow = (sessionId: string) => {
     const updates = (setup.updates ?? []).map((update) => notification(sessionId, update)).join("");
-    if (updates !== "") setImmediate(() => void raw(updates));
+    if (has("--late-updates")) setTimeout(() => void raw(updates), 200).unref();
+    else if (updates !== "") setImmediate(() => void raw(updates));
   };
   const app = agent({ name: "test-agent" })
     .onRequest(
