@@ -28,7 +28,8 @@ export function useOffer(agent: Agent | undefined): Offer | undefined {
   const offer = agent && offers.all.value.get(agent.agentType);
   useEffect(() => {
     if (agent === undefined || agent.problem !== undefined) return;
-    const isOld = Date.now() - (offer?.receivedAt ?? 0) > MAX_OFFER_AGE_MS;
+    // An edit can change the model of the built-in agent, which is cheap to ask.
+    const isOld = agent.kind === "ensemble" || Date.now() - (offer?.receivedAt ?? 0) > MAX_OFFER_AGE_MS;
     if (agent.settings !== undefined) keepOffer(agent.agentType, agent.settings);
     // A mere visit must not create an instance at Podium.
     else if (isOld && agent.kind !== "podium") loadOffer(agent.agentType).catch(() => undefined);
