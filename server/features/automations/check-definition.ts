@@ -5,6 +5,7 @@ import { GatewayError, invalidField } from "../../core/request/gateway-error.ts"
 import { checkFields, checkSettingFields } from "../../core/request/known-fields.ts";
 import { found } from "../../core/request/resource.ts";
 import { HostRules } from "../../core/security/host-rules.ts";
+import { checkLandingOptions } from "../../repositories/landings/stored-landing.ts";
 import type { RepositoryStore } from "../../repositories/remotes/repository-store.ts";
 import { checkEntryTypes } from "../audit/entry-types.ts";
 import { SESSION_RETENTION } from "../settings/values/known-settings.ts";
@@ -17,8 +18,7 @@ import { cronSchedule, isTimeZone } from "./triggers/cron-schedule.ts";
 const STEP_REFERENCE = /\{\{\s*steps\.([\w-]+)/g;
 
 const POLICY_FIELDS: Record<keyof AutomationPolicy, true> = { permissions: true, questions: true, git: true, hosts: true, land: true };
-const LANDING_FIELDS = { way: true, maxRounds: true, maxCost: true };
-const PULL_REQUEST_FIELDS = { stopBeforeMerge: true, allowNoChecks: true, bots: true };
+const LANDING_FIELDS = { way: true, maxRounds: true, maxCost: true, stopBeforeMerge: true, allowNoChecks: true, bots: true };
 const HOSTS_FIELD = "/policy/hosts";
 
 /** Knowledge of the gateway that the check of an automation needs. */
@@ -135,9 +135,8 @@ function checkReviewFields({ review, steps, session, github, triggers }: Definit
 /** Pure. @throws GatewayError INVALID_MESSAGE */
 function checkLanding({ policy: { land } = {}, projectId, review, steps, session, github }: Definition): void {
   if (land === undefined) return;
-  checkFields(land, { ...LANDING_FIELDS, ...PULL_REQUEST_FIELDS } satisfies Record<keyof AutomationLanding, boolean>, "/policy/land");
-  const [unused] = Object.entries(land).find(([name, value]) => value && name in PULL_REQUEST_FIELDS) ?? [];
-  if (unused && land.way !== "pull_request") throw invalidField(`/policy/land/${unused}`, "is only allowed for a pull request");
+  checkFields(land, LANDING_FIELDS satisfies Record<keyof AutomationLanding, boolean>, "/policy/land");
+  checkLandingOptions(land, "/policy/land");
   if (projectId === undefined) throw invalidField("/projectId", "is required for a landing: name a project with a repository");
   if (steps !== undefined || review !== undefined || session === "own" || github?.post === "pullRequest") {
     throw invalidField("/policy/land", "must be omitted with steps, review, the session own, or the post pullRequest");

@@ -7,6 +7,7 @@ import { treeOf } from "../../sessions/git/store-queries.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { abbreviatedPaths } from "../git-commands.ts";
 import type { CommitsOperations } from "./commits-operations.ts";
+import { expectReviewed } from "./committer.ts";
 
 export interface CommitWorkParts {
   readonly diffs: Pick<Diffs, "ofBranch" | "personalFiles">;
@@ -38,6 +39,7 @@ export async function commitWork({ diffs, commits }: CommitWorkParts, call: Sess
   const diff = await diffs.ofBranch(membership.tenantId, session);
   const { store, from, checkpoint, unpushed } = diff;
   const { tree, head } = checkpoint;
+  expectReviewed(tree, reviewed);
   const headTree = await treeOf(store.git, head);
   if (tree === from) return null;
   const { uncommitted, committed } = await diffs.personalFiles(session, diff);
@@ -52,7 +54,7 @@ export async function commitWork({ diffs, commits }: CommitWorkParts, call: Sess
       "Push those first, or review what would be published.",
     );
   if (isCommitted) return head;
-  const body = { ...fields, tree: reviewed ?? tree, omitPersonal: true };
+  const body = { ...fields, tree, omitPersonal: true };
   const { commit, expectedTree } = (await commits.create({ sessionId: session.record.id, body }, call)).body;
   // The next owner may have to deliver it.
   await session.workspace.storeFolder();

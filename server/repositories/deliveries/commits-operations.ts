@@ -41,8 +41,7 @@ export class CommitsOperations implements rest.SessionCommitsOperations<SessionC
   }
 
   async create({ body }: rest.SessionCommitsCreateInput, call: SessionCall) {
-    if (body.message.trim() === "" || body.message.includes("\0"))
-      throw invalidField("/message", "must contain text, and no NUL character");
+    checkCommitMessage(body.message, "/message");
     if (body.omitPersonal && body.paths !== undefined) throw invalidField("/omitPersonal", "is not allowed with paths");
     const { session } = call;
     await session.scope.admit(call);
@@ -95,6 +94,11 @@ export class CommitsOperations implements rest.SessionCommitsOperations<SessionC
   #authorOf(call: SessionCall, folder: string | null): Promise<Author> {
     return authorOf(call, this.#devMode ? folder : null);
   }
+}
+
+/** @throws GatewayError INVALID_MESSAGE */
+export function checkCommitMessage(message: string | undefined, field: string): void {
+  if (message?.trim() === "" || message?.includes("\0")) throw invalidField(field, "must contain text, and no NUL character");
 }
 
 /** Returns the caller as the author of commits. @param ownFolder set in development mode, where the caller is the person whose folder it is */

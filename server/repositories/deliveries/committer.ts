@@ -45,7 +45,7 @@ export class Committer {
     conventions?.checkHooks();
     const before = await checkpoints.take(tenantId, session);
     if (before === null) throw noRepository();
-    if (before.tree !== tree) throw new GatewayError("CONFLICT", "The files have changed since they were reviewed. Review them again.");
+    expectReviewed(before.tree, tree);
     const store = await checkpoints.storeOf(tenantId, session.record);
     const runsHooks = !skipHooks && (await mayRunHooks(this.#parts, tenantId, session.record.agentType));
     const { uncommitted: personal } = await findPersonalFiles(this.#history, session, { store, checkpoint: before, since: before.head });
@@ -106,4 +106,9 @@ async function planTrees(
   const omitsWork = [...changes.keys()].some((path) => !personal.has(path));
   const [tree, index] = await Promise.all([overlay(store, headTree, chosen), overlay(store, checkpoint.index, chosen)]);
   return { headTree, tree, index, isPartial: true, omitsWork };
+}
+
+/** @throws GatewayError CONFLICT if a person has reviewed another tree */
+export function expectReviewed(tree: string, reviewed = tree): void {
+  if (tree !== reviewed) throw new GatewayError("CONFLICT", "The files have changed since they were reviewed. Review them again.");
 }

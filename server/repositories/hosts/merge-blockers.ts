@@ -48,7 +48,9 @@ export function unmetChecks(
     Failed: reported.filter(({ state }) => state === "failed").map(({ name }) => name),
     Cancelled: reported.filter(({ cancelled }) => cancelled).map(({ name }) => name),
     Pending: reported.filter(({ state }) => state === "pending").map(({ name }) => name),
-    "Not started, or not visible to the token": required.filter((pattern) => !reported.some(({ name }) => matches(pattern, name))),
+    "These have not started, or the token cannot see them": required.filter(
+      (pattern) => !reported.some(({ name }) => matches(pattern, name)),
+    ),
   }).filter(([, names]) => names.length > 0);
   const lists = groups.map(
     ([label, names]) => `${label}: ${shortList([...new Set(names)], Math.floor(MAX_NAMES_LENGTH / groups.length))}.`,

@@ -146,3 +146,9 @@ test("a wait soon frees the lane, and finally needs a person", () => {
     { phase: "held", reason: "blocked", message: "Down." },
   ]);
 });
+
+test("a repair that is held before the agent's turn is not counted", () => {
+  const repairing = run(begin(), "test", { type: "needs_repair", repair: REPAIR });
+  const repairsAfterHold = (landing: StoredLanding) => advance(landing, { type: "held", reason: "blocked", message: "Hook." }, 0).repairs;
+  expect([repairing, advance(repairing, { type: "spent", usage: undefined }, 0)].map(repairsAfterHold)).toEqual([0, 1]);
+});

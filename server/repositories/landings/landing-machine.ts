@@ -136,6 +136,7 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
       break;
     case "spent":
       landing.usage = event.usage;
+      if (landing.repair !== undefined) landing.repair.hasRun = true;
       break;
     case "repaired":
       endRepair(landing, event.work, event.tree);
@@ -170,6 +171,7 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
       wait(landing, event);
       break;
     case "held":
+      if (landing.repair !== undefined && !landing.repair.hasRun) landing.repairs--;
       hold(landing, event.reason, event.message);
       break;
     case "stop_requested":
@@ -213,7 +215,7 @@ function proceed(landing: StoredLanding): void {
   const { way, pushed, work, approval, testedTree } = landing;
   const { tree } = candidateOf(landing);
   const isPushed = pushed?.commit === work.head && pushed.result !== "outdated";
-  if (approval.tests.command !== null && testedTree !== tree) enter(landing, "test");
+  if (approval.tests.command !== null && testedTree !== tree) enter(landing, "test", `Running ${approval.tests.command}`);
   else if (way !== "pull_request") enter(landing, "merge");
   // Without a test command, only the checks can test a new merge.
   else if (!isPushed || (testedTree !== tree && pushed.tree !== tree)) enter(landing, "push");

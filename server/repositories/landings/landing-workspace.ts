@@ -14,6 +14,7 @@ import { isWorking } from "../../sessions/state/session-state.ts";
 import type { Tip } from "../branch/branch-tips.ts";
 import { findUnfinished, type Unfinished } from "../branch/unfinished.ts";
 import { commitWork, needsReview, type SkippedSteps } from "../deliveries/commit-work.ts";
+import { expectReviewed } from "../deliveries/committer.ts";
 import { type FolderServer, folderServers, pushServer } from "../folders/folder-servers.ts";
 import { abbreviatedPaths } from "../git-commands.ts";
 import { upstreamOf } from "../pull-requests/host-access/upstream.ts";
@@ -71,29 +72,28 @@ export class LandingWorkspace {
   /** Commits the files that a person approves. @param tree the one that they have reviewed, if any */
   async commitApproved(call: SessionCall, message: string, tree: string | undefined, isFirst: boolean): Promise<Work> {
     const { work, unfinished, absent } = await this.read();
-    if ((tree ?? work.files) !== work.files)
-      throw new GatewayError("CONFLICT", "The files have changed since they were reviewed. Review them again.");
+    expectReviewed(work.files, tree);
     if (tree === undefined && absent.length > 0) throw needsReview(`These files cannot be committed: ${abbreviatedPaths(absent)}.`);
     if (unfinished !== null && isFirst)
       throw new GatewayError("INVALID_STATE", "An update of the branch is unfinished. Continue or abort it first.");
     // After a failed repair, the next one begins with the same conflicts.
     if (unfinished !== null) await this.update(call, { action: unfinished.view.hasMarkers ? "abort" : "continue" });
-    const reviewed = unfinished === null || tree === undefined ? tree : (await this.read()).work.files;
+    const reviewed = unfinished?.view.hasMarkers && tree !== undefined ? (await this.read()).work.files : tree;
     const request = { message, reviewed, isPublished: isFirst && this.#target.way !== "folder", ...this.skipped };
-    if ((await commitWork(this.#parts, call, request)) === null)
-      throw new GatewayError("INVALID_STATE", "The session has no changes to land.");
-    return this.seal();
+    const commit = await commitWork(this.#parts, call, request);
+    if (commit === null) throw new GatewayError("INVALID_STATE", "The session has no changes to land.");
+    return this.seal(commit);
   }
 
   /** Signs the commits now, so that their IDs stay the same on their way, and stores them for other workers. */
-  async seal(): Promise<Work> {
+  async seal(commit: string): Promise<Work> {
     const session = this.#session;
-    const { work } = await this.read();
     const conventions = await this.#parts.conventions.of(session.log.tenantId, session, this.skipped);
-    const head = (await conventions?.signWork(work.head)) ?? work.head;
-    const sealed = head === work.head ? work : (await this.read()).work;
+    const head = (await conventions?.signWork(commit)) ?? commit;
+    const { work } = await this.read();
+    if (work.head !== head) throw new GatewayError("CONFLICT", "The session has a new commit. Review its changes again.");
     await session.workspace.storeFolder();
-    return sealed;
+    return work;
   }
 
   /** Updates the session's branch. @param base replaces the newest commit of the base */

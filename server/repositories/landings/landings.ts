@@ -9,6 +9,7 @@ import { reportingGitErrors } from "../../sessions/changes/diffs.ts";
 import type { Intervention } from "../../sessions/runtime/session-projection.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
+import { checkCommitMessage } from "../deliveries/commits-operations.ts";
 import { orElse } from "../failures.ts";
 import { agreementNeeded } from "../pull-requests/host-access/own-login.ts";
 import { readTestSettings } from "../test-runs/test-settings.ts";
@@ -16,11 +17,10 @@ import { beginLanding } from "./landing-machine.ts";
 import { type LandingParts, requireMerger } from "./landing-parts.ts";
 import type { Cause } from "./landing-store.ts";
 import { LandingWorkspace } from "./landing-workspace.ts";
-import { type Approval, hasEnded, type LandingRequest, type StoredLanding, statusOf } from "./stored-landing.ts";
+import { type Approval, checkLandingOptions, hasEnded, type LandingRequest, type StoredLanding, statusOf } from "./stored-landing.ts";
 
 type Terms = Pick<StoredLanding, "id" | "repositoryId" | "way" | "base" | "options">;
 
-const FOR_PULL_REQUESTS = ["stopBeforeMerge", "allowNoChecks", "bots", "title", "body"] as const;
 const INTERVENTIONS: Readonly<Record<Intervention["type"], string>> = {
   turn_started: "A new prompt has ended the landing.",
   steered: "Guidance for the agent has ended the landing.",
@@ -124,10 +124,8 @@ export class Landings {
     }
     if (!landingWays.includes(way)) throw invalidField("/way", `must be one of: ${landingWays.join(", ")}`);
     if (way === "pull_request" && ownLogin !== undefined) throw agreementNeeded(ownLogin);
-    const unused = way === "pull_request" ? undefined : FOR_PULL_REQUESTS.find((field) => request[field]);
-    if (unused !== undefined) throw invalidField(`/${unused}`, "is only allowed for a pull request");
-    if (commitMessage?.trim() === "" || commitMessage?.includes("\0"))
-      throw invalidField("/commitMessage", "must contain text, and no NUL character");
+    checkLandingOptions({ ...request, way });
+    checkCommitMessage(commitMessage, "/commitMessage");
     return way;
   }
 

@@ -8,6 +8,7 @@ import type {
   LandingWay,
   TurnUsage,
 } from "../../../generated/gateway/types.ts";
+import { invalidField } from "../../core/request/gateway-error.ts";
 import { truncate } from "../../core/security/error-message.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { isoTime } from "../../core/util/text.ts";
@@ -18,6 +19,7 @@ import type { TestSettings } from "../test-runs/test-settings.ts";
 
 /** Length of a subject that the strictest convention accepts. */
 const SHORT_SUBJECT = 50;
+const FOR_PULL_REQUESTS = ["stopBeforeMerge", "allowNoChecks", "bots", "title", "body"] as const;
 
 /** The state that clients see in each phase. */
 const STATES = {
@@ -108,7 +110,7 @@ export interface StoredLanding extends Pick<Landing, "id" | "sessionId" | "repos
   candidate?: Candidate | undefined;
   /** The tree whose tests have passed last. */
   testedTree?: string | undefined;
-  repair?: (Repair & { readonly usageBefore: TurnUsage | undefined }) | undefined;
+  repair?: (Repair & { readonly usageBefore: TurnUsage | undefined; hasRun?: true }) | undefined;
   pushed?: PushedCommit | undefined;
   pullRequestUrl?: string;
   /** Checks that were sent to the agent since the approval. They must pass, so that it cannot make them disappear. */
@@ -127,6 +129,12 @@ export interface StoredLanding extends Pick<Landing, "id" | "sessionId" | "repos
   earlierCost: number;
   steps: readonly LandingStep[];
   updatedAt: number;
+}
+
+/** @throws GatewayError INVALID_MESSAGE for an option that the way would ignore */
+export function checkLandingOptions(options: Partial<LandingRequest>, path = ""): void {
+  const unused = options.way === "pull_request" ? undefined : FOR_PULL_REQUESTS.find((field) => options[field]);
+  if (unused !== undefined) throw invalidField(`${path}/${unused}`, "is only allowed for a pull request");
 }
 
 export function hasEnded(state: Phase | LandingState): boolean {

@@ -349,6 +349,6 @@ test.for([false, true])("checkpoints leave the index alone, and a restore respec
   expect(index()).toBe(stale);
   sh("touch kept extra .git/index.lock");
   const restored = checkpoints.restore("acme", session.record, checkpoint?.id ?? "", undefined, ["kept"]);
-  await (isInPlace ? expect(restored).rejects.toThrow("File exists") : restored);
+  await (isInPlace ? expect(restored).rejects.toThrow("lock file index.lock") : restored);
   expect(sh("ls")).toBe(isInPlace ? "a\nd\nextra\nkept\n" : "a\nd\nkept\n");
 });

@@ -193,7 +193,10 @@ export function expectSuccess({ exitCode, lines }: GitExit, summary = "Git has f
 /** Returns why git has failed, in its own words. */
 export function gitFailure(summary: string, lines: readonly string[]): string {
   const reasons = lines.filter((line) => /^(fatal|error|remote): /.test(line)).map((line) => line.replace(/^\w+: /, ""));
-  return safeMessage(`${summary} ${reasons.join(" ")}`);
+  // Without its path, git's message about a lock would say nothing.
+  const lock = /Unable to create '[^']*\/([^/']+\.lock)': File exists\./;
+  const advice = "The repository has the lock file $1. If no git command is running, delete that.";
+  return safeMessage(`${summary} ${reasons.join(" ").replace(lock, advice)}`);
 }
 
 /** Returns settings of git as environment variables, which take precedence over all files. */

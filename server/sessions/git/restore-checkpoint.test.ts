@@ -81,7 +81,7 @@ test("the repository of a user keeps its locks, its index and its lender, and is
   const checkpoint = await take();
   const inPlace = () => restore(checkpoint, { isInPlace: true });
   sh("echo new > a; touch .git/index.lock .git/objects/info/alternates");
-  await expect(inPlace()).rejects.toThrow("File exists");
+  await expect(inPlace()).rejects.toThrow("lock file index.lock");
   sh("rm .git/index.lock; mv .git/index ..; echo junk > .git/index");
   await expect(inPlace()).rejects.toThrow("Git has failed");
   expect(sh("cat a .git/index; mv ../index .git")).toBe("new\njunk\n");

@@ -7,7 +7,7 @@ import { insertAutomation } from "../automation-store.ts";
 import { addRun } from "../run-store.ts";
 import { findPushingRun } from "./own-work.ts";
 
-test("a push to the pull request of a run is its own work while that is landing", async () => {
+test("the pull request and the merge of a run's landing are its own work", async () => {
   const { storage } = await openTestStorage();
   const registry = { kind: "registry", tenantId: "acme" } as const;
   const execute = (sql: string) => storage.transact(registry, [{ sql, params: [] }]);
@@ -25,9 +25,24 @@ test("a push to the pull request of a run is its own work while that is landing"
   await execute("UPDATE automation_runs SET session_id = 'session'");
   await execute(`INSERT INTO landings (id, session_id, queue, phase, has_lane, step, version, document)
     VALUES ('landing', 'session', 'queue', 'watch', 0, 1, 1, '{}')`);
-  const pusherOf = async (branch: string) =>
-    (await findPushingRun(storage, "acme", { ref: `refs/heads/${branch}`, after: "a" }, 2))?.automationId;
-  expect([await pusherOf("tidy-up"), await pusherOf("main")]).toEqual(["tidy", undefined]);
+  const pull_request = { head: { sha: "work" } };
+  const webhooks = {
+    branch: { ref: "refs/heads/tidy-up", after: "work" },
+    opened: { action: "opened", pull_request },
+    closed: { action: "closed", pull_request },
+    merge: { ref: "refs/heads/main", after: "merge", head_commit: { tree_id: "tested" } },
+    labeled: { action: "labeled", pull_request },
+    colleague: { ref: "refs/heads/main", after: "theirs", head_commit: { tree_id: "theirs" } },
+  };
+  const ownWork = async (fields: object) => {
+    await execute(
+      `UPDATE landings SET document = '${JSON.stringify({ work: { head: "work" }, candidate: { tree: "tested" }, ...fields })}'`,
+    );
+    const runs = await Promise.all(Object.values(webhooks).map((body) => findPushingRun(storage, "acme", body, 2)));
+    return Object.keys(webhooks).filter((_name, index) => runs[index]?.automationId === "tidy");
+  };
+  expect(await ownWork({ phase: "watch" })).toEqual(["branch", "opened"]);
+  expect(await ownWork({ phase: "merge", isSent: true })).toEqual(["branch", "opened", "closed", "merge"]);
   await execute("UPDATE landings SET queue = NULL");
-  expect(await pusherOf("tidy-up")).toBeUndefined();
+  expect(await ownWork({ phase: "landed", commit: "merge" })).toEqual(["opened", "closed", "merge"]);
 });

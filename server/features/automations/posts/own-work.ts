@@ -1,6 +1,7 @@
 import type { Storage } from "../../../core/storage/storage.ts";
 import { textAt } from "../../../core/util/objects.ts";
 import { reportedPush, webhookSubject } from "../../../repositories/hosts/github/webhook-body.ts";
+import { hasEnded, type StoredLanding } from "../../../repositories/landings/stored-landing.ts";
 import type { StoredPost } from "./stored-post.ts";
 import { parseMarker } from "./stored-post.ts";
 
@@ -24,11 +25,14 @@ const PUSHER = `
     WHERE automation_steps.session_id = pushes.session_id
       AND pushed_at BETWEEN automation_runs.started_at AND coalesce(automation_runs.ended_at, pushed_at)) AS runs)`;
 
-// @reads landings, sessions: the pull request of a run's landing is its work too.
-const LANDER = `
-  SELECT automation_id AS "automationId", ancestors FROM landings INDEXED BY landings_open CROSS JOIN automation_runs
-  WHERE queue IS NOT NULL AND automation_runs.session_id = landings.session_id
-    AND (SELECT 'refs/heads/' || (pull_request ->> 'head') FROM sessions WHERE sessions.id = landings.session_id) = ? LIMIT 1`;
+// @reads landings, sessions: the pull request and the merge of a run's landing are its work too.
+const RECENT_LANDINGS = `
+  SELECT automation_id AS "automationId", ancestors, document,
+    (SELECT pull_request ->> 'head' FROM sessions WHERE sessions.id = landings.session_id) AS branch
+  FROM (SELECT number FROM landings INDEXED BY landings_open WHERE queue IS NOT NULL
+    UNION SELECT number FROM landings
+      WHERE number BETWEEN (SELECT max(number) - 100 FROM landings) AND (SELECT max(number) FROM landings)) AS recent
+  CROSS JOIN landings CROSS JOIN automation_runs WHERE landings.number = recent.number AND automation_runs.session_id = landings.session_id`;
 
 type Posted = Readonly<Record<"automationId" | "ancestors" | "github", string>>;
 type PostTest = (post: StoredPost) => boolean;
@@ -79,9 +83,10 @@ function echoTest(body: unknown, action: string, isRecent: PostTest): PostTest |
 }
 
 type Pusher = Readonly<Record<"automationId" | "ancestors", string>>;
+type Lander = Pusher & { readonly document: string; readonly branch: string | null };
 
 /**
- * Returns the run whose agent or landing has made the push that a webhook is about; null for all other requests. What a person lets the agent
+ * Returns the run whose agent or landing has made the push or merge that a webhook is about; null for all other requests. What a person lets the agent
  * push after the run, or merges into another branch, is not the run's work.
  *
  * @param now Unix milliseconds
@@ -92,10 +97,21 @@ export async function findPushingRun(
   body: unknown,
   now: number,
 ): Promise<Pusher | null> {
+  const [push, registry] = [reportedPush(body), { kind: "registry", tenantId } as const];
+  if (push === null && !["opened", "closed"].includes(textAt(body, "action"))) return null;
+  const params = push && [push.commit, push.ref, now - PUSH_ECHO_MS, push.commit === null ? push.ref : null];
+  const [run] = params === null ? [] : await storage.query<Pusher>(registry, PUSHER, params);
+  return run ?? (await storage.query<Lander>(registry, RECENT_LANDINGS, [])).find((lander) => isOfLanding(body, lander)) ?? null;
+}
+
+function isOfLanding(body: unknown, { document, branch }: Lander): boolean {
+  const { phase, work, commit, candidate, isSent } = JSON.parse(document) as StoredLanding;
   const push = reportedPush(body);
-  if (push === null) return null;
-  const { ref, commit } = push;
-  const params = [commit, ref, now - PUSH_ECHO_MS, commit === null ? ref : null];
-  const [run] = await storage.query<Pusher>({ kind: "registry", tenantId }, PUSHER, params);
-  return run ?? (await storage.query<Pusher>({ kind: "registry", tenantId }, LANDER, [ref]))[0] ?? null;
+  if (push === null) {
+    const isOwnAction = textAt(body, "action") === "opened" || isSent || phase === "landed";
+    return isOwnAction && textAt(body, "pull_request.head.sha") === work.head;
+  }
+  // The webhook about the merge may be faster than the response with its commit.
+  if (push.commit === commit || (isSent && textAt(body, "head_commit.tree_id") === candidate?.tree)) return true;
+  return !hasEnded(phase) && branch !== null && push.ref === `refs/heads/${branch}`;
 }

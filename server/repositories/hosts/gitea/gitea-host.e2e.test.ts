@@ -72,7 +72,7 @@ testWith("GITEA")(
     await expect(host.enableAutoMerge({ ...(await current()), commit: "0".repeat(40) })).rejects.toThrow("newer commit");
     await host.enableAutoMerge(await current());
     expect(await status()).toMatchObject({
-      message: "It needs an approval. Required checks have not passed. Not started, or not visible to the token: test.",
+      message: "It needs an approval. Required checks have not passed. These have not started, or the token cannot see them: test.",
       autoMerge: "enabled",
     });
     await host.cancelAutoMerge(1);

@@ -64,7 +64,7 @@ test("a cancelled or missing check does not meet a rule, and neither does an app
   ] as const;
   const messageWith = (change: object) => unmetRule({ ...rules, ...change }, { checks, reviews, isBehind: true }).message;
   expect(messageWith({ enable_status_check: true })).toBe(
-    "It needs an approval. Required checks have not passed. Cancelled: ci / test. Not started, or not visible to the token: lint.",
+    "It needs an approval. Required checks have not passed. Cancelled: ci / test. These have not started, or the token cannot see them: lint.",
   );
   expect([{}, { ignore_stale_approvals: true }, { required_approvals: 1 }].map(messageWith)).toEqual([
     "It needs an approval.",

@@ -98,7 +98,8 @@ test.for([false, true])("each rule that blocks the merge is named until it is me
   await expect(host.requestReview(1, ["other/reviewers"])).rejects.toThrow("Only teams of acme");
   await host.requestReview(1, ["grace", "Acme/reviewers"]);
   expect(await status()).toMatchObject({
-    message: "It needs an approval. Required checks have not passed. Cancelled: test. Not started, or not visible to the token: deploy.",
+    message:
+      "It needs an approval. Required checks have not passed. Cancelled: test. These have not started, or the token cannot see them: deploy.",
     requestedReviewers: ["grace", "acme/reviewers"],
   });
   repository.checks.run(commit, [{ name: "test", conclusion: "success" }]);

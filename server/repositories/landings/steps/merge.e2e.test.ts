@@ -1,3 +1,4 @@
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { AgentCatalogue } from "../../../agents/catalogue.ts";
@@ -15,7 +16,9 @@ async function start(kind: "git" | "folder") {
   const [url, remote, isTeam] = [await server.add("shop", SHOP), server.pathOf("shop"), kind === "git"];
   await sh(folder, `git clone -q ${url} .; git config user.name Ada; git config user.email ada@example.com`);
   if (!isTeam) {
-    await sh(folder, `git config commit.gpgsign true; git config gpg.program ${await signingProgram()}`);
+    const signer = await temporaryFolder();
+    await writeFile(join(signer, "sign"), `#!/bin/sh\n${gates.at("sign")}\nexec ${await signingProgram()} "$@"\n`, { mode: 0o755 });
+    await sh(folder, `git config commit.gpgsign true; git config gpg.program ${signer}/sign`);
     writeHooks(join(folder, ".git"), {
       "pre-push": `read ref commit ref old; git log -1 --format=%H $old..$commit > ${remote}/seen || exit 1; ${gates.at("pre-push")}`,
       "pre-merge-commit": gates.at("pre-merge-commit"),
@@ -119,6 +122,19 @@ test("a stop just before the write prevents it, and one just after it reports th
   await during("post-merge", () => api.land(id, { way: "folder" }), stop("merging"));
   expect(await api.until(id)).toMatchObject({ state: "landed" });
   expect(await entriesOf(folder)).toEqual(["Other", "Work"]);
+});
+
+test("a commit that is made while the approved one is signed is not approved", async () => {
+  const { api, gateway, folder, during, work } = await start("folder");
+  const id = await work(`${ADD_CALLER}; git add .; git commit --no-gpg-sign -qm Invoice`);
+  const approval = Promise.withResolvers();
+  await during(
+    "sign",
+    async () => approval.resolve(api.call("POST", `/sessions/${id}/landings`, { way: "folder" })),
+    () => sh(gateway.workspaceOf(id), "touch unreviewed; git add .; git commit --no-gpg-sign -qm Late"),
+  );
+  expect(await approval.promise).toMatchObject({ code: "CONFLICT" });
+  expect([await api.latest(id), await entriesOf(folder)]).toEqual([undefined, []]);
 });
 
 test("a member or an API key needs the permission at the approval, and again at the merge", async () => {

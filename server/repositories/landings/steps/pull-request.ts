@@ -39,7 +39,7 @@ export async function push(step: Step): Promise<LandingEvent | null> {
     if (outcome !== "updated")
       throw new Hold("blocked", `Uncommitted files prevent the update from ${base.name}: ${abbreviatedPaths(conflicts)}.`);
   }
-  const work = await workspace.seal();
+  const work = await workspace.seal((await workspace.read()).work.head);
   if ((await treeOf(git, work.head)) !== tree) throw editedByOthers();
   if (!(await parts.store.isAt(key))) return null;
   // No client waits for this push, or could choose another name for its branch.

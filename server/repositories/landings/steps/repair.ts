@@ -32,7 +32,7 @@ export async function repair(step: Step): Promise<LandingEvent | null> {
   const message = `${subjectWith(landing.options.commitMessage, `repair ${landing.repairs}`)}\n\nRepair by the agent, after the approval.`;
   const commit = await commitWork(parts, call, { message, isPublished: false, ...workspace.skipped });
   if (commit === null) throw new Hold("repair_failed", "The repair has undone all of the approved work.");
-  const [work, { git }] = [await workspace.seal(), await workspace.store()];
+  const [work, { git }] = [await workspace.seal(commit), await workspace.store()];
   if (!(await isAncestor(git, candidateOf(landing).base.commit, work.head))) {
     throw new Hold("repair_failed", `The agent has not completed the merge with ${landing.base}.`);
   }
