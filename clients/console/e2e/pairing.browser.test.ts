@@ -53,7 +53,7 @@ test("behind a TLS proxy, a paired phone answers a question, reads a diff and la
   await desk.keyboard.press("Escape");
   await desk.getByRole("button", { name: /^Revoke Chrome/ }).click();
   await desk.getByText("No device is paired.").waitFor();
-  await page.getByText("Reconnecting").first().waitFor();
+  await page.locator(".banner").getByText("Reconnecting").waitFor();
   await page.reload();
   await page.getByRole("heading", { name: "This device is not paired" }).waitFor();
 });

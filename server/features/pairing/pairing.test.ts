@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { createServer, type IncomingMessage, request } from "node:http";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -12,6 +13,8 @@ import { SOCKETS } from "../../../generated/gateway/sockets.ts";
 import type { PairedDevicePage } from "../../../generated/gateway/types.ts";
 import { testWith } from "../../../scripts/test/needs.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
+import { landingAgents, landingClient } from "../../repositories/landings/testing/test-landings.ts";
+import { createRepository } from "../../test/fixtures/git-repository.ts";
 import { startTestGateway, type TestGatewayOptions } from "../../test/fixtures/test-gateway.ts";
 import { TestPushService } from "../notifications/testing/push-service.ts";
 import { startTunnel, stubPrograms } from "./testing/test-tunnel.ts";
@@ -156,11 +159,13 @@ testWith("Linux")("devices, revocations and the port survive a restart, and Tail
   expect(await statuses()).toEqual(["403", "200"]);
 });
 
-testWith("Linux")("with a paired device, the machine stays awake during a turn", async () => {
+testWith("Linux")("with a paired device, the machine stays awake during a turn and a landing", async () => {
   const intervals = vi.spyOn(globalThis, "setInterval");
   onTestFinished(() => intervals.mockRestore());
   const agents = new ScriptedAgents();
-  const { gateway, bin, pair } = await start({ catalogue: agents.catalogue });
+  agents.catalogue.add(landingAgents({ outlivesGateway: false }));
+  const config = { repositoryRoots: [{ tenantId: null, path: tmpdir() }] };
+  const { gateway, bin, pair } = await start({ catalogue: agents.catalogue, config });
   const sleep = async () => {
     for (const [check, ms] of intervals.mock.calls) if (ms === 20_000) await check();
     return readFile(join(bin, "sleep"), "utf8");
@@ -172,6 +177,14 @@ testWith("Linux")("with a paired device, the machine stays awake during a turn",
   const turn = await agents.next();
   await expect.poll(sleep).toBe("awake\n");
   turn.succeed();
+  await expect.poll(sleep).toBe("allowed\n");
+
+  const { post, work, land, stop } = landingClient(gateway);
+  const repository = await post("/repositories", { kind: "folder", location: await createRepository({ a: "" }), testCommand: "sleep 60" });
+  const changed = await work(repository.id, "echo more > a");
+  await land(changed);
+  await expect.poll(sleep).toBe("awake\n");
+  await stop(changed);
   await expect.poll(sleep).toBe("allowed\n");
 });
 

@@ -15,7 +15,7 @@ import { rejectRequest, rejectSocket } from "./unroutable.ts";
 /** Browsers keep a cookie for at most 400 days. */
 const COOKIE_ATTRIBUTES = `Path=/; Max-Age=${400 * 24 * 60 * 60}; Secure; HttpOnly; SameSite=Lax`;
 const ADVICE = "Run diminuendo pair on your computer, and scan the new code.";
-const QUESTION = `<p>It can then read your sessions and run agents on your computer, until you revoke it.</p>
+const QUESTION = `<p>A paired device can read your sessions and run agents on your computer, until you revoke it.</p>
 <form method="post"><button class="first">Pair this device</button></form>`;
 
 interface DeviceGateOptions {
