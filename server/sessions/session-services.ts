@@ -27,7 +27,7 @@ export interface SessionServices extends Pick<ModuleContext, "storage" | "gate" 
   readonly agentLimit: AgentLimit;
   readonly usageLimits: UsageLimits;
   readonly placement: Placement;
-  readonly checkpoints: Pick<Checkpoints, "besideStart" | "beforeTurn" | "afterTurn" | "stop">;
+  readonly checkpoints: Pick<Checkpoints, "take" | "besideStart" | "beforeTurn" | "afterTurn" | "stop">;
   readonly workspaces: Pick<ReducedWorkspaces, "restore">;
   readonly uploads: Uploads;
   readonly credits: Pick<CreditLedger, "forSession" | "releaseOrphans">;

@@ -1,4 +1,7 @@
 import { expect, test } from "vitest";
+import { AgentCatalogue } from "../../../server/agents/catalogue.ts";
+import { terminalAgentEntry } from "../../../server/sessions/processes/testing/terminal-agent.ts";
+import { temporaryFolder } from "../../../server/test/fixtures/temporary-folder.ts";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { findingsInBothThemes } from "./accessibility.ts";
@@ -52,4 +55,18 @@ test("a terminal fits its tab, copies and pastes, can be left by keyboard, and s
   await page.getByRole("button", { name: "Close Shell", exact: true }).click();
   await page.getByRole("button", { name: "Open a terminal" }).waitFor();
   expect(complaints).toEqual([]);
+});
+
+test("the session's menu opens its agent in a terminal, whose turns join the conversation", async () => {
+  const gateway = await startTestGateway({ catalogue: new AgentCatalogue({ claude: await terminalAgentEntry(await temporaryFolder()) }) });
+  const sessionId = await (await gateway.connect()).createSession("claude");
+  const { page } = await openConsole(await useBrowser(), `${gateway.url}/s/${sessionId}`);
+  await page.getByRole("button", { name: "More actions" }).click();
+  await page.getByText("Continue in claude").click();
+  await page.locator(".terminal-view:visible .xterm.focus").waitFor();
+  await page.keyboard.type("apple\n");
+  await page.getByText("wrote apple").waitFor();
+  await page.keyboard.press("Control+d");
+  await page.getByRole("button", { name: "Open a terminal" }).waitFor();
+  await page.getByText("apple", { exact: true }).filter({ visible: true }).first().waitFor();
 });

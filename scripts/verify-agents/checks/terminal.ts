@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { shellQuoted } from "../../../packages/text-files/shell-words.ts";
@@ -19,6 +20,9 @@ const SCREEN_MS = 25_000;
 
 export const TERMINAL_CHECKS: Checks = {
   "continues in its own terminal, and comes back": staged(async (rig, { location, commit, other }) => {
+    // A private home needs no first start, but the user's own does.
+    const used = { hasCompletedOnboarding: true, customApiKeyResponses: { approved: [API_KEY.slice(-20)] } };
+    if (!rig.isSandboxed) await writeFile(`${rig.home}/.claude.json`, JSON.stringify(used));
     await commit({ ...AGENT_FILES[rig.agent].programs(other.url), [SCRIPT]: mark("script") });
     const { id: repositoryId } = (await rig.rest.repositories.create({ body: { kind: "folder", location, isTrusted: false } })).body;
     const session = await rig.createSessionOn({ repositoryId });
@@ -39,15 +43,13 @@ async function talkInTerminal(session: ScriptedSession, rig: Rig, answer: string
   const answers: string[] = [];
   session.joined.on("turn_complete", ({ finalText }) => void answers.push(finalText));
   const terminal = await PtyProcess.start({
-    ...{
-      sandbox: new NoSandbox(),
-      isolation: undefined,
-      cwd: rig.home,
-      env: { HOME: rig.home },
-      columns: 80,
-      rows: 40,
-      warn: console.warn,
-    },
+    sandbox: new NoSandbox(),
+    isolation: undefined,
+    cwd: rig.home,
+    env: { HOME: rig.home },
+    columns: 80,
+    rows: 40,
+    warn: console.warn,
     command: [process.execPath, CLI, "sessions", "continue", session.id, "--url", rig.gateway.url].map(shellQuoted).join(" "),
     async onUpdate({ data, snapshot }) {
       // biome-ignore lint/suspicious/noControlCharactersInRegex: A snapshot has moves of the cursor in place of spaces.
@@ -62,14 +64,13 @@ async function talkInTerminal(session: ScriptedSession, rig: Rig, answer: string
       assert(Date.now() < deadline, `The terminal does not show ${wanted}: ${screen}`);
       assert(!screen.includes(API_KEY), "The terminal shows the key.");
       if (/trust this folder/i.test(screen)) {
-        dbg(screen);
         await enter(/❯ *(\d\. )?No/.test(screen) ? "\x1b[B" : "");
       }
       terminal.requestSnapshot();
     }
   };
   try {
-    await until(/PAPAYA|for shortcuts|shift\+tab/);
+    await until(/← for agents/);
     await assert.rejects(session.begin([]), /open in a terminal/);
     await enter(`Continue ${rig.model.script([{ say: answer }])}`);
     await until(new RegExp(answer));

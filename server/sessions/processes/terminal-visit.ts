@@ -16,7 +16,7 @@ import { parsedRecord } from "../../core/util/json.ts";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
 import { MemoryFile } from "../agent/agent-files.ts";
 import { EarlierConversation } from "../history/earlier-conversation.ts";
-import { upToDateQuery } from "../history/history.ts";
+import { type Query, upToDateQuery } from "../history/history.ts";
 import type { ProcessOrder } from "../hosting/session-terminals.ts";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";
 
@@ -71,7 +71,7 @@ export async function beginVisit(
   await memory.write(JSON.stringify({ ...stored, revision: undefined, visit }));
   if (id !== undefined) return { id };
   const earlier = new EarlierConversation(storage, record.id);
-  const count = await earlier.count();
+  const count = log.lastSeq === 0 ? 0 : await earlier.count();
   const history = count === 0 ? "" : formatConversation(await earlier.newest(CONTEXT_BYTES), count, CONTEXT_BYTES).text;
   return { context: `${provisions.instructions}\n\n${history}`.replaceAll("\0", "").trim() };
 }
@@ -87,7 +87,8 @@ export async function endVisit(storage: Storage, session: SessionRuntime, read: 
   const visit = await openVisit(storage, record.id);
   if (visit === undefined) return;
   const { events, ids } = await read(visit, record.createdBy);
-  const query = await upToDateQuery(storage, record.id);
+  // An empty log has no database yet.
+  const query: Query = log.lastSeq === 0 ? async () => [] : await upToDateQuery(storage, record.id);
   const [logged] = await query<{ type: string }>(TURN_EVENTS, [visit.seq]);
   const end = events.pop();
   if (logged === undefined) {
