@@ -23,6 +23,7 @@ test("one key finds an old message and opens its turn; the page of all results f
   await page.keyboard.press("Enter");
   const turn = page.getByRole("article").filter({ hasText: "createReadStream" });
   await expect.poll(() => turn.evaluate((element) => Math.abs(element.getBoundingClientRect().top - 100) < 100)).toBe(true);
+  expect((await page.locator(".page-header").boundingBox())?.y).toBe(0);
 
   await page.keyboard.press("Control+k");
   await field.fill("relaese notes");
