@@ -180,6 +180,11 @@ func encode(value any) ([]byte, error) {
 	return json.Marshal(prepare(reflect.ValueOf(value)))
 }
 
+// encodeFields encodes a variant with its constant, without which it could not be decoded again.
+func encodeFields(variant any) ([]byte, error) {
+	return json.Marshal(prepareFields(reflect.ValueOf(variant)))
+}
+
 func prepare(value reflect.Value) any {
 	if value.Kind() == reflect.Interface {
 		value = value.Elem()

@@ -94,3 +94,14 @@ func TestUseNumberKeepsTheDigitsOfIntegers(t *testing.T) {
 	equal(t, string(sent), string(data))
 	equal(t, Unmarshal(append(data, '1'), &session) != nil, true)
 }
+
+func TestARequestSurvivesEncodingJSON(t *testing.T) {
+	request := AutomationPatch{Triggers: []AutomationTrigger{&ScheduleTrigger{Cron: "0 3 * * *"}}, MaxFailures: Null[int64]()}
+	job, err := json.Marshal(request)
+	equal(t, err, nil)
+	var queued AutomationPatch
+	equal(t, json.Unmarshal(job, &queued), nil)
+	got, _ := encode(queued)
+	want, _ := encode(request)
+	equal(t, string(got), string(want))
+}

@@ -105,15 +105,21 @@ func (r *request) encodeParams() error {
 		if !value.IsValid() {
 			continue
 		}
-		name, set := tag.Get("query"), r.query.Set
+		name, set := tag.Get("query"), r.query.Add
 		if name == "" {
 			name, set = tag.Get("header"), r.header.Set
 		}
-		text, err := parameterText(name, value.Interface())
-		if err != nil {
-			return err
+		// A list repeats its parameter.
+		if value.Kind() != reflect.Slice {
+			value = reflect.ValueOf([]any{value.Interface()})
 		}
-		set(name, text)
+		for _, item := range value.Seq2() {
+			text, err := parameterText(name, item.Interface())
+			if err != nil {
+				return err
+			}
+			set(name, text)
+		}
 	}
 	return nil
 }

@@ -10420,6 +10420,10 @@ type AgentStep struct {
 
 func (v *AgentStep) GetType() string { return v.Type }
 
+func (v AgentStep) MarshalJSON() ([]byte, error) {
+	return encodeFields(v)
+}
+
 // ApprovalStep: Decision of a person. The step succeeds when somebody approves it.
 type ApprovalStep struct {
 	// Always `approval`.
@@ -10436,6 +10440,10 @@ type ApprovalStep struct {
 }
 
 func (v *ApprovalStep) GetType() string { return v.Type }
+
+func (v ApprovalStep) MarshalJSON() ([]byte, error) {
+	return encodeFields(v)
+}
 
 // AutomationPolicy: Permissions of the agents of an automation. An automation with a webhook or event trigger reads text of strangers, so its defaults are
 // `reject`, `dismiss` and `read`. Those of others are `ask`, `ask` and `write`. Unknown fields fail with `INVALID_MESSAGE`.
@@ -10504,6 +10512,10 @@ type ScheduleTrigger struct {
 
 func (v *ScheduleTrigger) GetType() string { return v.Type }
 
+func (v ScheduleTrigger) MarshalJSON() ([]byte, error) {
+	return encodeFields(v)
+}
+
 // IntervalTrigger: Starts a run at regular intervals, first one interval after the triggers were set. With `activeHours`, the first run is at their start
 // instead, on each day.
 type IntervalTrigger struct {
@@ -10516,6 +10528,10 @@ type IntervalTrigger struct {
 }
 
 func (v *IntervalTrigger) GetType() string { return v.Type }
+
+func (v IntervalTrigger) MarshalJSON() ([]byte, error) {
+	return encodeFields(v)
+}
 
 // ActiveHours: Hours of the day in which runs may start.
 type ActiveHours struct {
@@ -10540,6 +10556,10 @@ type EventTrigger struct {
 
 func (v *EventTrigger) GetType() string { return v.Type }
 
+func (v EventTrigger) MarshalJSON() ([]byte, error) {
+	return encodeFields(v)
+}
+
 // WebhookTrigger: Starts a run for each request that another service sends to `webhookUrl`. An automation has at most one such trigger.
 type WebhookTrigger struct {
 	// Always `webhook`.
@@ -10551,6 +10571,10 @@ type WebhookTrigger struct {
 }
 
 func (v *WebhookTrigger) GetType() string { return v.Type }
+
+func (v WebhookTrigger) MarshalJSON() ([]byte, error) {
+	return encodeFields(v)
+}
 
 // WebhookCondition: Condition for a request of another service: one of its fields has one of several values.
 type WebhookCondition struct {

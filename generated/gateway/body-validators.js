@@ -233,13 +233,13 @@ const schema_4c678271dd69 = {"type":"object","properties":{"permissions":{"type"
 
 const schema_5156802085c9 = {"type":"string","enum":["never","always","findings"]};
 
+const schema_51b893686c53 = {"type":"object","properties":{"api":{"type":"string","enum":["ensemble","openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"model":{"$ref":"spec://protocol/#/$defs/AgentModelName"},"deployment":{"type":"string","minLength":1,"maxLength":200},"contextTokens":{"type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"$ref":"spec://protocol/#/$defs/ReasoningEffort"},"models":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelChoice"},"maxItems":100},"apiKey":{"$ref":"spec://protocol/#/$defs/CredentialName"},"secretHeaders":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"tools":{"type":"array","items":{"type":"string","enum":["files","run","mcp"]},"maxItems":3},"instructions":{"type":"string","maxLength":10000},"programId":{"type":"string","minLength":1,"maxLength":100},"command":{"type":"string","minLength":1,"maxLength":4096},"args":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/AgentValue"},"maxItems":200},"authMethod":{"type":"string","maxLength":200},"env":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/AgentValue"}},"credentials":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"},"maxItems":50},"title":{"$ref":"spec://protocol/#/$defs/AgentTitle"},"description":{"type":"string","maxLength":1000},"defaultSettings":{"$ref":"spec://protocol/#/$defs/SettingValues"},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"},"default":{"type":"boolean"},"key":{"type":"string","minLength":1,"maxLength":16384,"format":"password"},"keys":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/AgentSecret"}},"pricing":{"$ref":"spec://protocol/#/$defs/AgentPricing"}},"required":[]};
+
 const schema_64166388ae46 = {"type":"string","enum":["folder","remote","pull_request"]};
 
 const schema_6b9b20562979 = {"type":"object","properties":{"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"credential":{"$ref":"spec://protocol/#/$defs/CredentialName"},"isTrusted":{"type":"boolean"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"runCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"branchPattern":{"$ref":"spec://protocol/#/$defs/BranchPattern"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"}},"required":["kind","location"]};
 
 const schema_7435901a9386 = {"type":"string","enum":["skip","queue","allow"]};
-
-const schema_86af7e120e01 = {"type":"object","properties":{"api":{"type":"string","enum":["openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"apiKey":{"type":"string","minLength":1,"maxLength":16384},"credential":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["api"]};
 
 const schema_872e042f7e6b = {"type":"object","properties":{"text":{"$ref":"spec://protocol/#/$defs/Prompt"},"writtenBy":{"type":"string","const":"gateway"},"clientTurnId":{"$ref":"spec://protocol/#/$defs/ClientTurnId"},"whenBusy":{"type":"string","enum":["reject","queue","interrupt"],"default":"reject"},"whenLimited":{"type":"string","enum":["wait","fail"]},"attachments":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20}},"required":["text"]};
 
@@ -253,6 +253,8 @@ const schema_a1c15f938a10 = {"type":"string","enum":["merge","squash","rebase","
 
 const schema_a5503637e5f9 = {"type":"string","enum":["MON","TUE","WED","THU","FRI","SAT","SUN"]};
 
+const schema_aad0f22b1bc9 = {"type":"object","properties":{"api":{"type":"string","enum":["openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"apiKey":{"type":"string","minLength":1,"maxLength":16384,"format":"password"},"credential":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["api"]};
+
 const schema_ae2666ce0fee = {"type":"string","enum":["comment","review","pullRequest"]};
 
 const schema_b287c5f549b7 = {"type":"string","enum":["branch","merge","apply"]};
@@ -264,8 +266,6 @@ const schema_ca30926f3506 = {"type":"string","enum":["inbox","email","push","web
 const schema_d59bf77bb137 = {"type":"object","properties":{"interruptId":{"$ref":"spec://protocol/#/$defs/RequestId"},"status":{"type":"string","enum":["resolved","cancelled"]},"payload":{"anyOf":[{"type":"object","additionalProperties":true},{"type":"null"}]}},"required":["interruptId","status"]};
 
 const schema_e27d11a01dc3 = {"type":"object","properties":{"text":{"$ref":"spec://protocol/#/$defs/Prompt"},"attachments":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20},"seq":{"type":"integer","minimum":1},"attempts":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/NewAttempt"},"minItems":2,"maxItems":4},"permissions":{"type":"string","enum":["ask","allow","reject"],"default":"ask"}},"required":["text","attempts"]};
-
-const schema_e780528a2d93 = {"type":"object","properties":{"api":{"type":"string","enum":["ensemble","openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"model":{"$ref":"spec://protocol/#/$defs/AgentModelName"},"deployment":{"type":"string","minLength":1,"maxLength":200},"contextTokens":{"type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"$ref":"spec://protocol/#/$defs/ReasoningEffort"},"models":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelChoice"},"maxItems":100},"apiKey":{"$ref":"spec://protocol/#/$defs/CredentialName"},"secretHeaders":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"tools":{"type":"array","items":{"type":"string","enum":["files","run","mcp"]},"maxItems":3},"instructions":{"type":"string","maxLength":10000},"programId":{"type":"string","minLength":1,"maxLength":100},"command":{"type":"string","minLength":1,"maxLength":4096},"args":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/AgentValue"},"maxItems":200},"authMethod":{"type":"string","maxLength":200},"env":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/AgentValue"}},"credentials":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"},"maxItems":50},"title":{"$ref":"spec://protocol/#/$defs/AgentTitle"},"description":{"type":"string","maxLength":1000},"defaultSettings":{"$ref":"spec://protocol/#/$defs/SettingValues"},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"},"default":{"type":"boolean"},"key":{"type":"string","minLength":1,"maxLength":16384},"keys":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/AgentValue"}},"pricing":{"$ref":"spec://protocol/#/$defs/AgentPricing"}},"required":[]};
 
 const schema_f310077e0c3e = {"type":"string","enum":["session","repository"]};
 
@@ -10602,7 +10602,7 @@ validate_whole_ModelListRequest.errors = [{instancePath:instancePath+"/api",sche
 return false;
 }
 if(!((((((((data0 === "openai") || (data0 === "openai-responses")) || (data0 === "anthropic")) || (data0 === "gemini")) || (data0 === "azure")) || (data0 === "openrouter")) || (data0 === "ollama")) || (data0 === "llama.cpp"))){
-validate_whole_ModelListRequest.errors = [{instancePath:instancePath+"/api",schemaPath:"#/properties/api/enum",keyword:"enum",params:{allowedValues: schema_86af7e120e01.properties.api.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_ModelListRequest.errors = [{instancePath:instancePath+"/api",schemaPath:"#/properties/api/enum",keyword:"enum",params:{allowedValues: schema_aad0f22b1bc9.properties.api.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -10725,7 +10725,7 @@ validate_whole_NewAgent.errors = [{instancePath:instancePath+"/api",schemaPath:"
 return false;
 }
 if(!(((((((((data0 === "ensemble") || (data0 === "openai")) || (data0 === "openai-responses")) || (data0 === "anthropic")) || (data0 === "gemini")) || (data0 === "azure")) || (data0 === "openrouter")) || (data0 === "ollama")) || (data0 === "llama.cpp"))){
-validate_whole_NewAgent.errors = [{instancePath:instancePath+"/api",schemaPath:"#/properties/api/enum",keyword:"enum",params:{allowedValues: schema_e780528a2d93.properties.api.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_NewAgent.errors = [{instancePath:instancePath+"/api",schemaPath:"#/properties/api/enum",keyword:"enum",params:{allowedValues: schema_51b893686c53.properties.api.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -11027,7 +11027,7 @@ validate_whole_NewAgent.errors = [{instancePath:instancePath+"/tools/" + i1,sche
 return false;
 }
 if(!(((data13 === "files") || (data13 === "run")) || (data13 === "mcp"))){
-validate_whole_NewAgent.errors = [{instancePath:instancePath+"/tools/" + i1,schemaPath:"#/properties/tools/items/enum",keyword:"enum",params:{allowedValues: schema_e780528a2d93.properties.tools.items.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_NewAgent.errors = [{instancePath:instancePath+"/tools/" + i1,schemaPath:"#/properties/tools/items/enum",keyword:"enum",params:{allowedValues: schema_51b893686c53.properties.tools.items.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid7 = _errs31 === errors;
@@ -11410,12 +11410,12 @@ const _errs72 = errors;
 if(errors === _errs72){
 if(typeof data31 === "string"){
 if(data31.length > 16384 && func_0044e423799d(data31) > 16384){
-validate_whole_NewAgent.errors = [{instancePath:instancePath+"/keys/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/AgentValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
+validate_whole_NewAgent.errors = [{instancePath:instancePath+"/keys/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/AgentSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
 return false;
 }
 }
 else {
-validate_whole_NewAgent.errors = [{instancePath:instancePath+"/keys/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/AgentValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate_whole_NewAgent.errors = [{instancePath:instancePath+"/keys/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/AgentSecret/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }

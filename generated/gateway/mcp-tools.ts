@@ -289,7 +289,8 @@ export const MCP_TOOLS: readonly McpTool[] = [
                   "items": {
                     "description": "An argument, or the value of a variable or header, of an MCP server. It is stored encrypted and never returned.",
                     "type": "string",
-                    "maxLength": 16384
+                    "maxLength": 16384,
+                    "format": "password"
                   },
                   "maxItems": 200
                 },
@@ -299,14 +300,16 @@ export const MCP_TOOLS: readonly McpTool[] = [
                   "additionalProperties": {
                     "description": "An argument, or the value of a variable or header, of an MCP server. It is stored encrypted and never returned.",
                     "type": "string",
-                    "maxLength": 16384
+                    "maxLength": 16384,
+                    "format": "password"
                   }
                 },
                 "url": {
                   "description": "HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.",
                   "type": "string",
                   "minLength": 1,
-                  "maxLength": 4096
+                  "maxLength": 4096,
+                  "format": "password"
                 },
                 "headers": {
                   "description": "HTTP headers of each request, by name. Only with `url`.",
@@ -314,7 +317,8 @@ export const MCP_TOOLS: readonly McpTool[] = [
                   "additionalProperties": {
                     "description": "An argument, or the value of a variable or header, of an MCP server. It is stored encrypted and never returned.",
                     "type": "string",
-                    "maxLength": 16384
+                    "maxLength": 16384,
+                    "format": "password"
                   }
                 },
                 "type": {
@@ -985,7 +989,8 @@ export const MCP_TOOLS: readonly McpTool[] = [
                   "items": {
                     "description": "An argument, or the value of a variable or header, of an MCP server. It is stored encrypted and never returned.",
                     "type": "string",
-                    "maxLength": 16384
+                    "maxLength": 16384,
+                    "format": "password"
                   },
                   "maxItems": 200
                 },
@@ -995,14 +1000,16 @@ export const MCP_TOOLS: readonly McpTool[] = [
                   "additionalProperties": {
                     "description": "An argument, or the value of a variable or header, of an MCP server. It is stored encrypted and never returned.",
                     "type": "string",
-                    "maxLength": 16384
+                    "maxLength": 16384,
+                    "format": "password"
                   }
                 },
                 "url": {
                   "description": "HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.",
                   "type": "string",
                   "minLength": 1,
-                  "maxLength": 4096
+                  "maxLength": 4096,
+                  "format": "password"
                 },
                 "headers": {
                   "description": "HTTP headers of each request, by name. Only with `url`.",
@@ -1010,7 +1017,8 @@ export const MCP_TOOLS: readonly McpTool[] = [
                   "additionalProperties": {
                     "description": "An argument, or the value of a variable or header, of an MCP server. It is stored encrypted and never returned.",
                     "type": "string",
-                    "maxLength": 16384
+                    "maxLength": 16384,
+                    "format": "password"
                   }
                 },
                 "type": {

@@ -6,6 +6,8 @@ export const SCALARS = {
   AddressRange: { pattern: "^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$", minLength: 2, maxLength: 64 },
   /** Name of a language model, as its endpoint knows it. */
   AgentModelName: { minLength: 1, maxLength: 200 },
+  /** Value of a key or token that an agent receives. */
+  AgentSecret: { maxLength: 16384 },
   /** Display name of an agent. */
   AgentTitle: { minLength: 1, maxLength: 200 },
   /** Agent type: the name of an entry in the agent catalogue. */

@@ -962,6 +962,9 @@ export interface AgentSandboxSettings {
   diskReserve?: string;
 }
 
+/** Value of a key or token that an agent receives. */
+export type AgentSecret = string;
+
 /** Modes, options and commands of a session's agent, as it last reported them. */
 export interface AgentSettings {
   /** Available modes and the current one; null if the agent has no modes or has not reported any yet. */
@@ -6784,7 +6787,7 @@ export interface NewAgent {
   /** Key of the model's endpoint. It is stored as the credential that `apiKey` names, by default `AGENT_{TYPE}_KEY`, and never returned. */
   key?: string;
   /** Secrets by `CredentialName`. They are stored as credentials, added to `credentials`, and never returned. */
-  keys?: Record<string, AgentValue>;
+  keys?: Record<string, AgentSecret>;
   /** Price of the agent's turns, which is stored in `prices` of the budget. Requires `billing:write`. Without it, a stored price stays. */
   pricing?: AgentPricing;
 }

@@ -38,9 +38,10 @@ export function resolved(protocol: ProtocolModel, schema: JsonSchema): JsonSchem
   return withRange(nullable && plain.type !== undefined ? { ...plain, type: [...new Set([plain.type, "null"].flat())] } : plain);
 }
 
-/** Replaces the format of a number by its bounds. */
+/** Replaces the format of a number by its bounds. Drops `password`, which marks a secret and allows any text. */
 function withRange(schema: JsonSchema): JsonSchema {
   const { format = "", ...rest } = schema;
+  if (format === "password") return rest;
   return Object.hasOwn(RANGES, format) ? combined(rest, RANGES[format] ?? {}) : schema;
 }
 

@@ -50,6 +50,7 @@ model AcpAuthenticateMeta {
   /** Access token from the gateway's token issuer, a JSON Web Token (JWT). */
   @minLength(1)
   @maxLength(8192)
+  @secret
   token: string;
 }
 

@@ -541,6 +541,10 @@ model LimitChoice {
 @maxLength(16384)
 scalar AgentValue extends string;
 
+/** Value of a key or token that an agent receives. */
+@secret
+scalar AgentSecret extends AgentValue;
+
 /** Display name of an agent. */
 @minLength(1)
 @maxLength(200)

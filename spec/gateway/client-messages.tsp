@@ -32,6 +32,7 @@ model Authenticate {
   /** Access token from the gateway's token issuer, a JSON Web Token (JWT); or an API key or a room token. */
   @minLength(1)
   @maxLength(8192)
+  @secret
   token: string;
 }
 

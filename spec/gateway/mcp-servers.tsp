@@ -17,6 +17,7 @@ union McpTransport {
 
 /** An argument, or the value of a variable or header, of an MCP server. It is stored encrypted and never returned. */
 @maxLength(16384)
+@secret
 scalar McpServerValue extends string;
 
 /**
@@ -39,6 +40,7 @@ model McpServerConfig {
   /** HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`. */
   @minLength(1)
   @maxLength(4096)
+  @secret
   url?: string;
 
   /** HTTP headers of each request, by name. Only with `url`. */

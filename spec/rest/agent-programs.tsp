@@ -71,6 +71,7 @@ model ModelListRequest {
   /** Value of the provider's key. It is not stored. Without this field and `credential`, no key is sent. */
   @minLength(1)
   @maxLength(16384)
+  @secret
   apiKey?: string;
 
   /** Name of the tenant's credential that has the key. Excludes `apiKey`. */

@@ -63,6 +63,7 @@ model AgentSignInCode {
   @minLength(1)
   @maxLength(4096)
   @pattern("^[!-~]+$")
+  @secret
   code: string;
 }
 

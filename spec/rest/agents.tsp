@@ -38,10 +38,11 @@ model NewAgent {
    */
   @minLength(1)
   @maxLength(16384)
+  @secret
   key?: string;
 
   /** Secrets by `CredentialName`. They are stored as credentials, added to `credentials`, and never returned. */
-  keys?: Record<AgentValue>;
+  keys?: Record<AgentSecret>;
 
   /** Price of the agent's turns, which is stored in `prices` of the budget. Requires `billing:write`. Without it, a stored price stays. */
   pricing?: AgentPricing;

@@ -54,6 +54,7 @@ model ApiKeyWithSecret {
   /** The key. Send it as a token: `Authorization: Bearer dim_…`. */
   @minLength(1)
   @maxLength(100)
+  @secret
   key: string;
 }
 

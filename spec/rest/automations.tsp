@@ -202,6 +202,7 @@ scalar PromptTemplate extends Prompt;
 /** Secret with which a service signs its requests. It is stored encrypted and never returned. */
 @minLength(1)
 @maxLength(2000)
+@secret
 scalar WebhookSecret extends string;
 
 /** Whether an automation reacts to its triggers. */
@@ -266,6 +267,7 @@ model Automation {
    * reading the automation, or replacing the URL. Responses that are repeated for an `Idempotency-Key` lack it.
    */
   @maxLength(2000)
+  @secret
   webhookUrl?: string;
 
   /** Planned time of the next run. Absent if no run is planned. */

@@ -38,6 +38,7 @@ model NewCredential {
    */
   @minLength(1)
   @maxLength(16384)
+  @secret
   value: string;
 }
 

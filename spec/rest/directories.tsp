@@ -75,7 +75,7 @@ model ScimToken {
   scimUrl: string;
 
   /** Bearer token. It is returned only once. */
-  token: string;
+  @secret token: string;
 }
 
 /**

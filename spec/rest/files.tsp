@@ -86,10 +86,10 @@ model NewFileLink {
 /** A link by which anybody can download a file without a token. */
 model FileLink {
   /** URL of the content. Treat it as a secret. */
-  url: string;
+  @secret url: string;
 
   /** Last segment of the URL, for clients that reach the gateway at another address. */
-  token: string;
+  @secret token: string;
 
   /** Time at which the link stops working. */
   expiresAt: Instant;
@@ -267,7 +267,7 @@ interface FileLinks {
   @raises(ErrorCode.FORBIDDEN, ErrorCode.FILE_NOT_FOUND, ErrorCode.RANGE_NOT_SATISFIABLE, ErrorCode.OBJECTS_UNAVAILABLE)
   content(
     /** Signed part of the link. */
-    @path token: string,
+    @secret @path token: string,
 
     ...RangeRequest,
   ): FileBytes | PartOfFileBytes | NotModified | Problem;

@@ -14,6 +14,7 @@ scalar IntegrationName extends string;
 /** Secret of a connection. It is stored encrypted and never returned. */
 @minLength(1)
 @maxLength(2000)
+@secret
 scalar IntegrationSecret extends string;
 
 /** Name of a label or a state in Linear. */
@@ -107,6 +108,7 @@ model NewIntegration {
   /** Private key of the GitHub App that `appId` names: the content of its `.pem` file. It is stored encrypted and never returned. */
   @minLength(1)
   @maxLength(16000)
+  @secret
   privateKey?: string;
 
   /** App-level token of Slack, by which the gateway receives events without a public address. */

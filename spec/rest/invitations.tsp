@@ -40,11 +40,13 @@ model InvitationWithToken {
   /** Token that accepts the invitation. */
   @minLength(1)
   @maxLength(200)
+  @secret
   token: string;
 
   /** Address of the page that accepts the invitation. */
   @minLength(1)
   @maxLength(2000)
+  @secret
   link: string;
 
   /** Whether the gateway's SMTP server has accepted an email with the link to `email`. If not, pass the link on to the invited person. */
@@ -73,6 +75,7 @@ model InvitationToken {
   /** The invitation's token. */
   @minLength(1)
   @maxLength(200)
+  @secret
   token: string;
 }
 

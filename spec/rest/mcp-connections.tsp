@@ -29,6 +29,7 @@ model McpAuthorizationResponse {
   /** Authorization code. */
   @minLength(1)
   @maxLength(8192)
+  @secret
   code: string;
 
   /** Value that identifies the sign-in. */

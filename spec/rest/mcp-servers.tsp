@@ -45,6 +45,7 @@ model McpOAuthConfig {
   /** Secret of the client. Only with `clientId`. It is stored encrypted and never returned. */
   @minLength(1)
   @maxLength(2048)
+  @secret
   clientSecret?: string;
 
   /** Scopes to request, separated by spaces. By default those that the server announces. `offline_access` is added if it is supported. */

@@ -33,6 +33,7 @@ model Device {
 
   /** Push notification token. */
   @maxLength(4096)
+  @secret
   pushToken?: string;
 
   /** Capabilities of the device, defined by the client. */
@@ -62,6 +63,7 @@ model NewDevice {
 
   /** Push notification token. */
   @maxLength(4096)
+  @secret
   pushToken?: string;
 
   /** Capabilities of the device, defined by the client. */

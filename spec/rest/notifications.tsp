@@ -101,6 +101,7 @@ model NotificationSettings {
    */
   @maxLength(2048)
   @pattern("^https?://")
+  @secret
   webhookUrl?: string;
 }
 

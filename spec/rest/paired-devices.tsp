@@ -34,7 +34,7 @@ model NewPairingLink {
 /** A link that pairs one browser. */
 model PairingLink {
   /** Secret URL of a page. Opening it changes nothing; its button pairs the browser and invalidates the link. */
-  link: string;
+  @secret link: string;
 
   /** End of the link's validity, after `pairingTime`. A restart of the gateway also ends it. */
   expiresAt: Instant;

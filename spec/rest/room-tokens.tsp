@@ -46,7 +46,7 @@ model NewRoomToken {
 /** A token that admits a visitor to certain rooms, and to nothing else. */
 model RoomToken {
   /** The token, which begins with `dimrt.`. Clients send it like an access token. */
-  token: string;
+  @secret token: string;
 
   /** ID of the visitor in rooms: `visitor:` and the `visitorId`. */
   userId: UserId;

@@ -476,7 +476,7 @@ interface Rooms {
     @query epoch?: Epoch,
 
     /** A room token, for `EventSource`, which cannot send headers. It replaces `Authorization`. Any other token fails with `AUTH_FAILED`. */
-    @query roomToken?: string,
+    @secret @query roomToken?: string,
 
     /** Sequence number of the last event that the client has received. An empty value is ignored. */
     @header("Last-Event-ID") lastEventId?: Count,

@@ -23,6 +23,7 @@ model NewSessionPreview {
 model SessionPreview {
   /** Opens the preview in a browser, once. Its host serves only this port of this session, or only its files. */
   @maxLength(2000)
+  @secret
   url: string;
 
   /** Time until which the link can be opened. */

@@ -74,6 +74,7 @@ model NewSignInProvider {
    */
   @minLength(1)
   @maxLength(2000)
+  @secret
   clientSecret?: string;
 
   /** Role of people who sign in for the first time. The caller must have all of its permissions. By default, people need an invitation. */

@@ -114,7 +114,7 @@ model TenantPurge {
 /** Link by which the first member joins a tenant as its owner. */
 model OwnerInvitation {
   /** URL to pass on. It works once. */
-  link: string;
+  @secret link: string;
 
   /** Time at which the link stops working. */
   expiresAt: Instant;

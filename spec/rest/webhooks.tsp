@@ -62,6 +62,7 @@ model WebhookWithSecret {
   /** Secret by which the endpoint verifies the signatures of Standard Webhooks. Begins with `whsec_`. */
   @minLength(1)
   @maxLength(100)
+  @secret
   secret: string;
 }
 

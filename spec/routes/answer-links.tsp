@@ -11,7 +11,7 @@ namespace Diminuendo;
 /** Address of an answer link. */
 model AnswerLink {
   /** Signed token that names the person and the request. */
-  @path token: string;
+  @secret @path token: string;
 }
 
 /** An answer in the form of an answer link. */

@@ -41,16 +41,16 @@ model ApplicationTokenRequest {
   client_id: string;
 
   /** Authorization code, which works once within 5 minutes. */
-  code?: string;
+  @secret code?: string;
 
   /** Verifier of PKCE. Required with `code`. */
-  code_verifier?: string;
+  @secret code_verifier?: string;
 
   /** Address that has received the code. */
   redirect_uri?: string;
 
   /** Latest refresh token. */
-  refresh_token?: string;
+  @secret refresh_token?: string;
 
   /** Some of the allowed scopes, separated by spaces. By default all. */
   scope?: string;
@@ -62,7 +62,7 @@ model ApplicationTokenRequest {
 /** Tokens of an application. */
 model ApplicationTokens {
   /** Token for `/api/v1/mcp`. Everything else rejects it with `AUTH_FAILED`. */
-  access_token: string;
+  @secret access_token: string;
 
   token_type: "Bearer";
 
@@ -70,7 +70,7 @@ model ApplicationTokens {
   expires_in: Count;
 
   /** Token for the next request. */
-  refresh_token: string;
+  @secret refresh_token: string;
 
   /** Scopes of the access token, separated by spaces. */
   scope: string;
@@ -79,7 +79,7 @@ model ApplicationTokens {
 /** A token that an application gives up. */
 model ApplicationTokenToRevoke {
   /** Refresh token or access token. */
-  token: string;
+  @secret token: string;
 }
 
 /** An authorization request of OAuth 2.1. */

@@ -49,7 +49,7 @@ interface IncomingHooks {
     @path automationId: AutomationId,
 
     /** Last part of the automation's webhook URL. */
-    @path secret: string,
+    @secret @path secret: string,
 
     /** Marks repetitions of a request, if its signature has no ID of the delivery. */
     @header("Idempotency-Key") idempotencyKey?: string,

@@ -39,7 +39,7 @@ model DeviceCodeRequest {
 /** Codes of the device flow. */
 model DeviceCodes {
   /** Secret with which the program asks for its token. */
-  device_code: string;
+  @secret device_code: string;
 
   /** Code that the person compares in the browser. */
   user_code: string;
@@ -63,7 +63,7 @@ model DeviceTokenRequest {
   ...DeviceCodeRequest;
 
   /** The `device_code` of the codes. */
-  device_code: string;
+  @secret device_code: string;
 }
 
 /** First refresh token of a sign-in. */
@@ -71,13 +71,14 @@ model DeviceToken {
   token_type: "refresh_token";
 
   /** Token for `POST /auth/access-token`. */
-  refresh_token: string;
+  @secret refresh_token: string;
 }
 
 /** Proof of a sign-in. */
 model SignInProof {
   /** Latest refresh token of a program. A browser sends its cookie instead. */
   @maxLength(200)
+  @secret
   refreshToken?: string;
 }
 
@@ -93,13 +94,13 @@ model AccessTokenRequest {
 /** An access token for one tenant. */
 model AccessToken {
   /** Token for `Authorization: Bearer`. */
-  accessToken: string;
+  @secret accessToken: string;
 
   /** Lifetime of the token, in seconds. */
   expiresIn: Count;
 
   /** Replaces the refresh token of the request. Absent if another request has just replaced that. */
-  refreshToken?: string;
+  @secret refreshToken?: string;
 }
 
 /** A tenant of a person. */
@@ -172,6 +173,7 @@ model InvitationToOpen {
   /** Token in the link of the invitation. */
   @minLength(1)
   @maxLength(500)
+  @secret
   token: string;
 
   /** If true, a new account may take the invited address from an account that has not confirmed it. */

@@ -189,7 +189,7 @@ model DeleteRoom is OfRoom;
 @returns(TokenLifetime)
 model Authenticate {
   /** A room token, an access token or an API key. */
-  token: string;
+  @secret token: string;
 }
 
 /** Remaining lifetime of the token of a connection. */

@@ -26,13 +26,15 @@ export function httpUrl(address: string): string {
   return `${url.origin}${url.pathname.replace(/\/+$/, "")}`;
 }
 
-/** Builds a request from an endpoint's parameters. Those that are undefined or null are omitted. */
+/** Builds a request from an endpoint's parameters. Those that are undefined or null are omitted, and a list repeats its parameter. */
 export function httpRequest(base: string, route: Route, input: object): HttpRequest {
   const { method, path, query = [], headers = {}, takesFiles, takesBytes } = route;
   const { body, ...parameters } = input as { readonly body?: unknown } & Readonly<Record<string, unknown>>;
   const pathname = path.replace(/\{(\w+)\}/g, (_, name: string) => segment(name, parameters[name]));
   const search = new URLSearchParams();
-  for (const name of query) if (isGiven(parameters[name])) search.set(name, parameterText(name, parameters[name]));
+  for (const name of query) {
+    for (const value of [parameters[name]].flat().filter(isGiven)) search.append(name, parameterText(name, value));
+  }
   const sent: Record<string, string> = {};
   for (const [name, wireName] of Object.entries(headers)) if (isGiven(parameters[name])) sent[wireName] = String(parameters[name]);
   const url = `${base}${pathname}${search.size === 0 ? "" : `?${search}`}`;

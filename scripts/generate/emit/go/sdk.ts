@@ -2,7 +2,7 @@ import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { lowerFirst } from "../../../../spec/protocol/src/emit/source-code.ts";
 import { indented } from "../typed/docs.ts";
 import { type Method, type SdkModel, sdkModel } from "../typed/model.ts";
-import { type EnumType, elementOf, type Field, type ObjectType, type TypeTable, type UnionType, upperFirst } from "../typed/types.ts";
+import { type EnumType, elementOf, type Field, type ObjectType, type UnionType, upperFirst } from "../typed/types.ts";
 import { aligned, argumentName, block, comment, fieldType, goName, goType, importsOf } from "./source.ts";
 
 const GETTERS = { type: "GetType() string", seq: "GetSeq() int64" };
@@ -21,7 +21,8 @@ function goFile(sections: readonly string[]): string {
   return `// Code generated from spec/main.tsp by \`npm run generate\`. DO NOT EDIT.\n\npackage diminuendo\n\n${importsOf(code)}\n\n${code}\n`;
 }
 
-function declarations({ types, retryableCodes, heartbeatMs }: SdkModel): string[] {
+function declarations(model: SdkModel): string[] {
+  const { types, retryableCodes, heartbeatMs } = model;
   const table = [...types.unions.values()].map(({ name, variants }) => {
     const rows = variants.map((variant) => `{"${variant.field}", "${variant.value}", (*${goName(variant.name)})(nil)},\n`);
     return `${block(`reflect.TypeFor[${goName(name)}](): `, rows.join(""))},\n`;
@@ -32,7 +33,7 @@ function declarations({ types, retryableCodes, heartbeatMs }: SdkModel): string[
     block("var unions = map[reflect.Type][]variant", table.join("")),
     ...[...types.enums.values()].map(enumeration),
     ...[...types.unions.values()].map(union),
-    ...[...types.objects.values()].flatMap((object) => structure(object, types)),
+    ...[...types.objects.values()].flatMap((object) => structure(object, model)),
   ];
 }
 
@@ -53,7 +54,7 @@ function union({ name, doc, variants, shared }: UnionType): string {
   return `${block(`${head} interface `, methods.join(""))}\n\n${aligned(members.map((member) => [`func (*${member}) ${marker}`, "{}"]))}`;
 }
 
-function structure({ name, doc, fields }: ObjectType, types: TypeTable): string[] {
+function structure({ name, doc, fields }: ObjectType, { types, inputs }: SdkModel): string[] {
   // A comment ends the columns of the fields above it.
   const groups: Field[][] = [];
   for (const field of fields) {
@@ -66,10 +67,14 @@ function structure({ name, doc, fields }: ObjectType, types: TypeTable): string[
   const receiver = `func (v *${goName(name)})`;
   const shared = new Set(types.unionsOf(name).flatMap((one) => one.shared));
   const decoder = block(`${receiver} UnmarshalJSON(data []byte) error `, "return decodeFields(data, v)\n");
+  const encoder = block(`func (v ${goName(name)}) MarshalJSON() ([]byte, error) `, "return encodeFields(v)\n");
+  // Only where a request needs it: a struct that embeds a type with this method loses its own fields in JSON.
+  const needsEncoder = inputs.has(name) && types.unionsOf(name).length > 0 && fields.some(({ constant }) => constant !== undefined);
   return [
     block(`${typeHead(name, doc)} struct `, lines.join("")),
     ...[...shared].map((field) => `${receiver} ${GETTERS[field]} { return v.${goName(field)} }`),
     ...(fields.some(({ type }) => elementOf(type).kind === "union") ? [decoder] : []),
+    ...(needsEncoder ? [encoder] : []),
   ];
 }
 

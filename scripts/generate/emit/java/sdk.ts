@@ -1,7 +1,7 @@
 import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { underBanner } from "../source-file.ts";
 import { type Method, type SdkModel, sdkModel } from "../typed/model.ts";
-import { type EnumType, type Field, hasThreeStates, type ObjectType, type UnionType } from "../typed/types.ts";
+import { type EnumType, type Field, hasThreeStates, holdsSecret, type ObjectType, type UnionType } from "../typed/types.ts";
 import { block, constantName, fieldType, html, importsOf, javadoc, javaName, javaType } from "./source.ts";
 
 const FOLDER = "clients/java/src/generated/java";
@@ -66,20 +66,32 @@ function record({ name, doc, fields }: ObjectType, { types, inputs }: SdkModel):
   const unions = types.unionsOf(name).map((one) => one.name);
   const head = `public record ${name}(${components.join(",")})${unions.length === 0 ? "" : ` implements ${unions.join(", ")}`}`;
   const tags = own.map((field) => fieldDoc(field) && `@param ${javaName(field.name)} ${fieldDoc(field)}`);
-  return javadoc(html(doc), ...tags) + block(head, [...fixed, ...(inputs.has(name) ? builder(name, own) : [])]);
+  return javadoc(html(doc), ...tags) + block(head, [...fixed, ...redactedToString(name, own), ...builder(name, own, inputs.has(name))]);
+}
+
+/** Overrides `toString` of a record that has secrets, in the format of other records. */
+function redactedToString(name: string, fields: readonly Field[]): string[] {
+  if (!fields.some(({ type }) => holdsSecret(type))) return [];
+  const parts = fields.map((field) => {
+    const own = javaName(field.name);
+    const hidden = field.isRequired ? '"***"' : `(${own} == null ? null : "***")`;
+    return `${own}=" + ${holdsSecret(field.type) ? hidden : own} + "`;
+  });
+  return [block("/** Hides the values of secrets. */\n@Override public String toString()", [`return "${name}[${parts.join(", ")}]";`])];
 }
 
 function fieldDoc({ doc, type, isRequired }: Field): string {
   return [html(doc), type.kind === "enum" && `See {@link ${type.name}}.`, !isRequired && "Optional."].filter(Boolean).join(" ");
 }
 
-function builder(name: string, fields: readonly Field[]): string[] {
+/** The builder of a request checks its required fields. That of a response does not, so that a test sets only those that it needs. */
+function builder(name: string, fields: readonly Field[], isInput: boolean): string[] {
   const values = fields.map((field) => {
     const own = javaName(field.name);
-    return field.isRequired && !field.type.isNullable ? `Objects.requireNonNull(${own}, "${own} is required")` : own;
+    return isInput && field.isRequired && !field.type.isNullable ? `Objects.requireNonNull(${own}, "${own} is required")` : own;
   });
   const members = [
-    ...fields.map((field) => `private ${fieldType(field, true)} ${javaName(field.name)};`),
+    ...fields.map((field) => `private ${isInput ? fieldType(field, true) : fieldType(field)} ${javaName(field.name)};`),
     "\nprivate Builder() {}\n",
     ...fields.map(setters),
     `\npublic ${name} build() { return new ${name}(${values.join(", ")}); }`,

@@ -6,7 +6,7 @@ import { referencedName } from "../../../../spec/protocol/src/schema-parts.ts";
 /** `json` is any JSON value, kept as it is. `mixed` is one of several primitives, or the value of a free-form object. */
 export type Primitive = "string" | "integer" | "number" | "boolean" | "time" | "json" | "mixed";
 
-export type Type = { readonly isNullable?: boolean } & (
+export type Type = { readonly isNullable?: boolean; readonly isSecret?: boolean } & (
   | { readonly kind: Primitive }
   | { readonly kind: "list" | "map"; readonly item: Type }
   | { readonly kind: "object" | "union" | "enum"; readonly name: string }
@@ -72,6 +72,11 @@ export function elementOf(type: Type): Type {
   return "item" in type ? elementOf(type.item) : type;
 }
 
+/** Whether a value, or an item of a list or map, is a secret. */
+export function holdsSecret(type: Type): boolean {
+  return type.isSecret === true || ("item" in type && holdsSecret(type.item));
+}
+
 /** Collects the declarations of the types that it is asked for. */
 export class TypeTable {
   readonly objects = new Map<string, ObjectType>();
@@ -95,6 +100,8 @@ export class TypeTable {
   /** @param name of the declaration, if the schema needs one */
   typeOf(schema: JsonSchema, name: string): Type {
     const { $ref, anyOf, type, additionalProperties: values } = schema;
+    // `@secret` in the spec.
+    if (schema.format === "password") return { ...this.typeOf({ ...schema, format: "" }, name), isSecret: true };
     if ($ref !== undefined) return this.named(referencedName($ref));
     if (anyOf !== undefined) return this.#oneOf(anyOf, name, schema.description ?? "");
     if (Object.keys(schema.properties ?? {}).length > 0) return this.#object(schema, name);

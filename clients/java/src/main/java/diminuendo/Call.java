@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** An endpoint with its arguments, as a generated method passes them, and the state of its attempts. */
 final class Call {
@@ -67,9 +68,11 @@ final class Call {
     return this;
   }
 
+  /** Sets a parameter of the query. A list repeats it. */
   Call query(String name, Object value) {
-    if (value != null) {
-      query.put(name, name + "=" + escape(name, value));
+    List<?> items = value instanceof List<?> list ? list : Stream.ofNullable(value).toList();
+    if (!items.isEmpty()) {
+      query.put(name, String.join("&", items.stream().map(item -> name + "=" + escape(name, item)).toList()));
     }
     return this;
   }

@@ -49,6 +49,7 @@ from .types import (
     AgentProgram,
     AgentProgramPage,
     AgentProgramVersion,
+    AgentSecret,
     AgentSettings,
     AgentSignIn,
     AgentTitle,
@@ -6823,7 +6824,7 @@ class AgentsOperations:
         worker_labels: Optional[WorkerLabels] = None,
         default: Optional[bool] = None,
         key: Optional[str] = None,
-        keys: Optional[Mapping[str, AgentValue]] = None,
+        keys: Optional[Mapping[str, AgentSecret]] = None,
         pricing: Optional[AgentPricing] = None,
     ) -> Versioned[Agent]:
         """Adds or replaces an agent of the tenant. Running agents are shut down after their turn. Fails with `CONFLICT` for the type of a built-in

@@ -3407,6 +3407,10 @@ class AgentProgramVersion(TypedDict):
     """Version of the program's package."""
 
 
+AgentSecret: TypeAlias = str
+"""Value of a key or token that an agent receives."""
+
+
 class AgentSettingsPatch(TypedDict):
     """Request body for changing the settings of a session's agent. Omitted settings stay unchanged. An unknown field that is named like a
     setting, such as `mode` or `model`, fails with `INVALID_MESSAGE`.
@@ -7588,7 +7592,7 @@ class NewAgent(TypedDict):
     """Whether this is the tenant's default agent. If several are marked, the one that was written last is used."""
     key: NotRequired[str]
     """Key of the model's endpoint. It is stored as the credential that `apiKey` names, by default `AGENT_{TYPE}_KEY`, and never returned."""
-    keys: NotRequired[dict[str, AgentValue]]
+    keys: NotRequired[dict[str, AgentSecret]]
     """Secrets by `CredentialName`. They are stored as credentials, added to `credentials`, and never returned."""
     pricing: NotRequired[AgentPricing]
     """Price of the agent's turns, which is stored in `prices` of the budget. Requires `billing:write`. Without it, a stored price stays."""

@@ -8,4 +8,14 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 public record ActivitySynced() implements ActivityStreamEvent {
   /** Always {@code activity_synced}. */
   @JsonProperty("type") public String type() { return "activity_synced"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+
+    private Builder() {}
+
+
+    public ActivitySynced build() { return new ActivitySynced(); }
+  }
 }

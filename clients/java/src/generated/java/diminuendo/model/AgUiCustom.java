@@ -14,4 +14,20 @@ public record AgUiCustom(
     DurableEvent value) implements AgUiEvent {
   /** Always {@code CUSTOM}. */
   @JsonProperty("type") public String type() { return "CUSTOM"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String name;
+    private DurableEvent value;
+
+    private Builder() {}
+
+    /** Type of the event. */
+    public Builder name(String value) { this.name = value; return this; }
+    /** The event. */
+    public Builder value(DurableEvent value) { this.value = value; return this; }
+
+    public AgUiCustom build() { return new AgUiCustom(name, value); }
+  }
 }

@@ -13,4 +13,17 @@ public record AgUiMessagesSnapshot(
     List<AgUiMessage> messages) implements AgUiEvent {
   /** Always {@code MESSAGES_SNAPSHOT}. */
   @JsonProperty("type") public String type() { return "MESSAGES_SNAPSHOT"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private List<AgUiMessage> messages;
+
+    private Builder() {}
+
+    /** The newest messages, oldest first. */
+    public Builder messages(List<AgUiMessage> value) { this.messages = value; return this; }
+
+    public AgUiMessagesSnapshot build() { return new AgUiMessagesSnapshot(messages); }
+  }
 }

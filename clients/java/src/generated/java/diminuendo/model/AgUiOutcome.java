@@ -13,4 +13,23 @@ import java.util.List;
 public record AgUiOutcome(
     String type,
     List<AgUiInterrupt> interrupts,
-    List<String> pendingToolCallIds) {}
+    List<String> pendingToolCallIds) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String type;
+    private List<AgUiInterrupt> interrupts;
+    private List<String> pendingToolCallIds;
+
+    private Builder() {}
+
+    /** {@code cancelled} if the turn was stopped. Values: {@code success}, {@code interrupt}, {@code cancelled}. */
+    public Builder type(String value) { this.type = value; return this; }
+    /** With {@code interrupt}: the requests to answer in {@code resume}. Optional. */
+    public Builder interrupts(List<AgUiInterrupt> value) { this.interrupts = value; return this; }
+    /** With {@code success}: calls of front-end tools whose results the turn waits for. Optional. */
+    public Builder pendingToolCallIds(List<String> value) { this.pendingToolCallIds = value; return this; }
+
+    public AgUiOutcome build() { return new AgUiOutcome(type, interrupts, pendingToolCallIds); }
+  }
+}

@@ -12,4 +12,17 @@ public record AgUiReasoningEnd(
     String messageId) implements AgUiEvent {
   /** Always {@code REASONING_END}. */
   @JsonProperty("type") public String type() { return "REASONING_END"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String messageId;
+
+    private Builder() {}
+
+    /** ID of the message. */
+    public Builder messageId(String value) { this.messageId = value; return this; }
+
+    public AgUiReasoningEnd build() { return new AgUiReasoningEnd(messageId); }
+  }
 }

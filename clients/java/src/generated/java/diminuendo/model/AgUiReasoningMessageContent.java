@@ -14,4 +14,20 @@ public record AgUiReasoningMessageContent(
     String delta) implements AgUiEvent {
   /** Always {@code REASONING_MESSAGE_CONTENT}. */
   @JsonProperty("type") public String type() { return "REASONING_MESSAGE_CONTENT"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String messageId;
+    private String delta;
+
+    private Builder() {}
+
+    /** ID of the message. */
+    public Builder messageId(String value) { this.messageId = value; return this; }
+    /** Text to append. */
+    public Builder delta(String value) { this.delta = value; return this; }
+
+    public AgUiReasoningMessageContent build() { return new AgUiReasoningMessageContent(messageId, delta); }
+  }
 }

@@ -15,4 +15,17 @@ public record AgUiReasoningMessageStart(
 
   /** Always {@code reasoning}. */
   @JsonProperty("role") public String role() { return "reasoning"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String messageId;
+
+    private Builder() {}
+
+    /** ID of the message. */
+    public Builder messageId(String value) { this.messageId = value; return this; }
+
+    public AgUiReasoningMessageStart build() { return new AgUiReasoningMessageStart(messageId); }
+  }
 }

@@ -18,4 +18,26 @@ public record AgUiRunError(
     List<AgUiUsage> usage) implements AgUiEvent {
   /** Always {@code RUN_ERROR}. */
   @JsonProperty("type") public String type() { return "RUN_ERROR"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String code;
+    private String message;
+    private List<AgUiUsage> usage;
+
+    private Builder() {}
+
+    /**
+     * Error codes of the gateway: on {@code /ws}, over REST, on {@code /acp}, and for turns that fail. On {@code /acp}, {@code error.code} is the number
+     * and {@code error.data.code} the name. Several names may share a number. See {@link ErrorCode}.
+     */
+    public Builder code(String value) { this.code = value; return this; }
+    /** Explanation for people. */
+    public Builder message(String value) { this.message = value; return this; }
+    /** Tokens of the turn, if it has ended. Optional. */
+    public Builder usage(List<AgUiUsage> value) { this.usage = value; return this; }
+
+    public AgUiRunError build() { return new AgUiRunError(code, message, usage); }
+  }
 }

@@ -22,4 +22,29 @@ public record AgUiRunFinished(
     List<AgUiUsage> usage) implements AgUiEvent {
   /** Always {@code RUN_FINISHED}. */
   @JsonProperty("type") public String type() { return "RUN_FINISHED"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String threadId;
+    private String runId;
+    private AgUiOutcome outcome;
+    private Map<String, String> result;
+    private List<AgUiUsage> usage;
+
+    private Builder() {}
+
+    /** Name that the client gives to the conversation. It selects the session, unless the path has one. */
+    public Builder threadId(String value) { this.threadId = value; return this; }
+    /** Name that the client gives to the run. */
+    public Builder runId(String value) { this.runId = value; return this; }
+    /** Reason why the run has ended. */
+    public Builder outcome(AgUiOutcome value) { this.outcome = value; return this; }
+    /** Has {@code turnId} and {@code stopReason} if the turn has completed. Optional. */
+    public Builder result(Map<String, String> value) { this.result = value; return this; }
+    /** Tokens of the turn, if it has ended. Optional. */
+    public Builder usage(List<AgUiUsage> value) { this.usage = value; return this; }
+
+    public AgUiRunFinished build() { return new AgUiRunFinished(threadId, runId, outcome, result, usage); }
+  }
 }

@@ -12,4 +12,17 @@ public record AgUiTextMessageEnd(
     String messageId) implements AgUiEvent {
   /** Always {@code TEXT_MESSAGE_END}. */
   @JsonProperty("type") public String type() { return "TEXT_MESSAGE_END"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String messageId;
+
+    private Builder() {}
+
+    /** ID of the message. */
+    public Builder messageId(String value) { this.messageId = value; return this; }
+
+    public AgUiTextMessageEnd build() { return new AgUiTextMessageEnd(messageId); }
+  }
 }

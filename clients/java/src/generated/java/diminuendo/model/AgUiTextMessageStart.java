@@ -14,4 +14,20 @@ public record AgUiTextMessageStart(
     String role) implements AgUiEvent {
   /** Always {@code TEXT_MESSAGE_START}. */
   @JsonProperty("type") public String type() { return "TEXT_MESSAGE_START"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String messageId;
+    private String role;
+
+    private Builder() {}
+
+    /** ID of the message. */
+    public Builder messageId(String value) { this.messageId = value; return this; }
+    /** Author of the message. Values: {@code user}, {@code assistant}. */
+    public Builder role(String value) { this.role = value; return this; }
+
+    public AgUiTextMessageStart build() { return new AgUiTextMessageStart(messageId, role); }
+  }
 }

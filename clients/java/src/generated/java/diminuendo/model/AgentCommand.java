@@ -11,4 +11,23 @@ package diminuendo.model;
 public record AgentCommand(
     String name,
     String description,
-    String hint) {}
+    String hint) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String name;
+    private String description;
+    private String hint;
+
+    private Builder() {}
+
+    /** Name of the command, without the slash. */
+    public Builder name(String value) { this.name = value; return this; }
+    /** Explanation of the command. */
+    public Builder description(String value) { this.description = value; return this; }
+    /** Description of the text that the command expects after its name. Optional. */
+    public Builder hint(String value) { this.hint = value; return this; }
+
+    public AgentCommand build() { return new AgentCommand(name, description, hint); }
+  }
+}

@@ -57,4 +57,86 @@ public record AgentDefinition(
     String description,
     SettingValues defaultSettings,
     List<String> workerLabels,
-    @JsonProperty("default") Boolean default_) {}
+    @JsonProperty("default") Boolean default_) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String api;
+    private String url;
+    private String model;
+    private String deployment;
+    private Long contextTokens;
+    private Long outputTokens;
+    private String reasoningEffort;
+    private List<ModelChoice> models;
+    private String apiKey;
+    private Map<String, String> secretHeaders;
+    private List<String> tools;
+    private String instructions;
+    private String programId;
+    private String command;
+    private List<String> args;
+    private String authMethod;
+    private Map<String, String> env;
+    private List<String> credentials;
+    private String title;
+    private String description;
+    private SettingValues defaultSettings;
+    private List<String> workerLabels;
+    private Boolean default_;
+
+    private Builder() {}
+
+    /** Provider or protocol of the model's endpoint. Required with {@code model}. Values: {@code ensemble}, {@code openai}, {@code openai-responses}, {@code anthropic}, {@code gemini}, {@code azure}, {@code openrouter}, {@code ollama}, {@code llama.cpp}. Optional. */
+    public Builder api(String value) { this.api = value; return this; }
+    /**
+     * Base URL of the model's endpoint. Defaults to the provider's own address. Its host must be public, or in a network of
+     * {@code INTEGRATION_NETWORKS}. Optional.
+     */
+    public Builder url(String value) { this.url = value; return this; }
+    /** Name of the model, as the endpoint knows it. Optional. */
+    public Builder model(String value) { this.model = value; return this; }
+    /** Name of the model's deployment, for {@code azure} only. Optional. */
+    public Builder deployment(String value) { this.deployment = value; return this; }
+    /** Maximum number of tokens that the model can process in one request. Optional. */
+    public Builder contextTokens(long value) { this.contextTokens = value; return this; }
+    /** Maximum number of tokens in one answer of the model. Optional. */
+    public Builder outputTokens(long value) { this.outputTokens = value; return this; }
+    /** Reasoning effort of sessions that choose none. See {@link ReasoningEffort}. Optional. */
+    public Builder reasoningEffort(String value) { this.reasoningEffort = value; return this; }
+    /** Models that a session can choose instead of {@code model}. Optional. */
+    public Builder models(List<ModelChoice> value) { this.models = value; return this; }
+    /** Name of the tenant's credential with the key of the model's endpoint. Without it no key is sent. Optional. */
+    public Builder apiKey(String value) { this.apiKey = value; return this; }
+    /** Further HTTP headers of each request to the model. Each names a credential of the tenant. Optional. */
+    public Builder secretHeaders(Map<String, String> value) { this.secretHeaders = value; return this; }
+    /** Tools of a model. Defaults to all of them. Without a sandbox, only {@code files} is available outside of development mode. Values: {@code files}, {@code run}, {@code mcp}. Optional. */
+    public Builder tools(List<String> value) { this.tools = value; return this; }
+    /** Instructions for the model, in addition to those of the gateway. Optional. */
+    public Builder instructions(String value) { this.instructions = value; return this; }
+    /** ID of a program that the gateway lists. Optional. */
+    public Builder programId(String value) { this.programId = value; return this; }
+    /** Program that speaks the Agent Client Protocol: a path, or a name to look up in {@code PATH}. Optional. */
+    public Builder command(String value) { this.command = value; return this; }
+    /** Command-line arguments. Only with {@code command}. Optional. */
+    public Builder args(List<String> value) { this.args = value; return this; }
+    /** ID of the authentication method to use if the agent requires authentication. Only with {@code command}. Optional. */
+    public Builder authMethod(String value) { this.authMethod = value; return this; }
+    /** Environment variables of a program. They are not encrypted: use {@code credentials} for secrets. Optional. */
+    public Builder env(Map<String, String> value) { this.env = value; return this; }
+    /** Names of the tenant's credentials that the agent receives as environment variables. Optional. */
+    public Builder credentials(List<String> value) { this.credentials = value; return this; }
+    /** Display name. Defaults to the name of a listed program, else to the agent type. Optional. */
+    public Builder title(String value) { this.title = value; return this; }
+    /** Description shown to users. Optional. */
+    public Builder description(String value) { this.description = value; return this; }
+    /** Mode, model and other options of sessions for which neither a user nor a project has chosen them. Optional. */
+    public Builder defaultSettings(SettingValues value) { this.defaultSettings = value; return this; }
+    /** Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Optional. */
+    public Builder workerLabels(List<String> value) { this.workerLabels = value; return this; }
+    /** Whether this is the tenant's default agent. If several are marked, the one that was written last is used. Optional. */
+    public Builder default_(boolean value) { this.default_ = value; return this; }
+
+    public AgentDefinition build() { return new AgentDefinition(api, url, model, deployment, contextTokens, outputTokens, reasoningEffort, models, apiKey, secretHeaders, tools, instructions, programId, command, args, authMethod, env, credentials, title, description, defaultSettings, workerLabels, default_); }
+  }
+}

@@ -12,4 +12,20 @@ import java.util.List;
  */
 public record AgentPage(
     List<Agent> items,
-    @JsonInclude String nextCursor) {}
+    @JsonInclude String nextCursor) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private List<Agent> items;
+    private String nextCursor;
+
+    private Builder() {}
+
+    /** Items of this page. */
+    public Builder items(List<Agent> value) { this.items = value; return this; }
+    /** Pass it as {@code cursor} to get the next page. Null on the last page. */
+    public Builder nextCursor(String value) { this.nextCursor = value; return this; }
+
+    public AgentPage build() { return new AgentPage(items, nextCursor); }
+  }
+}

@@ -12,4 +12,20 @@ import java.util.List;
  */
 public record AgentProgramPage(
     List<AgentProgram> items,
-    @JsonInclude String nextCursor) {}
+    @JsonInclude String nextCursor) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private List<AgentProgram> items;
+    private String nextCursor;
+
+    private Builder() {}
+
+    /** Items of this page. */
+    public Builder items(List<AgentProgram> value) { this.items = value; return this; }
+    /** Pass it as {@code cursor} to get the next page. Null on the last page. */
+    public Builder nextCursor(String value) { this.nextCursor = value; return this; }
+
+    public AgentProgramPage build() { return new AgentProgramPage(items, nextCursor); }
+  }
+}

@@ -26,4 +26,41 @@ public record AgentSignIn(
     String url,
     String message,
     boolean needsCode,
-    Instant expiresAt) {}
+    Instant expiresAt) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String id;
+    private String agentType;
+    private String status;
+    private List<AgentSignInMethod> methods;
+    private String methodId;
+    private String url;
+    private String message;
+    private boolean needsCode;
+    private Instant expiresAt;
+
+    private Builder() {}
+
+    /** ID of the sign-in. */
+    public Builder id(String value) { this.id = value; return this; }
+    /** Agent type: the name of an entry in the agent catalogue. */
+    public Builder agentType(String value) { this.agentType = value; return this; }
+    /** Progress of the sign-in: {@code starting} until the agent has a link, {@code waiting} until a person has used it. The other states are final. Values: {@code starting}, {@code waiting}, {@code complete}, {@code failed}, {@code cancelled}. */
+    public Builder status(String value) { this.status = value; return this; }
+    /** Methods that the agent offers. Empty until it has started. */
+    public Builder methods(List<AgentSignInMethod> value) { this.methods = value; return this; }
+    /** The method in use. Absent until the agent has started, unless the request has named one. Optional. */
+    public Builder methodId(String value) { this.methodId = value; return this; }
+    /** Link that a person has to open, with the scheme {@code https} or {@code http}. Present only while the status is {@code waiting}. Optional. */
+    public Builder url(String value) { this.url = value; return this; }
+    /** The agent's instructions while the status is {@code waiting}, for example with a device code. If it is {@code failed}, the cause. Optional. */
+    public Builder message(String value) { this.message = value; return this; }
+    /** True while the agent waits for a code that the linked page shows. */
+    public Builder needsCode(boolean value) { this.needsCode = value; return this; }
+    /** Time at which the sign-in fails unless it has ended. */
+    public Builder expiresAt(Instant value) { this.expiresAt = value; return this; }
+
+    public AgentSignIn build() { return new AgentSignIn(id, agentType, status, methods, methodId, url, message, needsCode, expiresAt); }
+  }
+}

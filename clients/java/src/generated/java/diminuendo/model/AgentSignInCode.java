@@ -10,6 +10,11 @@ import java.util.Objects;
  */
 public record AgentSignInCode(
     String code) {
+  /** Hides the values of secrets. */
+  @Override public String toString() {
+    return "AgentSignInCode[code=" + "***" + "]";
+  }
+
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {

@@ -11,4 +11,23 @@ package diminuendo.model;
 public record AttemptVerdictOthersTests(
     long passed,
     long failed,
-    long inconclusive) {}
+    long inconclusive) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private long passed;
+    private long failed;
+    private long inconclusive;
+
+    private Builder() {}
+
+    /** Number of attempts whose tests it passes. */
+    public Builder passed(long value) { this.passed = value; return this; }
+    /** Number of attempts whose tests it fails. */
+    public Builder failed(long value) { this.failed = value; return this; }
+    /** Number of attempts whose tests give no verdict on it. */
+    public Builder inconclusive(long value) { this.inconclusive = value; return this; }
+
+    public AttemptVerdictOthersTests build() { return new AttemptVerdictOthersTests(passed, failed, inconclusive); }
+  }
+}

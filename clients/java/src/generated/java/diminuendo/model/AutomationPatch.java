@@ -56,6 +56,11 @@ public record AutomationPatch(
     OrNull<RetentionPolicy> retention,
     OrNull<AutomationReview> review,
     OrNull<String> maxCost) {
+  /** Hides the values of secrets. */
+  @Override public String toString() {
+    return "AutomationPatch[name=" + name + ", agentType=" + agentType + ", projectId=" + projectId + ", prompt=" + prompt + ", steps=" + steps + ", settings=" + settings + ", policy=" + policy + ", session=" + session + ", triggers=" + triggers + ", webhookSecret=" + (webhookSecret == null ? null : "***") + ", maxFailures=" + maxFailures + ", maxRunsPerDay=" + maxRunsPerDay + ", maxCostPerDay=" + maxCostPerDay + ", overlap=" + overlap + ", catchUp=" + catchUp + ", timeoutMinutes=" + timeoutMinutes + ", report=" + report + ", github=" + github + ", retention=" + retention + ", review=" + review + ", maxCost=" + maxCost + "]";
+  }
+
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {

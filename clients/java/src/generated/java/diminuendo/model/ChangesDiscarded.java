@@ -30,4 +30,44 @@ public record ChangesDiscarded(
     String userId) implements DurableEvent, SessionStreamEvent {
   /** Always {@code changes.discarded}. */
   @JsonProperty("type") public String type() { return "changes.discarded"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String sessionId;
+    private long seq;
+    private long ts;
+    private String discardId;
+    private String path;
+    private String oldPath;
+    private HunkRange hunk;
+    private String before;
+    private String after;
+    private String userId;
+
+    private Builder() {}
+
+    /** Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist. */
+    public Builder sessionId(String value) { this.sessionId = value; return this; }
+    /** Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused. */
+    public Builder seq(long value) { this.seq = value; return this; }
+    /** Time of the event, in Unix milliseconds. */
+    public Builder ts(long value) { this.ts = value; return this; }
+    /** ID of a discard, assigned by the gateway. */
+    public Builder discardId(String value) { this.discardId = value; return this; }
+    /** Path of the file in the review. */
+    public Builder path(String value) { this.path = value; return this; }
+    /** Path to which a renamed file has returned. Optional. */
+    public Builder oldPath(String value) { this.oldPath = value; return this; }
+    /** Present if only this hunk was discarded. Optional. */
+    public Builder hunk(HunkRange value) { this.hunk = value; return this; }
+    /** Checkpoint before the discard. */
+    public Builder before(String value) { this.before = value; return this; }
+    /** Checkpoint after the discard. */
+    public Builder after(String value) { this.after = value; return this; }
+    /** User who discarded the changes. */
+    public Builder userId(String value) { this.userId = value; return this; }
+
+    public ChangesDiscarded build() { return new ChangesDiscarded(sessionId, seq, ts, discardId, path, oldPath, hunk, before, after, userId); }
+  }
 }

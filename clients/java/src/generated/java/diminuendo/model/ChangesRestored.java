@@ -22,4 +22,32 @@ public record ChangesRestored(
     String userId) implements DurableEvent, SessionStreamEvent {
   /** Always {@code changes.restored}. */
   @JsonProperty("type") public String type() { return "changes.restored"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String sessionId;
+    private long seq;
+    private long ts;
+    private String discardId;
+    private String path;
+    private String userId;
+
+    private Builder() {}
+
+    /** Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist. */
+    public Builder sessionId(String value) { this.sessionId = value; return this; }
+    /** Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused. */
+    public Builder seq(long value) { this.seq = value; return this; }
+    /** Time of the event, in Unix milliseconds. */
+    public Builder ts(long value) { this.ts = value; return this; }
+    /** ID of a discard, assigned by the gateway. */
+    public Builder discardId(String value) { this.discardId = value; return this; }
+    /** Path of the file, as in {@code changes.discarded}. */
+    public Builder path(String value) { this.path = value; return this; }
+    /** User who undid the discard. */
+    public Builder userId(String value) { this.userId = value; return this; }
+
+    public ChangesRestored build() { return new ChangesRestored(sessionId, seq, ts, discardId, path, userId); }
+  }
 }

@@ -35,4 +35,47 @@ public record CheckpointCreated(
     List<String> changedPaths) implements DurableEvent, SessionStreamEvent {
   /** Always {@code checkpoint.created}. */
   @JsonProperty("type") public String type() { return "checkpoint.created"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String sessionId;
+    private long seq;
+    private long ts;
+    private String turnId;
+    private String moment;
+    private String checkpoint;
+    private String tree;
+    private String head;
+    private String branch;
+    private List<SkippedPath> skipped;
+    private List<String> changedPaths;
+
+    private Builder() {}
+
+    /** Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist. */
+    public Builder sessionId(String value) { this.sessionId = value; return this; }
+    /** Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused. */
+    public Builder seq(long value) { this.seq = value; return this; }
+    /** Time of the event, in Unix milliseconds. */
+    public Builder ts(long value) { this.ts = value; return this; }
+    /** Turn before or after which it was taken. Absent between turns. Optional. */
+    public Builder turnId(String value) { this.turnId = value; return this; }
+    /** Occasion of the checkpoint. {@code other} is a new clone, a review, a commit or a rewind. Values: {@code before_turn}, {@code after_turn}, {@code other}. */
+    public Builder moment(String value) { this.moment = value; return this; }
+    /** ID of the checkpoint. Equal states have equal IDs. */
+    public Builder checkpoint(String value) { this.checkpoint = value; return this; }
+    /** Tree of the working files. */
+    public Builder tree(String value) { this.tree = value; return this; }
+    /** Commit that was checked out; null if the branch has no commit yet. */
+    public Builder head(String value) { this.head = value; return this; }
+    /** Branch that was checked out. Absent if HEAD was detached. Optional. */
+    public Builder branch(String value) { this.branch = value; return this; }
+    /** Paths that it does not contain, at most {@code rewindPaths}. Absent if there are none. Optional. */
+    public Builder skipped(List<SkippedPath> value) { this.skipped = value; return this; }
+    /** Paths of the files that the running turn has changed since the previous checkpoint, up to {@code changedPathsBytes}. Absent if none is known. Optional. */
+    public Builder changedPaths(List<String> value) { this.changedPaths = value; return this; }
+
+    public CheckpointCreated build() { return new CheckpointCreated(sessionId, seq, ts, turnId, moment, checkpoint, tree, head, branch, skipped, changedPaths); }
+  }
 }

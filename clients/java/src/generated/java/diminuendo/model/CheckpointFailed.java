@@ -21,4 +21,29 @@ public record CheckpointFailed(
     String message) implements DurableEvent, SessionStreamEvent {
   /** Always {@code checkpoint.failed}. */
   @JsonProperty("type") public String type() { return "checkpoint.failed"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String sessionId;
+    private long seq;
+    private long ts;
+    private String turnId;
+    private String message;
+
+    private Builder() {}
+
+    /** Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist. */
+    public Builder sessionId(String value) { this.sessionId = value; return this; }
+    /** Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused. */
+    public Builder seq(long value) { this.seq = value; return this; }
+    /** Time of the event, in Unix milliseconds. */
+    public Builder ts(long value) { this.ts = value; return this; }
+    /** Turn before or after which it was to be taken. Absent between turns. Optional. */
+    public Builder turnId(String value) { this.turnId = value; return this; }
+    /** Human-readable error message. Never contains a stack trace, a server path or a secret. */
+    public Builder message(String value) { this.message = value; return this; }
+
+    public CheckpointFailed build() { return new CheckpointFailed(sessionId, seq, ts, turnId, message); }
+  }
 }

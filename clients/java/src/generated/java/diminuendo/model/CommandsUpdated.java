@@ -19,4 +19,26 @@ public record CommandsUpdated(
     List<AgentCommand> commands) implements DurableEvent, SessionStreamEvent {
   /** Always {@code commands.updated}. */
   @JsonProperty("type") public String type() { return "commands.updated"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String sessionId;
+    private long seq;
+    private long ts;
+    private List<AgentCommand> commands;
+
+    private Builder() {}
+
+    /** Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist. */
+    public Builder sessionId(String value) { this.sessionId = value; return this; }
+    /** Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused. */
+    public Builder seq(long value) { this.seq = value; return this; }
+    /** Time of the event, in Unix milliseconds. */
+    public Builder ts(long value) { this.ts = value; return this; }
+    /** All commands that the agent understands. They replace the earlier ones. */
+    public Builder commands(List<AgentCommand> value) { this.commands = value; return this; }
+
+    public CommandsUpdated build() { return new CommandsUpdated(sessionId, seq, ts, commands); }
+  }
 }

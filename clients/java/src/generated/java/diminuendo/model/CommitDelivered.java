@@ -24,4 +24,35 @@ public record CommitDelivered(
     String userId) implements DurableEvent, SessionStreamEvent {
   /** Always {@code commit.delivered}. */
   @JsonProperty("type") public String type() { return "commit.delivered"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String sessionId;
+    private long seq;
+    private long ts;
+    private String commit;
+    private String how;
+    private String branch;
+    private String userId;
+
+    private Builder() {}
+
+    /** Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist. */
+    public Builder sessionId(String value) { this.sessionId = value; return this; }
+    /** Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused. */
+    public Builder seq(long value) { this.seq = value; return this; }
+    /** Time of the event, in Unix milliseconds. */
+    public Builder ts(long value) { this.ts = value; return this; }
+    /** Full hash of a commit or tree. */
+    public Builder commit(String value) { this.commit = value; return this; }
+    /** Way of the delivery; see {@code DeliveryKind}. Values: {@code branch}, {@code merge}, {@code apply}, {@code push}. */
+    public Builder how(String value) { this.how = value; return this; }
+    /** Branch that has the commit now. Absent for {@code apply}. Optional. */
+    public Builder branch(String value) { this.branch = value; return this; }
+    /** User who delivered the commit. */
+    public Builder userId(String value) { this.userId = value; return this; }
+
+    public CommitDelivered build() { return new CommitDelivered(sessionId, seq, ts, commit, how, branch, userId); }
+  }
 }

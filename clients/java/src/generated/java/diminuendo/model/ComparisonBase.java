@@ -9,4 +9,17 @@ import java.util.List;
  * @param tests Runs of that code, one for each set of tests.
  */
 public record ComparisonBase(
-    List<TestRun> tests) {}
+    List<TestRun> tests) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private List<TestRun> tests;
+
+    private Builder() {}
+
+    /** Runs of that code, one for each set of tests. */
+    public Builder tests(List<TestRun> value) { this.tests = value; return this; }
+
+    public ComparisonBase build() { return new ComparisonBase(tests); }
+  }
+}

@@ -12,4 +12,20 @@ import java.util.List;
  */
 public record DevicePage(
     List<Device> items,
-    @JsonInclude String nextCursor) {}
+    @JsonInclude String nextCursor) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private List<Device> items;
+    private String nextCursor;
+
+    private Builder() {}
+
+    /** Items of this page. */
+    public Builder items(List<Device> value) { this.items = value; return this; }
+    /** Pass it as {@code cursor} to get the next page. Null on the last page. */
+    public Builder nextCursor(String value) { this.nextCursor = value; return this; }
+
+    public DevicePage build() { return new DevicePage(items, nextCursor); }
+  }
+}

@@ -17,4 +17,23 @@ public record DiffBlock(
     String newText) implements ToolContent {
   /** Always {@code diff}. */
   @JsonProperty("type") public String type() { return "diff"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String path;
+    private String oldText;
+    private String newText;
+
+    private Builder() {}
+
+    /** Path of the file, relative to the workspace. */
+    public Builder path(String value) { this.path = value; return this; }
+    /** Text before the change; null if the file is new. */
+    public Builder oldText(String value) { this.oldText = value; return this; }
+    /** Text after the change. */
+    public Builder newText(String value) { this.newText = value; return this; }
+
+    public DiffBlock build() { return new DiffBlock(path, oldText, newText); }
+  }
 }

@@ -7,4 +7,17 @@ package diminuendo.model;
  * @param discardId ID of a discard, assigned by the gateway.
  */
 public record DiscardReceipt(
-    String discardId) {}
+    String discardId) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String discardId;
+
+    private Builder() {}
+
+    /** ID of a discard, assigned by the gateway. */
+    public Builder discardId(String value) { this.discardId = value; return this; }
+
+    public DiscardReceipt build() { return new DiscardReceipt(discardId); }
+  }
+}

@@ -9,4 +9,20 @@ package diminuendo.model;
  */
 public record DiskSpace(
     long sizeBytes,
-    long freeBytes) {}
+    long freeBytes) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private long sizeBytes;
+    private long freeBytes;
+
+    private Builder() {}
+
+    /** Capacity. */
+    public Builder sizeBytes(long value) { this.sizeBytes = value; return this; }
+    /** Space that the gateway can still use. */
+    public Builder freeBytes(long value) { this.freeBytes = value; return this; }
+
+    public DiskSpace build() { return new DiskSpace(sizeBytes, freeBytes); }
+  }
+}

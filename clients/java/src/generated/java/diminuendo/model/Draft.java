@@ -15,4 +15,29 @@ public record Draft(
     String title,
     String body,
     String source,
-    DraftProblem problem) {}
+    DraftProblem problem) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String message;
+    private String title;
+    private String body;
+    private String source;
+    private DraftProblem problem;
+
+    private Builder() {}
+
+    /** Message for a commit of the uncommitted changes. */
+    public Builder message(String value) { this.message = value; return this; }
+    /** Title for a pull request with all changes of the session. */
+    public Builder title(String value) { this.title = value; return this; }
+    /** Its description in Markdown, which follows the repository's template. It ends with the findings that reviews have reproduced. */
+    public Builder body(String value) { this.body = value; return this; }
+    /** {@code agent} if a model has written the texts; {@code plain} if the gateway has derived them from names, commits and files. */
+    public Builder source(String value) { this.source = value; return this; }
+    /** Present if the agent could not be asked, or has failed. Absent for an agent that cannot draft. Optional. */
+    public Builder problem(DraftProblem value) { this.problem = value; return this; }
+
+    public Draft build() { return new Draft(message, title, body, source, problem); }
+  }
+}

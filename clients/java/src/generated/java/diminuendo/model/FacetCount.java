@@ -9,4 +9,20 @@ package diminuendo.model;
  */
 public record FacetCount(
     String value,
-    long count) {}
+    long count) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String value;
+    private long count;
+
+    private Builder() {}
+
+    /** Value of the field. */
+    public Builder value(String value) { this.value = value; return this; }
+    /** Number of the results. */
+    public Builder count(long value) { this.count = value; return this; }
+
+    public FacetCount build() { return new FacetCount(value, count); }
+  }
+}

@@ -11,4 +11,23 @@ package diminuendo.model;
 public record FailedTurn(
     String turnId,
     String code,
-    String message) {}
+    String message) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String turnId;
+    private String code;
+    private String message;
+
+    private Builder() {}
+
+    /** Turn ID, assigned by the gateway. */
+    public Builder turnId(String value) { this.turnId = value; return this; }
+    /** Machine-readable error code. {@code GATEWAY_RESTARTED} if the end of the gateway interrupted the turn. See {@link ErrorCode}. */
+    public Builder code(String value) { this.code = value; return this; }
+    /** Human-readable error message. Never contains a stack trace, a server path or a secret. */
+    public Builder message(String value) { this.message = value; return this; }
+
+    public FailedTurn build() { return new FailedTurn(turnId, code, message); }
+  }
+}

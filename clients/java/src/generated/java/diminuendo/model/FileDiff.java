@@ -17,4 +17,29 @@ public record FileDiff(
     boolean binary,
     Boolean tooLarge,
     String oldContent,
-    String newContent) {}
+    String newContent) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private List<DiffHunk> hunks;
+    private boolean binary;
+    private Boolean tooLarge;
+    private String oldContent;
+    private String newContent;
+
+    private Builder() {}
+
+    /** Empty if the file is binary or too large. */
+    public Builder hunks(List<DiffHunk> value) { this.hunks = value; return this; }
+    /** Whether git treats the file as binary. */
+    public Builder binary(boolean value) { this.binary = value; return this; }
+    /** True if a version exceeds {@code fileBytes} or {@code diffLines}. Absent otherwise. Optional. */
+    public Builder tooLarge(boolean value) { this.tooLarge = value; return this; }
+    /** Earlier text. Absent if the file did not exist, is binary or is too large. Optional. */
+    public Builder oldContent(String value) { this.oldContent = value; return this; }
+    /** New text. Absent if the file was deleted, is binary or is too large. Optional. */
+    public Builder newContent(String value) { this.newContent = value; return this; }
+
+    public FileDiff build() { return new FileDiff(hunks, binary, tooLarge, oldContent, newContent); }
+  }
+}

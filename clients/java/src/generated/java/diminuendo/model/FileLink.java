@@ -13,4 +13,28 @@ import java.time.Instant;
 public record FileLink(
     String url,
     String token,
-    Instant expiresAt) {}
+    Instant expiresAt) {
+  /** Hides the values of secrets. */
+  @Override public String toString() {
+    return "FileLink[url=" + "***" + ", token=" + "***" + ", expiresAt=" + expiresAt + "]";
+  }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String url;
+    private String token;
+    private Instant expiresAt;
+
+    private Builder() {}
+
+    /** URL of the content. Treat it as a secret. */
+    public Builder url(String value) { this.url = value; return this; }
+    /** Last segment of the URL, for clients that reach the gateway at another address. */
+    public Builder token(String value) { this.token = value; return this; }
+    /** Time at which the link stops working. */
+    public Builder expiresAt(Instant value) { this.expiresAt = value; return this; }
+
+    public FileLink build() { return new FileLink(url, token, expiresAt); }
+  }
+}

@@ -25,4 +25,35 @@ public record FilesLost(
     Long lostEvents) implements DurableEvent, SessionStreamEvent {
   /** Always {@code files_lost}. */
   @JsonProperty("type") public String type() { return "files_lost"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String sessionId;
+    private long seq;
+    private long ts;
+    private long afterSeq;
+    private Long storedAt;
+    private Long lostEvents;
+
+    private Builder() {}
+
+    /** Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist. */
+    public Builder sessionId(String value) { this.sessionId = value; return this; }
+    /** Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused. */
+    public Builder seq(long value) { this.seq = value; return this; }
+    /** Time of the event, in Unix milliseconds. */
+    public Builder ts(long value) { this.ts = value; return this; }
+    /** The files include the effects of all events up to this one. */
+    public Builder afterSeq(long value) { this.afterSeq = value; return this; }
+    /** The files include all changes before this time. Absent if nothing was stored. Optional. */
+    public Builder storedAt(long value) { this.storedAt = value; return this; }
+    /**
+     * Number of events after {@code afterSeq} that are lost, because the database of the session was missing or was replaced by an older copy. The
+     * log then has a new {@code epoch}, and the files may be missing, older or newer than the log. Optional.
+     */
+    public Builder lostEvents(long value) { this.lostEvents = value; return this; }
+
+    public FilesLost build() { return new FilesLost(sessionId, seq, ts, afterSeq, storedAt, lostEvents); }
+  }
 }

@@ -18,4 +18,23 @@ public record FilesUnstored(
     long ts) implements DurableEvent, SessionStreamEvent {
   /** Always {@code files_unstored}. */
   @JsonProperty("type") public String type() { return "files_unstored"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String sessionId;
+    private long seq;
+    private long ts;
+
+    private Builder() {}
+
+    /** Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist. */
+    public Builder sessionId(String value) { this.sessionId = value; return this; }
+    /** Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused. */
+    public Builder seq(long value) { this.seq = value; return this; }
+    /** Time of the event, in Unix milliseconds. */
+    public Builder ts(long value) { this.ts = value; return this; }
+
+    public FilesUnstored build() { return new FilesUnstored(sessionId, seq, ts); }
+  }
 }

@@ -11,4 +11,20 @@ import java.util.List;
  */
 public record FreedStorage(
     long freedBytes,
-    List<WorkspaceCount> workspaces) {}
+    List<WorkspaceCount> workspaces) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private long freedBytes;
+    private List<WorkspaceCount> workspaces;
+
+    private Builder() {}
+
+    /** Bytes by which the workspaces have shrunk. */
+    public Builder freedBytes(long value) { this.freedBytes = value; return this; }
+    /** States of the selected workspaces afterwards. */
+    public Builder workspaces(List<WorkspaceCount> value) { this.workspaces = value; return this; }
+
+    public FreedStorage build() { return new FreedStorage(freedBytes, workspaces); }
+  }
+}

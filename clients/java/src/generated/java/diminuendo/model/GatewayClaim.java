@@ -15,4 +15,26 @@ public record GatewayClaim(
     String kind,
     String id,
     @JsonInclude String tenantId,
-    GatewayReference owner) {}
+    GatewayReference owner) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String kind;
+    private String id;
+    private String tenantId;
+    private GatewayReference owner;
+
+    private Builder() {}
+
+    /** Kind, for example {@code session}. New versions of the gateway add kinds. */
+    public Builder kind(String value) { this.kind = value; return this; }
+    /** Identifies it among those of its kind; for a session, the session's ID. */
+    public Builder id(String value) { this.id = value; return this; }
+    /** Null if it belongs to no tenant. */
+    public Builder tenantId(String value) { this.tenantId = value; return this; }
+    /** The gateway that owns it. */
+    public Builder owner(GatewayReference value) { this.owner = value; return this; }
+
+    public GatewayClaim build() { return new GatewayClaim(kind, id, tenantId, owner); }
+  }
+}

@@ -12,4 +12,20 @@ import java.util.List;
  */
 public record GatewayPage(
     List<GatewayStatus> items,
-    @JsonInclude String nextCursor) {}
+    @JsonInclude String nextCursor) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private List<GatewayStatus> items;
+    private String nextCursor;
+
+    private Builder() {}
+
+    /** Items of this page. */
+    public Builder items(List<GatewayStatus> value) { this.items = value; return this; }
+    /** Pass it as {@code cursor} to get the next page. Null on the last page. */
+    public Builder nextCursor(String value) { this.nextCursor = value; return this; }
+
+    public GatewayPage build() { return new GatewayPage(items, nextCursor); }
+  }
+}

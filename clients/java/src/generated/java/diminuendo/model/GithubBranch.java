@@ -9,4 +9,20 @@ package diminuendo.model;
  */
 public record GithubBranch(
     String name,
-    String commit) {}
+    String commit) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String name;
+    private String commit;
+
+    private Builder() {}
+
+    /** Name of a branch or tag. */
+    public Builder name(String value) { this.name = value; return this; }
+    /** Hash of its latest commit. */
+    public Builder commit(String value) { this.commit = value; return this; }
+
+    public GithubBranch build() { return new GithubBranch(name, commit); }
+  }
+}

@@ -19,4 +19,32 @@ public record GithubRepository(
     String description,
     @JsonProperty("private") boolean private_,
     String defaultBranch,
-    String url) {}
+    String url) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String owner;
+    private String name;
+    private String description;
+    private boolean private_;
+    private String defaultBranch;
+    private String url;
+
+    private Builder() {}
+
+    /** Owner of a repository at GitHub: a user or an organization. */
+    public Builder owner(String value) { this.owner = value; return this; }
+    /** Name of a repository at GitHub. */
+    public Builder name(String value) { this.name = value; return this; }
+    /** Empty if there is none. */
+    public Builder description(String value) { this.description = value; return this; }
+    /** Whether only some people at GitHub can see it. */
+    public Builder private_(boolean value) { this.private_ = value; return this; }
+    /** Branch that a session begins with unless it names another one. */
+    public Builder defaultBranch(String value) { this.defaultBranch = value; return this; }
+    /** Page of the repository at GitHub. */
+    public Builder url(String value) { this.url = value; return this; }
+
+    public GithubRepository build() { return new GithubRepository(owner, name, description, private_, defaultBranch, url); }
+  }
+}

@@ -8,4 +8,14 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 public record Health() {
   /** Always {@code ok}. */
   @JsonProperty("status") public String status() { return "ok"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+
+    private Builder() {}
+
+
+    public Health build() { return new Health(); }
+  }
 }

@@ -7,4 +7,17 @@ package diminuendo.model;
  * @param changed Number of changed items.
  */
 public record InboxChange(
-    long changed) {}
+    long changed) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private long changed;
+
+    private Builder() {}
+
+    /** Number of changed items. */
+    public Builder changed(long value) { this.changed = value; return this; }
+
+    public InboxChange build() { return new InboxChange(changed); }
+  }
+}

@@ -10,6 +10,11 @@ import java.util.Objects;
  */
 public record InvitationToken(
     String token) {
+  /** Hides the values of secrets. */
+  @Override public String toString() {
+    return "InvitationToken[token=" + "***" + "]";
+  }
+
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {

@@ -15,4 +15,26 @@ public record KeyRotation(
     String keyId,
     long reencrypted,
     long unreadable,
-    List<UnreadableSecret> examples) {}
+    List<UnreadableSecret> examples) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String keyId;
+    private long reencrypted;
+    private long unreadable;
+    private List<UnreadableSecret> examples;
+
+    private Builder() {}
+
+    /** ID of the current key. */
+    public Builder keyId(String value) { this.keyId = value; return this; }
+    /** Number of secrets that were encrypted with the current key, instead of an earlier one. */
+    public Builder reencrypted(long value) { this.reencrypted = value; return this; }
+    /** Number of secrets that keep an earlier key, because it is missing. */
+    public Builder unreadable(long value) { this.unreadable = value; return this; }
+    /** Up to 100 of the unreadable secrets. */
+    public Builder examples(List<UnreadableSecret> value) { this.examples = value; return this; }
+
+    public KeyRotation build() { return new KeyRotation(keyId, reencrypted, unreadable, examples); }
+  }
+}

@@ -66,4 +66,97 @@ public record Landing(
     List<LandingStep> steps,
     String approvedBy,
     Instant createdAt,
-    Instant updatedAt) {}
+    Instant updatedAt) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String id;
+    private String state;
+    private String reason;
+    private String message;
+    private long round;
+    private long maxRounds;
+    private String sessionId;
+    private String repositoryId;
+    private String subject;
+    private String way;
+    private String base;
+    private String approvedCheckpoint;
+    private String commit;
+    private LandingRepaired repaired;
+    private String pullRequestUrl;
+    private long repairs;
+    private TurnUsage usage;
+    private List<LandingStep> steps;
+    private String approvedBy;
+    private Instant createdAt;
+    private Instant updatedAt;
+
+    private Builder() {}
+
+    /** ID of a landing, assigned by the gateway. */
+    public Builder id(String value) { this.id = value; return this; }
+    /**
+     * State of a landing. The last three are final.
+     * <ul>
+     * <li>{@code queued}: it waits for older landings of the same repository and base.
+     * <li>{@code testing}: the gateway merges the work with the base, and tests the result.
+     * <li>{@code repairing}: the session's agent resolves conflicts, or works on failures and comments.
+     * <li>{@code checking}: the work is being pushed, or its pull request waits for checks and reviews.
+     * <li>{@code merging}: the gateway writes the base, or the server's merge queue has the pull request.
+     * <li>{@code held}: a person has to approve or stop it.
+     * <li>{@code landed}: the base has the work.
+     * <li>{@code ready}: the checks of the pull request have passed, and {@code stopBeforeMerge} leaves it open.
+     * <li>{@code stopped}: it has ended without a merge.
+     * </ul> See {@link LandingState}.
+     */
+    public Builder state(String value) { this.state = value; return this; }
+    /** Present while it is held. See {@link HoldReason}. Optional. */
+    public Builder reason(String value) { this.reason = value; return this; }
+    /** Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. Optional. */
+    public Builder message(String value) { this.message = value; return this; }
+    /** Number of the repairs that have begun since the last approval. */
+    public Builder round(long value) { this.round = value; return this; }
+    /** Maximum of {@code round}. */
+    public Builder maxRounds(long value) { this.maxRounds = value; return this; }
+    /** Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist. */
+    public Builder sessionId(String value) { this.sessionId = value; return this; }
+    /** ID of a registered repository, assigned by the gateway. */
+    public Builder repositoryId(String value) { this.repositoryId = value; return this; }
+    /** First line of the message of its commits. */
+    public Builder subject(String value) { this.subject = value; return this; }
+    /**
+     * Way in which a landing reaches its base.
+     * <ul>
+     * <li>{@code folder}: the gateway merges into the branch of the repository's folder.
+     * <li>{@code remote}: it pushes the merge to the branch at the git server.
+     * <li>{@code pull_request}: it opens or updates a pull request, and merges that.
+     * </ul> See {@link LandingWay}.
+     */
+    public Builder way(String value) { this.way = value; return this; }
+    /** Branch that gets the work. */
+    public Builder base(String value) { this.base = value; return this; }
+    /** Checkpoint of the last approval. Until the merge, the scope {@code since} of the session's changes shows what has changed since. */
+    public Builder approvedCheckpoint(String value) { this.approvedCheckpoint = value; return this; }
+    /** Commit of the base that has the tested files. Present once it has landed, unless others have merged the work. Optional. */
+    public Builder commit(String value) { this.commit = value; return this; }
+    /** Present if it has landed with repairs since the last approval: the trees without and with them, for a diff or patch of the session. Optional. */
+    public Builder repaired(LandingRepaired value) { this.repaired = value; return this; }
+    /** Page of its pull request. Optional. */
+    public Builder pullRequestUrl(String value) { this.pullRequestUrl = value; return this; }
+    /** Number of all its repairs. */
+    public Builder repairs(long value) { this.repairs = value; return this; }
+    /** Tokens and cost of all its repairs. Absent if the agent has reported none. Optional. */
+    public Builder usage(TurnUsage value) { this.usage = value; return this; }
+    /** Its last 100 steps, oldest first. */
+    public Builder steps(List<LandingStep> value) { this.steps = value; return this; }
+    /** User who has approved it last, and for whom the gateway merges. */
+    public Builder approvedBy(String value) { this.approvedBy = value; return this; }
+    /** Time of the first approval. */
+    public Builder createdAt(Instant value) { this.createdAt = value; return this; }
+    /** Time of the last change. */
+    public Builder updatedAt(Instant value) { this.updatedAt = value; return this; }
+
+    public Landing build() { return new Landing(id, state, reason, message, round, maxRounds, sessionId, repositoryId, subject, way, base, approvedCheckpoint, commit, repaired, pullRequestUrl, repairs, usage, steps, approvedBy, createdAt, updatedAt); }
+  }
+}

@@ -9,4 +9,20 @@ package diminuendo.model;
  */
 public record LandingRepaired(
     String from,
-    String to) {}
+    String to) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String from;
+    private String to;
+
+    private Builder() {}
+
+    /** The approved work, merged with the base. It has markers where they conflict. */
+    public Builder from(String value) { this.from = value; return this; }
+    /** The tested files. */
+    public Builder to(String value) { this.to = value; return this; }
+
+    public LandingRepaired build() { return new LandingRepaired(from, to); }
+  }
+}

@@ -15,4 +15,26 @@ public record LandingStep(
     Instant at,
     String kind,
     String text,
-    String output) {}
+    String output) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private Instant at;
+    private String kind;
+    private String text;
+    private String output;
+
+    private Builder() {}
+
+    /** Time of the step. */
+    public Builder at(Instant value) { this.at = value; return this; }
+    /** Kind of the step. {@code flaky} is a failure that did not repeat. Values: {@code approved}, {@code passed}, {@code failed}, {@code flaky}, {@code repair}, {@code pushed}, {@code rerun}, {@code held}, {@code ended}. */
+    public Builder kind(String value) { this.kind = value; return this; }
+    /** Description for people. */
+    public Builder text(String value) { this.text = value; return this; }
+    /** Excerpt of the output of a failed test run. Lists of landings omit it. Optional. */
+    public Builder output(String value) { this.output = value; return this; }
+
+    public LandingStep build() { return new LandingStep(at, kind, text, output); }
+  }
+}

@@ -14,6 +14,11 @@ public record McpAuthorizationResponse(
     String code,
     String state,
     String iss) {
+  /** Hides the values of secrets. */
+  @Override public String toString() {
+    return "McpAuthorizationResponse[code=" + "***" + ", state=" + state + ", iss=" + iss + "]";
+  }
+
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {

@@ -9,4 +9,20 @@ package diminuendo.model;
  */
 public record McpConnection(
     String name,
-    String status) {}
+    String status) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String name;
+    private String status;
+
+    private Builder() {}
+
+    /** Name of the server. */
+    public Builder name(String value) { this.name = value; return this; }
+    /** {@code expired} if the gateway cannot renew the token, so that the member has to connect again. A revocation shows after the next use. Values: {@code disconnected}, {@code connected}, {@code expired}. */
+    public Builder status(String value) { this.status = value; return this; }
+
+    public McpConnection build() { return new McpConnection(name, status); }
+  }
+}

@@ -16,6 +16,11 @@ public record McpOAuthConfig(
     String clientSecret,
     String scope,
     String issuer) {
+  /** Hides the values of secrets. */
+  @Override public String toString() {
+    return "McpOAuthConfig[clientId=" + clientId + ", clientSecret=" + (clientSecret == null ? null : "***") + ", scope=" + scope + ", issuer=" + issuer + "]";
+  }
+
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {

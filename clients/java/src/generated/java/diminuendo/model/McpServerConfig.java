@@ -22,6 +22,11 @@ public record McpServerConfig(
     String url,
     Map<String, String> headers,
     String type) {
+  /** Hides the values of secrets. */
+  @Override public String toString() {
+    return "McpServerConfig[command=" + command + ", args=" + (args == null ? null : "***") + ", env=" + (env == null ? null : "***") + ", url=" + (url == null ? null : "***") + ", headers=" + (headers == null ? null : "***") + ", type=" + type + "]";
+  }
+
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {

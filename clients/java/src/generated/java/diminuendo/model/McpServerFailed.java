@@ -26,4 +26,35 @@ public record McpServerFailed(
     Boolean needsConnection) implements DurableEvent, SessionStreamEvent {
   /** Always {@code mcp_server.failed}. */
   @JsonProperty("type") public String type() { return "mcp_server.failed"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String sessionId;
+    private long seq;
+    private long ts;
+    private String turnId;
+    private String name;
+    private String reason;
+    private Boolean needsConnection;
+
+    private Builder() {}
+
+    /** Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist. */
+    public Builder sessionId(String value) { this.sessionId = value; return this; }
+    /** Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused. */
+    public Builder seq(long value) { this.seq = value; return this; }
+    /** Time of the event, in Unix milliseconds. */
+    public Builder ts(long value) { this.ts = value; return this; }
+    /** Turn ID, assigned by the gateway. */
+    public Builder turnId(String value) { this.turnId = value; return this; }
+    /** Name of the server. */
+    public Builder name(String value) { this.name = value; return this; }
+    /** Cause of the failure. */
+    public Builder reason(String value) { this.reason = value; return this; }
+    /** True if the session's creator has to connect the server by OAuth. Absent otherwise. Optional. */
+    public Builder needsConnection(boolean value) { this.needsConnection = value; return this; }
+
+    public McpServerFailed build() { return new McpServerFailed(sessionId, seq, ts, turnId, name, reason, needsConnection); }
+  }
 }

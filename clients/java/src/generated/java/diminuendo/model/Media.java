@@ -22,4 +22,38 @@ public record Media(
     String path,
     String name,
     Long size,
-    String fileId) {}
+    String fileId) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String mimeType;
+    private String data;
+    private String url;
+    private String path;
+    private String name;
+    private Long size;
+    private String fileId;
+
+    private Builder() {}
+
+    /** Media type, for example {@code image/png}. */
+    public Builder mimeType(String value) { this.mimeType = value; return this; }
+    /** Content of the file, in base64. Optional. */
+    public Builder data(String value) { this.data = value; return this; }
+    /**
+     * Address of the file. A value that begins with {@code /} is a path of the gateway's REST API: append it to the gateway's
+     * address. If {@code data} is present, the address that the content comes from. Optional.
+     */
+    public Builder url(String value) { this.url = value; return this; }
+    /** Path of the file, relative to the workspace. Optional. */
+    public Builder path(String value) { this.path = value; return this; }
+    /** Display name. Optional. */
+    public Builder name(String value) { this.name = value; return this; }
+    /** Size in bytes. Optional. */
+    public Builder size(long value) { this.size = value; return this; }
+    /** The uploaded file that a user sent. It may have been deleted since; the content above remains. Optional. */
+    public Builder fileId(String value) { this.fileId = value; return this; }
+
+    public Media build() { return new Media(mimeType, data, url, path, name, size, fileId); }
+  }
+}

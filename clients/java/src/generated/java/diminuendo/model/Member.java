@@ -22,4 +22,38 @@ public record Member(
     String role,
     String customRole,
     Instant createdAt,
-    Instant updatedAt) {}
+    Instant updatedAt) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String userId;
+    private String email;
+    private Boolean emailUnverified;
+    private String role;
+    private String customRole;
+    private Instant createdAt;
+    private Instant updatedAt;
+
+    private Builder() {}
+
+    /** User ID: the claim {@code sub} of the access token. A REST request that names a member can have their email address in its place. */
+    public Builder userId(String value) { this.userId = value; return this; }
+    /** Email address. Absent if unknown. Optional. */
+    public Builder email(String value) { this.email = value; return this; }
+    /** True if nobody has confirmed {@code email}, which may belong to somebody else. It then names no member and gets no notifications. Absent otherwise. Optional. */
+    public Builder emailUnverified(boolean value) { this.emailUnverified = value; return this; }
+    /** Predefined role. See {@link Role}. */
+    public Builder role(String value) { this.role = value; return this; }
+    /**
+     * Custom role, which decides the permissions. {@code role} is then the most privileged predefined role that grants nothing beyond
+     * it, or {@code viewer}. Absent for a predefined role. Optional.
+     */
+    public Builder customRole(String value) { this.customRole = value; return this; }
+    /** Time at which the user became a member. */
+    public Builder createdAt(Instant value) { this.createdAt = value; return this; }
+    /** Time of the last change of the role or email address. */
+    public Builder updatedAt(Instant value) { this.updatedAt = value; return this; }
+
+    public Member build() { return new Member(userId, email, emailUnverified, role, customRole, createdAt, updatedAt); }
+  }
+}

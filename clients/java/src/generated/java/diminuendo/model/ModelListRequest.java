@@ -16,6 +16,11 @@ public record ModelListRequest(
     String url,
     String apiKey,
     String credential) {
+  /** Hides the values of secrets. */
+  @Override public String toString() {
+    return "ModelListRequest[api=" + api + ", url=" + url + ", apiKey=" + (apiKey == null ? null : "***") + ", credential=" + credential + "]";
+  }
+
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {

@@ -19,4 +19,35 @@ public record ModelUsage(
     Long cachedInputTokens,
     Long cacheWriteTokens,
     String credits,
-    String unchargedCredits) {}
+    String unchargedCredits) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String model;
+    private long inputTokens;
+    private long outputTokens;
+    private Long cachedInputTokens;
+    private Long cacheWriteTokens;
+    private String credits;
+    private String unchargedCredits;
+
+    private Builder() {}
+
+    /** Name of the model, as the agent reports it. */
+    public Builder model(String value) { this.model = value; return this; }
+    /** Input tokens, including cached ones. */
+    public Builder inputTokens(long value) { this.inputTokens = value; return this; }
+    /** Output tokens, including those of reasoning. */
+    public Builder outputTokens(long value) { this.outputTokens = value; return this; }
+    /** Number of the input tokens that were read from a cache. Absent if the agent does not report it. Optional. */
+    public Builder cachedInputTokens(long value) { this.cachedInputTokens = value; return this; }
+    /** Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none. Optional. */
+    public Builder cacheWriteTokens(long value) { this.cacheWriteTokens = value; return this; }
+    /** Credits that these tokens were charged. Absent if they were not charged by themselves. Optional. */
+    public Builder credits(String value) { this.credits = value; return this; }
+    /** Price of these tokens in a turn that is not charged. Absent if they have no price by themselves. Optional. */
+    public Builder unchargedCredits(String value) { this.unchargedCredits = value; return this; }
+
+    public ModelUsage build() { return new ModelUsage(model, inputTokens, outputTokens, cachedInputTokens, cacheWriteTokens, credits, unchargedCredits); }
+  }
+}

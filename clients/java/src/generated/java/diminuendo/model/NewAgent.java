@@ -63,6 +63,11 @@ public record NewAgent(
     String key,
     Map<String, String> keys,
     AgentPricing pricing) {
+  /** Hides the values of secrets. */
+  @Override public String toString() {
+    return "NewAgent[api=" + api + ", url=" + url + ", model=" + model + ", deployment=" + deployment + ", contextTokens=" + contextTokens + ", outputTokens=" + outputTokens + ", reasoningEffort=" + reasoningEffort + ", models=" + models + ", apiKey=" + apiKey + ", secretHeaders=" + secretHeaders + ", tools=" + tools + ", instructions=" + instructions + ", programId=" + programId + ", command=" + command + ", args=" + args + ", authMethod=" + authMethod + ", env=" + env + ", credentials=" + credentials + ", title=" + title + ", description=" + description + ", defaultSettings=" + defaultSettings + ", workerLabels=" + workerLabels + ", default_=" + default_ + ", key=" + (key == null ? null : "***") + ", keys=" + (keys == null ? null : "***") + ", pricing=" + pricing + "]";
+  }
+
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {

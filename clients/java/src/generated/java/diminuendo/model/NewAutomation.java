@@ -63,6 +63,11 @@ public record NewAutomation(
     RetentionPolicy retention,
     AutomationReview review,
     String maxCost) {
+  /** Hides the values of secrets. */
+  @Override public String toString() {
+    return "NewAutomation[name=" + name + ", agentType=" + agentType + ", projectId=" + projectId + ", prompt=" + prompt + ", steps=" + steps + ", settings=" + settings + ", policy=" + policy + ", session=" + session + ", triggers=" + triggers + ", webhookSecret=" + (webhookSecret == null ? null : "***") + ", overlap=" + overlap + ", maxFailures=" + maxFailures + ", maxRunsPerDay=" + maxRunsPerDay + ", maxCostPerDay=" + maxCostPerDay + ", catchUp=" + catchUp + ", timeoutMinutes=" + timeoutMinutes + ", report=" + report + ", github=" + github + ", retention=" + retention + ", review=" + review + ", maxCost=" + maxCost + "]";
+  }
+
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {

@@ -10,6 +10,11 @@ import java.util.Objects;
  */
 public record NewCredential(
     String value) {
+  /** Hides the values of secrets. */
+  @Override public String toString() {
+    return "NewCredential[value=" + "***" + "]";
+  }
+
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {

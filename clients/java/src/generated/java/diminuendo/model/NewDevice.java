@@ -17,6 +17,11 @@ public record NewDevice(
     String platform,
     String pushToken,
     Map<String, Object> capabilities) {
+  /** Hides the values of secrets. */
+  @Override public String toString() {
+    return "NewDevice[name=" + name + ", platform=" + platform + ", pushToken=" + (pushToken == null ? null : "***") + ", capabilities=" + capabilities + "]";
+  }
+
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {

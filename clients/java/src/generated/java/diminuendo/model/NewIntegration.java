@@ -35,6 +35,11 @@ public record NewIntegration(
     String label,
     String workingState,
     String doneState) {
+  /** Hides the values of secrets. */
+  @Override public String toString() {
+    return "NewIntegration[token=" + (token == null ? null : "***") + ", privateKey=" + (privateKey == null ? null : "***") + ", appToken=" + (appToken == null ? null : "***") + ", signingSecret=" + (signingSecret == null ? null : "***") + ", url=" + url + ", appId=" + appId + ", agentType=" + agentType + ", projectId=" + projectId + ", strangers=" + strangers + ", pullRequests=" + pullRequests + ", label=" + label + ", workingState=" + workingState + ", doneState=" + doneState + "]";
+  }
+
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {

@@ -19,6 +19,11 @@ public record NewSignInProvider(
     String clientId,
     String clientSecret,
     String role) {
+  /** Hides the values of secrets. */
+  @Override public String toString() {
+    return "NewSignInProvider[company=" + company + ", issuer=" + issuer + ", clientId=" + clientId + ", clientSecret=" + (clientSecret == null ? null : "***") + ", role=" + role + "]";
+  }
+
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {

@@ -15,6 +15,11 @@ public record NotificationSettings(
     QuietHours quietHours,
     String timeZone,
     String webhookUrl) {
+  /** Hides the values of secrets. */
+  @Override public String toString() {
+    return "NotificationSettings[channels=" + channels + ", quietHours=" + quietHours + ", timeZone=" + timeZone + ", webhookUrl=" + (webhookUrl == null ? null : "***") + "]";
+  }
+
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {

@@ -7,4 +7,17 @@ package diminuendo.model;
  * @param isOperator Whether the caller can use the endpoints for operators.
  */
 public record OperatorStatus(
-    boolean isOperator) {}
+    boolean isOperator) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private boolean isOperator;
+
+    private Builder() {}
+
+    /** Whether the caller can use the endpoints for operators. */
+    public Builder isOperator(boolean value) { this.isOperator = value; return this; }
+
+    public OperatorStatus build() { return new OperatorStatus(isOperator); }
+  }
+}

@@ -11,4 +11,25 @@ import java.time.Instant;
  */
 public record OwnerInvitation(
     String link,
-    Instant expiresAt) {}
+    Instant expiresAt) {
+  /** Hides the values of secrets. */
+  @Override public String toString() {
+    return "OwnerInvitation[link=" + "***" + ", expiresAt=" + expiresAt + "]";
+  }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String link;
+    private Instant expiresAt;
+
+    private Builder() {}
+
+    /** URL to pass on. It works once. */
+    public Builder link(String value) { this.link = value; return this; }
+    /** Time at which the link stops working. */
+    public Builder expiresAt(Instant value) { this.expiresAt = value; return this; }
+
+    public OwnerInvitation build() { return new OwnerInvitation(link, expiresAt); }
+  }
+}

@@ -15,4 +15,26 @@ public record PairedDevice(
     String id,
     String name,
     String origin,
-    Instant createdAt) {}
+    Instant createdAt) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String id;
+    private String name;
+    private String origin;
+    private Instant createdAt;
+
+    private Builder() {}
+
+    /** ID of a paired device. */
+    public Builder id(String value) { this.id = value; return this; }
+    /** Browser and system, for example {@code Safari on iPhone}. */
+    public Builder name(String value) { this.name = value; return this; }
+    /** Origin of the tunnel through which it was paired. */
+    public Builder origin(String value) { this.origin = value; return this; }
+    /** Time of the pairing. */
+    public Builder createdAt(Instant value) { this.createdAt = value; return this; }
+
+    public PairedDevice build() { return new PairedDevice(id, name, origin, createdAt); }
+  }
+}

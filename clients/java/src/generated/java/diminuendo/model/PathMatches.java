@@ -11,4 +11,20 @@ import java.util.List;
  */
 public record PathMatches(
     List<String> paths,
-    Boolean incomplete) {}
+    Boolean incomplete) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private List<String> paths;
+    private Boolean incomplete;
+
+    private Builder() {}
+
+    /** Up to {@code pathMatches} relative paths, the best match first. Paths of folders end with {@code /}. */
+    public Builder paths(List<String> value) { this.paths = value; return this; }
+    /** True if there are more than {@code searchedPaths} files and folders, so that some were not searched. Optional. */
+    public Builder incomplete(boolean value) { this.incomplete = value; return this; }
+
+    public PathMatches build() { return new PathMatches(paths, incomplete); }
+  }
+}

@@ -22,4 +22,38 @@ public record PermissionRule(
     String agentType,
     String scope,
     String pattern,
-    Instant createdAt) {}
+    Instant createdAt) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String id;
+    private String repositoryId;
+    private String repositoryName;
+    private String agentType;
+    private String scope;
+    private String pattern;
+    private Instant createdAt;
+
+    private Builder() {}
+
+    /** ID of the rule. */
+    public Builder id(String value) { this.id = value; return this; }
+    /** The registered repository. Absent for one of the GitHub integration. Optional. */
+    public Builder repositoryId(String value) { this.repositoryId = value; return this; }
+    /** Name of the repository when the rule was created. */
+    public Builder repositoryName(String value) { this.repositoryName = value; return this; }
+    /** Agent type: the name of an entry in the agent catalogue. */
+    public Builder agentType(String value) { this.agentType = value; return this; }
+    /**
+     * Extent of a permission rule: {@code command} for exactly one command, {@code prefix} for the commands that begin with some words, {@code tool} for a tool,
+     * skill or host, {@code call} for exactly one call of a tool. See {@link PermissionRuleScope}.
+     */
+    public Builder scope(String value) { this.scope = value; return this; }
+    /** The command, prefix, tool or call. {@code .} stands for the workspace. */
+    public Builder pattern(String value) { this.pattern = value; return this; }
+    /** Time of the answer. */
+    public Builder createdAt(Instant value) { this.createdAt = value; return this; }
+
+    public PermissionRule build() { return new PermissionRule(id, repositoryId, repositoryName, agentType, scope, pattern, createdAt); }
+  }
+}

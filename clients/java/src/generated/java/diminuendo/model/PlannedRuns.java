@@ -10,4 +10,17 @@ import java.util.List;
  * @param items Planned times, the next one first.
  */
 public record PlannedRuns(
-    List<Instant> items) {}
+    List<Instant> items) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private List<Instant> items;
+
+    private Builder() {}
+
+    /** Planned times, the next one first. */
+    public Builder items(List<Instant> value) { this.items = value; return this; }
+
+    public PlannedRuns build() { return new PlannedRuns(items); }
+  }
+}

@@ -9,4 +9,17 @@ import java.util.Map;
  * @param preferences Values of any JSON type by key.
  */
 public record Preferences(
-    Map<String, Object> preferences) {}
+    Map<String, Object> preferences) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private Map<String, Object> preferences;
+
+    private Builder() {}
+
+    /** Values of any JSON type by key. */
+    public Builder preferences(Map<String, Object> value) { this.preferences = value; return this; }
+
+    public Preferences build() { return new Preferences(preferences); }
+  }
+}

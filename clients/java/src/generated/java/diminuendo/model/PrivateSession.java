@@ -28,4 +28,45 @@ public record PrivateSession(
     String createdBy,
     List<String> members,
     Boolean excludesCreator,
-    SessionUsage usage) {}
+    SessionUsage usage) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String id;
+    private String agentType;
+    private boolean archived;
+    private Instant createdAt;
+    private Instant updatedAt;
+    private String createdBy;
+    private List<String> members;
+    private Boolean excludesCreator;
+    private SessionUsage usage;
+
+    private Builder() {}
+
+    /** Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist. */
+    public Builder id(String value) { this.id = value; return this; }
+    /** Agent type: the name of an entry in the agent catalogue. */
+    public Builder agentType(String value) { this.agentType = value; return this; }
+    /** True if the session is archived. It then accepts no turns. */
+    public Builder archived(boolean value) { this.archived = value; return this; }
+    /** Creation time. */
+    public Builder createdAt(Instant value) { this.createdAt = value; return this; }
+    /**
+     * Time of the last change to the session or of the last event in its log, whichever is later. A {@code session_state} with
+     * {@code deactivating} or {@code inactive}, {@code sandbox.removed}, {@code checkpoint.created}, {@code files_unstored} and {@code files_stored} do not count, so sessions
+     * keep their order when the gateway restarts or somebody reads their changes. Archiving by a retention policy does not count either.
+     */
+    public Builder updatedAt(Instant value) { this.updatedAt = value; return this; }
+    /** User who created the session. */
+    public Builder createdBy(String value) { this.createdBy = value; return this; }
+    /** Users who are invited. Absent if there are none. Optional. */
+    public Builder members(List<String> value) { this.members = value; return this; }
+    /** True for a private attempt that its creator cannot see, because they have lost access to the session {@code attemptOf}; absent otherwise. Optional. */
+    public Builder excludesCreator(boolean value) { this.excludesCreator = value; return this; }
+    /** Total usage of a session. Failed turns are not included; {@code GET /api/v1/billing/usage} includes them. */
+    public Builder usage(SessionUsage value) { this.usage = value; return this; }
+
+    public PrivateSession build() { return new PrivateSession(id, agentType, archived, createdAt, updatedAt, createdBy, members, excludesCreator, usage); }
+  }
+}

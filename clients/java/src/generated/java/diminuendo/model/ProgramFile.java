@@ -13,4 +13,23 @@ import java.util.List;
 public record ProgramFile(
     String path,
     List<String> lines,
-    Boolean isShortened) {}
+    Boolean isShortened) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String path;
+    private List<String> lines;
+    private Boolean isShortened;
+
+    private Builder() {}
+
+    /** Path within the repository. */
+    public Builder path(String value) { this.path = value; return this; }
+    /** Its settings or its lines, as plain text. For a pull request, those that it adds begin with {@code +}, and those that it removes with {@code -}. */
+    public Builder lines(List<String> value) { this.lines = value; return this; }
+    /** True if the file has more or longer lines than {@code lines} shows. Optional. */
+    public Builder isShortened(boolean value) { this.isShortened = value; return this; }
+
+    public ProgramFile build() { return new ProgramFile(path, lines, isShortened); }
+  }
+}

@@ -30,4 +30,47 @@ public record Project(
     SettingValues settings,
     Instant createdAt,
     String createdBy,
-    Instant updatedAt) {}
+    Instant updatedAt) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String id;
+    private String name;
+    private String description;
+    private Map<String, Object> metadata;
+    private String agentType;
+    private RepositoryReference repository;
+    private SourceReference source;
+    private SettingValues settings;
+    private Instant createdAt;
+    private String createdBy;
+    private Instant updatedAt;
+
+    private Builder() {}
+
+    /** Project ID, assigned by the gateway. */
+    public Builder id(String value) { this.id = value; return this; }
+    /** Display name of a project. */
+    public Builder name(String value) { this.name = value; return this; }
+    /** Description of the project. Empty if none was given. */
+    public Builder description(String value) { this.description = value; return this; }
+    /** Custom data of the client. The gateway only stores it. */
+    public Builder metadata(Map<String, Object> value) { this.metadata = value; return this; }
+    /** Agent type of new sessions, unless they name another one. Optional. */
+    public Builder agentType(String value) { this.agentType = value; return this; }
+    /** Repository of new sessions, unless they name another one. Optional. */
+    public Builder repository(RepositoryReference value) { this.repository = value; return this; }
+    /** Registered repository of new sessions, unless they name another one. A project has this or {@code repository}. Optional. */
+    public Builder source(SourceReference value) { this.source = value; return this; }
+    /** Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names. Optional. */
+    public Builder settings(SettingValues value) { this.settings = value; return this; }
+    /** Creation time. */
+    public Builder createdAt(Instant value) { this.createdAt = value; return this; }
+    /** User who created the project. */
+    public Builder createdBy(String value) { this.createdBy = value; return this; }
+    /** Time of the last change. */
+    public Builder updatedAt(Instant value) { this.updatedAt = value; return this; }
+
+    public Project build() { return new Project(id, name, description, metadata, agentType, repository, source, settings, createdAt, createdBy, updatedAt); }
+  }
+}

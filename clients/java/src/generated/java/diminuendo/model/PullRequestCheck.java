@@ -17,4 +17,32 @@ public record PullRequestCheck(
     String url,
     Boolean optional,
     Boolean cancelled,
-    Boolean canRerun) {}
+    Boolean canRerun) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String name;
+    private String state;
+    private String url;
+    private Boolean optional;
+    private Boolean cancelled;
+    private Boolean canRerun;
+
+    private Builder() {}
+
+    /** Name of the check. */
+    public Builder name(String value) { this.name = value; return this; }
+    /** Result of the check. Values: {@code pending}, {@code passed}, {@code failed}, {@code skipped}. */
+    public Builder state(String value) { this.state = value; return this; }
+    /** Page with the details. Absent if it has none. Optional. */
+    public Builder url(String value) { this.url = value; return this; }
+    /** True if it has failed but is allowed to, as by {@code allow_failure} at GitLab. {@code state} is then {@code skipped}. Absent otherwise. Optional. */
+    public Builder optional(boolean value) { this.optional = value; return this; }
+    /** True if it was cancelled before it had a result. {@code state} is then {@code skipped}. Absent otherwise. Optional. */
+    public Builder cancelled(boolean value) { this.cancelled = value; return this; }
+    /** True if it has failed or was cancelled, and the gateway can run it again. Absent otherwise. Optional. */
+    public Builder canRerun(boolean value) { this.canRerun = value; return this; }
+
+    public PullRequestCheck build() { return new PullRequestCheck(name, state, url, optional, cancelled, canRerun); }
+  }
+}

@@ -11,4 +11,20 @@ import java.util.List;
  */
 public record PullRequestFeedback(
     List<PullRequestThread> threads,
-    List<FailedCheck> checks) {}
+    List<FailedCheck> checks) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private List<PullRequestThread> threads;
+    private List<FailedCheck> checks;
+
+    private Builder() {}
+
+    /** The threads, including resolved ones. */
+    public Builder threads(List<PullRequestThread> value) { this.threads = value; return this; }
+    /** Failed checks of the newest commit. At most 10 have a {@code log}. */
+    public Builder checks(List<FailedCheck> value) { this.checks = value; return this; }
+
+    public PullRequestFeedback build() { return new PullRequestFeedback(threads, checks); }
+  }
+}

@@ -18,4 +18,26 @@ public record PullRequestUpdated(
     SessionPullRequest pullRequest) implements DurableEvent, SessionStreamEvent {
   /** Always {@code pull_request.updated}. */
   @JsonProperty("type") public String type() { return "pull_request.updated"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String sessionId;
+    private long seq;
+    private long ts;
+    private SessionPullRequest pullRequest;
+
+    private Builder() {}
+
+    /** Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist. */
+    public Builder sessionId(String value) { this.sessionId = value; return this; }
+    /** Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused. */
+    public Builder seq(long value) { this.seq = value; return this; }
+    /** Time of the event, in Unix milliseconds. */
+    public Builder ts(long value) { this.ts = value; return this; }
+    /** The pull request of a session. GitLab calls it a merge request. */
+    public Builder pullRequest(SessionPullRequest value) { this.pullRequest = value; return this; }
+
+    public PullRequestUpdated build() { return new PullRequestUpdated(sessionId, seq, ts, pullRequest); }
+  }
 }

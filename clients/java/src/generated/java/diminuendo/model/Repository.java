@@ -67,4 +67,103 @@ public record Repository(
     Long uncommittedFiles,
     List<String> uncommittedPaths,
     String createdBy,
-    Instant createdAt) {}
+    Instant createdAt) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String id;
+    private String name;
+    private String kind;
+    private String location;
+    private String credential;
+    private String ownLogin;
+    private String ownLoginAccount;
+    private Boolean isTrusted;
+    private List<String> acceptedVersions;
+    private String setupCommand;
+    private List<String> copyFiles;
+    private String runCommand;
+    private String branchPattern;
+    private String testCommand;
+    private List<String> testPaths;
+    private Long testTimeLimitMs;
+    private List<String> workerLabels;
+    private AutoReview autoReview;
+    private String state;
+    private Long progress;
+    private String message;
+    private String defaultBranch;
+    private Long uncommittedFiles;
+    private List<String> uncommittedPaths;
+    private String createdBy;
+    private Instant createdAt;
+
+    private Builder() {}
+
+    /** ID of a registered repository, assigned by the gateway. */
+    public Builder id(String value) { this.id = value; return this; }
+    /** Display name of a repository. */
+    public Builder name(String value) { this.name = value; return this; }
+    /**
+     * Place of a repository.
+     * <ul>
+     * <li>{@code folder}: a folder on the gateway's machine.
+     * <li>{@code git}: any server that serves git over HTTPS.
+     * <li>{@code github}, {@code gitlab}: a repository at that service, with pull requests and checks.
+     * <li>{@code gitea}: the same at Gitea or Forgejo.
+     * </ul> See {@link RepositoryKind}.
+     */
+    public Builder kind(String value) { this.kind = value; return this; }
+    /** Real path of the folder, or URL of the repository. */
+    public Builder location(String value) { this.location = value; return this; }
+    /** Credential of the tenant with the token for the server. Optional. */
+    public Builder credential(String value) { this.credential = value; return this; }
+    /** Web address of the folder's remote for which the gateway's user has agreed that pull requests use their own login. Optional. */
+    public Builder ownLogin(String value) { this.ownLogin = value; return this; }
+    /** Account of {@code gh} that the user has chosen for {@code ownLogin}. Absent if the active one is used. Optional. */
+    public Builder ownLoginAccount(String value) { this.ownLoginAccount = value; return this; }
+    /**
+     * False until somebody agrees that agents and git use the repository's own hooks, MCP servers and similar settings. Meanwhile only an
+     * agent uses them in which the gateway's user has trusted the folder. Absent means true. Optional.
+     */
+    public Builder isTrusted(boolean value) { this.isTrusted = value; return this; }
+    /** Versions of pull requests that people have accepted, newest first. Optional. */
+    public Builder acceptedVersions(List<String> value) { this.acceptedVersions = value; return this; }
+    /** Command that runs in each new clone before its first turn, such as {@code npm ci}. Optional. */
+    public Builder setupCommand(String value) { this.setupCommand = value; return this; }
+    /** Ignored files of a folder that each new clone gets, such as {@code .env}. Optional. */
+    public Builder copyFiles(List<String> value) { this.copyFiles = value; return this; }
+    /** Command that starts the application for a preview, such as {@code npm run dev}. Optional. */
+    public Builder runCommand(String value) { this.runCommand = value; return this; }
+    /** Name of the branch of each new session. By default <code>diminuendo/{slug}-{id}</code>. Optional. */
+    public Builder branchPattern(String value) { this.branchPattern = value; return this; }
+    /** Command that runs the tests and exits with 0 if they pass, such as {@code npm test}. Optional. */
+    public Builder testCommand(String value) { this.testCommand = value; return this; }
+    /** Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as {@code tests/} and {@code *.test.*}. Optional. */
+    public Builder testPaths(List<String> value) { this.testPaths = value; return this; }
+    /** Time after which a run of {@code testCommand} is stopped, in milliseconds. By default 10 minutes. Optional. */
+    public Builder testTimeLimitMs(long value) { this.testTimeLimitMs = value; return this; }
+    /** Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Optional. */
+    public Builder workerLabels(List<String> value) { this.workerLabels = value; return this; }
+    /** Present if finished work is reviewed automatically. Optional. */
+    public Builder autoReview(AutoReview value) { this.autoReview = value; return this; }
+    /** {@code mirroring} until the mirror is complete. Sessions can be created before. If it has {@code failed}, the next session tries again. Values: {@code mirroring}, {@code ready}, {@code failed}. */
+    public Builder state(String value) { this.state = value; return this; }
+    /** Progress of mirroring in percent. Optional. */
+    public Builder progress(long value) { this.progress = value; return this; }
+    /** Reason why mirroring has failed. If the state is {@code ready}: why the mirror could not be brought up to date. Optional. */
+    public Builder message(String value) { this.message = value; return this; }
+    /** Branch that sessions begin from by default. Absent while it is unknown. Optional. */
+    public Builder defaultBranch(String value) { this.defaultBranch = value; return this; }
+    /** Number of files of a folder that differ from its HEAD or are untracked. Only present when a single repository is read. Optional. */
+    public Builder uncommittedFiles(long value) { this.uncommittedFiles = value; return this; }
+    /** Paths of the first 100 of {@code uncommittedFiles}. Optional. */
+    public Builder uncommittedPaths(List<String> value) { this.uncommittedPaths = value; return this; }
+    /** User who registered the repository. */
+    public Builder createdBy(String value) { this.createdBy = value; return this; }
+    /** Time of the registration. */
+    public Builder createdAt(Instant value) { this.createdAt = value; return this; }
+
+    public Repository build() { return new Repository(id, name, kind, location, credential, ownLogin, ownLoginAccount, isTrusted, acceptedVersions, setupCommand, copyFiles, runCommand, branchPattern, testCommand, testPaths, testTimeLimitMs, workerLabels, autoReview, state, progress, message, defaultBranch, uncommittedFiles, uncommittedPaths, createdBy, createdAt); }
+  }
+}

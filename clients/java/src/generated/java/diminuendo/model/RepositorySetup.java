@@ -21,4 +21,35 @@ public record RepositorySetup(
     String branchPattern,
     String testCommand,
     List<String> testPaths,
-    Long testTimeLimitMs) {}
+    Long testTimeLimitMs) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String setupCommand;
+    private List<String> copyFiles;
+    private String runCommand;
+    private String branchPattern;
+    private String testCommand;
+    private List<String> testPaths;
+    private Long testTimeLimitMs;
+
+    private Builder() {}
+
+    /** Command that runs in each new clone before its first turn, such as {@code npm ci}. Optional. */
+    public Builder setupCommand(String value) { this.setupCommand = value; return this; }
+    /** Ignored files of a folder that each new clone gets, such as {@code .env}. Optional. */
+    public Builder copyFiles(List<String> value) { this.copyFiles = value; return this; }
+    /** Command that starts the application for a preview, such as {@code npm run dev}. Optional. */
+    public Builder runCommand(String value) { this.runCommand = value; return this; }
+    /** Name of the branch of each new session. By default <code>diminuendo/{slug}-{id}</code>. Optional. */
+    public Builder branchPattern(String value) { this.branchPattern = value; return this; }
+    /** Command that runs the tests and exits with 0 if they pass, such as {@code npm test}. Optional. */
+    public Builder testCommand(String value) { this.testCommand = value; return this; }
+    /** Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as {@code tests/} and {@code *.test.*}. Optional. */
+    public Builder testPaths(List<String> value) { this.testPaths = value; return this; }
+    /** Time after which a run of {@code testCommand} is stopped, in milliseconds. By default 10 minutes. Optional. */
+    public Builder testTimeLimitMs(long value) { this.testTimeLimitMs = value; return this; }
+
+    public RepositorySetup build() { return new RepositorySetup(setupCommand, copyFiles, runCommand, branchPattern, testCommand, testPaths, testTimeLimitMs); }
+  }
+}

@@ -7,4 +7,17 @@ package diminuendo.model;
  * @param upstream Absent if the branch has none, outside of development mode, and for a repository that is not a folder. Optional.
  */
 public record RepositoryUpstream(
-    UpstreamBranch upstream) {}
+    UpstreamBranch upstream) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private UpstreamBranch upstream;
+
+    private Builder() {}
+
+    /** Absent if the branch has none, outside of development mode, and for a repository that is not a folder. Optional. */
+    public Builder upstream(UpstreamBranch value) { this.upstream = value; return this; }
+
+    public RepositoryUpstream build() { return new RepositoryUpstream(upstream); }
+  }
+}

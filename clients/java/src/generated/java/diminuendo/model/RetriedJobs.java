@@ -7,4 +7,17 @@ package diminuendo.model;
  * @param count Number of jobs.
  */
 public record RetriedJobs(
-    long count) {}
+    long count) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private long count;
+
+    private Builder() {}
+
+    /** Number of jobs. */
+    public Builder count(long value) { this.count = value; return this; }
+
+    public RetriedJobs build() { return new RetriedJobs(count); }
+  }
+}

@@ -7,4 +7,17 @@ package diminuendo.model;
  * @param userId ID of the user, or {@code agent:} and an agent type.
  */
 public record RoomParticipant(
-    String userId) {}
+    String userId) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String userId;
+
+    private Builder() {}
+
+    /** ID of the user, or {@code agent:} and an agent type. */
+    public Builder userId(String value) { this.userId = value; return this; }
+
+    public RoomParticipant build() { return new RoomParticipant(userId); }
+  }
+}

@@ -21,6 +21,11 @@ public record RoomsEventsParams(
     Long afterSeq,
     String epoch,
     String roomToken) {
+  /** Hides the values of secrets. */
+  @Override public String toString() {
+    return "RoomsEventsParams[limit=" + limit + ", cursor=" + cursor + ", event=" + event + ", order=" + order + ", afterSeq=" + afterSeq + ", epoch=" + epoch + ", roomToken=" + (roomToken == null ? null : "***") + "]";
+  }
+
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {

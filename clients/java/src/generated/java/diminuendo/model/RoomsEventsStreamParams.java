@@ -19,6 +19,11 @@ public record RoomsEventsStreamParams(
     String epoch,
     String roomToken,
     Long lastEventId) {
+  /** Hides the values of secrets. */
+  @Override public String toString() {
+    return "RoomsEventsStreamParams[event=" + event + ", order=" + order + ", afterSeq=" + afterSeq + ", epoch=" + epoch + ", roomToken=" + (roomToken == null ? null : "***") + ", lastEventId=" + lastEventId + "]";
+  }
+
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {

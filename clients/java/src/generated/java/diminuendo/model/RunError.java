@@ -10,4 +10,23 @@ package diminuendo.model;
  */
 public record RunError(
     String code,
-    String message) {}
+    String message) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String code;
+    private String message;
+
+    private Builder() {}
+
+    /**
+     * Code of the turn's error. {@code UPSTREAM_TIMEOUT} if the run exceeded {@code timeoutMinutes}, {@code BUDGET_EXCEEDED} if it exceeded a cost limit,
+     * {@code OUTPUT_INVALID} if the {@code stopReason} of its {@code turn_complete} is not {@code end_turn}, or that event has an {@code emptyReason}. See {@link ErrorCode}.
+     */
+    public Builder code(String value) { this.code = value; return this; }
+    /** Human-readable error message. Never contains a stack trace, a server path or a secret. */
+    public Builder message(String value) { this.message = value; return this; }
+
+    public RunError build() { return new RunError(code, message); }
+  }
+}

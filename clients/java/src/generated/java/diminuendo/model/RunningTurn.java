@@ -9,4 +9,20 @@ package diminuendo.model;
  */
 public record RunningTurn(
     String turnId,
-    long startedAt) {}
+    long startedAt) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String turnId;
+    private long startedAt;
+
+    private Builder() {}
+
+    /** Turn ID, assigned by the gateway. */
+    public Builder turnId(String value) { this.turnId = value; return this; }
+    /** Start of the turn, in Unix milliseconds. */
+    public Builder startedAt(long value) { this.startedAt = value; return this; }
+
+    public RunningTurn build() { return new RunningTurn(turnId, startedAt); }
+  }
+}

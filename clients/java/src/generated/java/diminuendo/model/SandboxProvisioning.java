@@ -22,4 +22,32 @@ public record SandboxProvisioning(
     String message) implements DurableEvent, SessionStreamEvent {
   /** Always {@code sandbox.provisioning}. */
   @JsonProperty("type") public String type() { return "sandbox.provisioning"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String sessionId;
+    private long seq;
+    private long ts;
+    private String turnId;
+    private String sandboxId;
+    private String message;
+
+    private Builder() {}
+
+    /** Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist. */
+    public Builder sessionId(String value) { this.sessionId = value; return this; }
+    /** Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused. */
+    public Builder seq(long value) { this.seq = value; return this; }
+    /** Time of the event, in Unix milliseconds. */
+    public Builder ts(long value) { this.ts = value; return this; }
+    /** Turn that needs the sandbox. Optional. */
+    public Builder turnId(String value) { this.turnId = value; return this; }
+    /** ID of the sandbox. */
+    public Builder sandboxId(String value) { this.sandboxId = value; return this; }
+    /** Human-readable status message. Optional. */
+    public Builder message(String value) { this.message = value; return this; }
+
+    public SandboxProvisioning build() { return new SandboxProvisioning(sessionId, seq, ts, turnId, sandboxId, message); }
+  }
 }

@@ -10,4 +10,25 @@ package diminuendo.model;
  */
 public record ScimToken(
     String scimUrl,
-    String token) {}
+    String token) {
+  /** Hides the values of secrets. */
+  @Override public String toString() {
+    return "ScimToken[scimUrl=" + scimUrl + ", token=" + "***" + "]";
+  }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String scimUrl;
+    private String token;
+
+    private Builder() {}
+
+    /** Base URL of the SCIM 2.0 endpoints. */
+    public Builder scimUrl(String value) { this.scimUrl = value; return this; }
+    /** Bearer token. It is returned only once. */
+    public Builder token(String value) { this.token = value; return this; }
+
+    public ScimToken build() { return new ScimToken(scimUrl, token); }
+  }
+}

@@ -32,4 +32,44 @@ public record SessionActivity(
     FailedTurn failure) implements ActivityStreamEvent {
   /** Always {@code session_activity}. */
   @JsonProperty("type") public String type() { return "session_activity"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private Session session;
+    private RunningTurn activeTurn;
+    private List<PendingRequest> pendingRequests;
+    private long pendingCount;
+    private long queuedTurns;
+    private List<BackgroundWork> background;
+    private SessionPause pause;
+    private FailedTurn failure;
+
+    private Builder() {}
+
+    /** The session after the change. */
+    public Builder session(Session value) { this.session = value; return this; }
+    /** The running turn; null if no turn is running. */
+    public Builder activeTurn(RunningTurn value) { this.activeTurn = value; return this; }
+    /**
+     * Questions and permission requests that wait for an answer, oldest first. {@code answer_question} answers them; it does not require
+     * joining the session. If they exceed {@code eventBytes}, only the first ones are included, but at least one.
+     */
+    public Builder pendingRequests(List<PendingRequest> value) { this.pendingRequests = value; return this; }
+    /** Number of questions and permission requests that wait for an answer. */
+    public Builder pendingCount(long value) { this.pendingCount = value; return this; }
+    /** Number of queued turns. The running turn is not counted. */
+    public Builder queuedTurns(long value) { this.queuedTurns = value; return this; }
+    /**
+     * Work in the background that has not ended, for at most {@code backgroundWait} after its turn. The agent is not done while there is some.
+     * Absent if there is none. Optional.
+     */
+    public Builder background(List<BackgroundWork> value) { this.background = value; return this; }
+    /** Absent unless the session is paused. Optional. */
+    public Builder pause(SessionPause value) { this.pause = value; return this; }
+    /** The same as {@code failure} of the session. Optional. */
+    public Builder failure(FailedTurn value) { this.failure = value; return this; }
+
+    public SessionActivity build() { return new SessionActivity(session, activeTurn, pendingRequests, pendingCount, queuedTurns, background, pause, failure); }
+  }
 }

@@ -14,4 +14,20 @@ public record SessionArchived(
     Session session) implements ActivityStreamEvent {
   /** Always {@code session_archived}. */
   @JsonProperty("type") public String type() { return "session_archived"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String ref;
+    private Session session;
+
+    private Builder() {}
+
+    /** The {@code ref} of the message that this event answers. Absent if that message had none, and in announcements. Optional. */
+    public Builder ref(String value) { this.ref = value; return this; }
+    /** The archived session. */
+    public Builder session(Session value) { this.session = value; return this; }
+
+    public SessionArchived build() { return new SessionArchived(ref, session); }
+  }
 }

@@ -11,4 +11,20 @@ import java.util.List;
  */
 public record SessionModes(
     String currentModeId,
-    List<SessionMode> available) {}
+    List<SessionMode> available) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String currentModeId;
+    private List<SessionMode> available;
+
+    private Builder() {}
+
+    /** The {@code modeId} of the current mode. */
+    public Builder currentModeId(String value) { this.currentModeId = value; return this; }
+    /** All modes of the agent. */
+    public Builder available(List<SessionMode> value) { this.available = value; return this; }
+
+    public SessionModes build() { return new SessionModes(currentModeId, available); }
+  }
+}

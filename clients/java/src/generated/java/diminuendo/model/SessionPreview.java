@@ -11,4 +11,25 @@ import java.time.Instant;
  */
 public record SessionPreview(
     String url,
-    Instant expiresAt) {}
+    Instant expiresAt) {
+  /** Hides the values of secrets. */
+  @Override public String toString() {
+    return "SessionPreview[url=" + "***" + ", expiresAt=" + expiresAt + "]";
+  }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String url;
+    private Instant expiresAt;
+
+    private Builder() {}
+
+    /** Opens the preview in a browser, once. Its host serves only this port of this session, or only its files. */
+    public Builder url(String value) { this.url = value; return this; }
+    /** Time until which the link can be opened. */
+    public Builder expiresAt(Instant value) { this.expiresAt = value; return this; }
+
+    public SessionPreview build() { return new SessionPreview(url, expiresAt); }
+  }
+}

@@ -11,4 +11,20 @@ import java.util.List;
  */
 public record SessionProcessList(
     List<SessionProcess> items,
-    List<Long> ports) {}
+    List<Long> ports) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private List<SessionProcess> items;
+    private List<Long> ports;
+
+    private Builder() {}
+
+    /** At most {@code sessionProcesses} processes, oldest first. */
+    public Builder items(List<SessionProcess> value) { this.items = value; return this; }
+    /** Ports on which programs of the session listen, as in {@code ports.updated}. Absent if there are none. Optional. */
+    public Builder ports(List<Long> value) { this.ports = value; return this; }
+
+    public SessionProcessList build() { return new SessionProcessList(items, ports); }
+  }
+}

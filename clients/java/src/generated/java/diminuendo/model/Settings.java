@@ -9,4 +9,17 @@ import java.util.Map;
  * @param settings Values of any JSON type by key.
  */
 public record Settings(
-    Map<String, Object> settings) {}
+    Map<String, Object> settings) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private Map<String, Object> settings;
+
+    private Builder() {}
+
+    /** Values of any JSON type by key. */
+    public Builder settings(Map<String, Object> value) { this.settings = value; return this; }
+
+    public Settings build() { return new Settings(settings); }
+  }
+}

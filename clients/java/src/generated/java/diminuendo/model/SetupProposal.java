@@ -25,4 +25,44 @@ public record SetupProposal(
     List<String> notes,
     String hash,
     boolean needsReview,
-    TrustRequest consent) {}
+    TrustRequest consent) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private RepositorySetup settings;
+    private List<SetupChoice> choices;
+    private String file;
+    private String problem;
+    private List<String> notes;
+    private String hash;
+    private boolean needsReview;
+    private TrustRequest consent;
+
+    private Builder() {}
+
+    /**
+     * The settings of {@code file}, else those that the lock files and scripts suggest. If a file of another tool lacks a setting, it is the saved
+     * or the suggested one.
+     */
+    public Builder settings(RepositorySetup value) { this.settings = value; return this; }
+    /** Alternatives to {@code settings}. */
+    public Builder choices(List<SetupChoice> value) { this.choices = value; return this; }
+    /** The first of {@code diminuendo.json}, {@code .conductor/settings.toml}, {@code conductor.json}, {@code paseo.json} and {@code .worktreeinclude} that exists. Optional. */
+    public Builder file(String value) { this.file = value; return this; }
+    /** Reason why {@code file} is invalid, with the line and the column if they are known. Optional. */
+    public Builder problem(String value) { this.problem = value; return this; }
+    /** Sentences about the parts of the files that are not used. */
+    public Builder notes(List<String> value) { this.notes = value; return this; }
+    /** Identifies the settings in {@code file}. Send it as {@code reviewedSetup} when a person has accepted or dismissed the proposal. */
+    public Builder hash(String value) { this.hash = value; return this; }
+    /**
+     * Whether to ask a person: {@code file} differs from the saved settings and from the last review, or there is a suggestion for a repository
+     * without settings that nobody has reviewed.
+     */
+    public Builder needsReview(boolean value) { this.needsReview = value; return this; }
+    /** Present if the repository is not trusted, and has files that start programs. Accepting them accepts none of {@code settings}. Optional. */
+    public Builder consent(TrustRequest value) { this.consent = value; return this; }
+
+    public SetupProposal build() { return new SetupProposal(settings, choices, file, problem, notes, hash, needsReview, consent); }
+  }
+}

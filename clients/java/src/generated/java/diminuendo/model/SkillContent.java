@@ -38,4 +38,60 @@ public record SkillContent(
     String createdBy,
     Instant updatedAt,
     String text,
-    List<SkillFile> files) {}
+    List<SkillFile> files) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String id;
+    private String name;
+    private String description;
+    private String compatibility;
+    private List<String> warnings;
+    private long size;
+    private String hash;
+    private boolean enabled;
+    private String enabledBy;
+    private Instant createdAt;
+    private String createdBy;
+    private Instant updatedAt;
+    private String text;
+    private List<SkillFile> files;
+
+    private Builder() {}
+
+    /** ID of a skill, assigned by the gateway. */
+    public Builder id(String value) { this.id = value; return this; }
+    /** Unique in the tenant. */
+    public Builder name(String value) { this.name = value; return this; }
+    /** Purpose of the skill, and when to use it. */
+    public Builder description(String value) { this.description = value; return this; }
+    /** Requirements of the skill, such as programs or network access. Empty if it names none. */
+    public Builder compatibility(String value) { this.compatibility = value; return this; }
+    /** Departures of the upload from the format, which the gateway has corrected so that agents load it. Absent if there are none. Optional. */
+    public Builder warnings(List<String> value) { this.warnings = value; return this; }
+    /** Total size of its files in bytes. */
+    public Builder size(long value) { this.size = value; return this; }
+    /** SHA-256 hash of its ZIP archive. Changes with its files. */
+    public Builder hash(String value) { this.hash = value; return this; }
+    /** Whether agents get the skill: everywhere in the tenant, or in the project or session that the request names. */
+    public Builder enabled(boolean value) { this.enabled = value; return this; }
+    /**
+     * Scope whose setting decides on {@code enabled}: the nearest one that has a setting. The setting of a session precedes that of its project,
+     * and both precede that of the tenant.
+     * <p>Values: {@code tenant}, {@code project}, {@code session}.
+     */
+    public Builder enabledBy(String value) { this.enabledBy = value; return this; }
+    /** Time of the first upload. */
+    public Builder createdAt(Instant value) { this.createdAt = value; return this; }
+    /** User who uploaded the skill first. */
+    public Builder createdBy(String value) { this.createdBy = value; return this; }
+    /** Time of the last change. */
+    public Builder updatedAt(Instant value) { this.updatedAt = value; return this; }
+    /** Content of its {@code SKILL.md}. */
+    public Builder text(String value) { this.text = value; return this; }
+    /** All files, sorted by path. */
+    public Builder files(List<SkillFile> value) { this.files = value; return this; }
+
+    public SkillContent build() { return new SkillContent(id, name, description, compatibility, warnings, size, hash, enabled, enabledBy, createdAt, createdBy, updatedAt, text, files); }
+  }
+}

@@ -9,4 +9,20 @@ package diminuendo.model;
  */
 public record SkillFile(
     String path,
-    long size) {}
+    long size) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String path;
+    private long size;
+
+    private Builder() {}
+
+    /** Path within the folder of the skill. */
+    public Builder path(String value) { this.path = value; return this; }
+    /** Size in bytes. */
+    public Builder size(long value) { this.size = value; return this; }
+
+    public SkillFile build() { return new SkillFile(path, size); }
+  }
+}

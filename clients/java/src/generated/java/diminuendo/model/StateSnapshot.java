@@ -45,4 +45,66 @@ public record StateSnapshot(
     long participants) implements SessionStreamEvent {
   /** Always {@code state_snapshot}. */
   @JsonProperty("type") public String type() { return "state_snapshot"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String ref;
+    private Session session;
+    private String epoch;
+    private long lastSeq;
+    private String resume;
+    private long replayFrom;
+    private ActiveTurn activeTurn;
+    private List<PendingRequest> pendingRequests;
+    private List<QueuedTurn> queuedTurns;
+    private AgentSettings settings;
+    private ContextSize context;
+    private PlanUpdated plan;
+    private long participants;
+
+    private Builder() {}
+
+    /** The {@code ref} of the message that this event answers. Absent if that message had none, and in announcements. Optional. */
+    public Builder ref(String value) { this.ref = value; return this; }
+    /** The session as of {@code lastSeq}. */
+    public Builder session(Session value) { this.session = value; return this; }
+    /**
+     * Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch, and so does a crash of
+     * the machine that may have lost events.
+     */
+    public Builder epoch(String value) { this.epoch = value; return this; }
+    /** {@code seq} of the newest event of the log; 0 if the log is empty. */
+    public Builder lastSeq(long value) { this.lastSeq = value; return this; }
+    /**
+     * Events that follow this snapshot.
+     * <ul>
+     * <li>{@code live}: only new events, because no {@code afterSeq} was given.
+     * <li>{@code continued}: the events after {@code afterSeq}.
+     * <li>{@code reset}: all events from 1, because the given cursor does not belong to this log. The client MUST discard the events that it has stored.
+     * </ul>
+     */
+    public Builder resume(String value) { this.resume = value; return this; }
+    /** {@code seq} of the first event that follows. */
+    public Builder replayFrom(long value) { this.replayFrom = value; return this; }
+    /** The running turn; null if no turn is running. */
+    public Builder activeTurn(ActiveTurn value) { this.activeTurn = value; return this; }
+    /** Questions and permission requests that wait for an answer. */
+    public Builder pendingRequests(List<PendingRequest> value) { this.pendingRequests = value; return this; }
+    /** Turns that wait for other turns to end, in the order in which they will run. {@code queue.updated} and {@code turn_queued} report changes. */
+    public Builder queuedTurns(List<QueuedTurn> value) { this.queuedTurns = value; return this; }
+    /** Latest settings of the agent, also while it is not running. {@code settings.updated} and {@code commands.updated} report changes. */
+    public Builder settings(AgentSettings value) { this.settings = value; return this; }
+    /**
+     * Latest size of the agent's context, also while it is not running. {@code usage.updated} reports changes. Absent if the agent has reported
+     * none, or turns were rewound since. Optional.
+     */
+    public Builder context(ContextSize value) { this.context = value; return this; }
+    /** Latest plan of the agent. {@code plan.updated} reports changes. Absent if it has made none since the last rewind or new conversation. Optional. */
+    public Builder plan(PlanUpdated value) { this.plan = value; return this; }
+    /** Number of clients that have joined the session, including this one. */
+    public Builder participants(long value) { this.participants = value; return this; }
+
+    public StateSnapshot build() { return new StateSnapshot(ref, session, epoch, lastSeq, resume, replayFrom, activeTurn, pendingRequests, queuedTurns, settings, context, plan, participants); }
+  }
 }

@@ -22,4 +22,32 @@ public record Steered(
     String userId) implements DurableEvent, SessionStreamEvent {
   /** Always {@code steered}. */
   @JsonProperty("type") public String type() { return "steered"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String sessionId;
+    private long seq;
+    private long ts;
+    private String turnId;
+    private String content;
+    private String userId;
+
+    private Builder() {}
+
+    /** Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist. */
+    public Builder sessionId(String value) { this.sessionId = value; return this; }
+    /** Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused. */
+    public Builder seq(long value) { this.seq = value; return this; }
+    /** Time of the event, in Unix milliseconds. */
+    public Builder ts(long value) { this.ts = value; return this; }
+    /** Turn ID, assigned by the gateway. */
+    public Builder turnId(String value) { this.turnId = value; return this; }
+    /** The guidance. */
+    public Builder content(String value) { this.content = value; return this; }
+    /** User who sent the guidance. */
+    public Builder userId(String value) { this.userId = value; return this; }
+
+    public Steered build() { return new Steered(sessionId, seq, ts, turnId, content, userId); }
+  }
 }

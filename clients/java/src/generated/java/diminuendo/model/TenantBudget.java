@@ -22,4 +22,38 @@ public record TenantBudget(
     Map<String, SpendingLimits> members,
     Map<String, AgentPricing> prices,
     Boolean rejectUncovered,
-    List<String> uncoveredAgents) {}
+    List<String> uncoveredAgents) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private SpendingLimits tenant;
+    private SpendingLimits eachMember;
+    private Map<String, SpendingLimits> members;
+    private Map<String, AgentPricing> prices;
+    private Boolean rejectUncovered;
+    private List<String> uncoveredAgents;
+
+    private Builder() {}
+
+    /** Limits for the tenant as a whole. Optional. */
+    public Builder tenant(SpendingLimits value) { this.tenant = value; return this; }
+    /** Default limits for members without individual ones. Optional. */
+    public Builder eachMember(SpendingLimits value) { this.eachMember = value; return this; }
+    /** Limits for certain members, by user ID. At most {@code memberLimits}. Optional. */
+    public Builder members(Map<String, SpendingLimits> value) { this.members = value; return this; }
+    /**
+     * Prices that the tenant sets, by agent type, for agents to which the operator has given none. Amounts are not negative, and have at most
+     * 9 digits before the point and 6 after it. A request without this field keeps the stored prices; <code>{}</code> removes them. Optional.
+     */
+    public Builder prices(Map<String, AgentPricing> value) { this.prices = value; return this; }
+    /**
+     * Whether the turns of uncovered agents fail with {@code BUDGET_EXCEEDED} for members to whom any limit applies. False if it is absent, also in
+     * a request. Optional.
+     */
+    public Builder rejectUncovered(boolean value) { this.rejectUncovered = value; return this; }
+    /** Agents whose turns count against no limit, because they have no price. Demonstrations are not listed. Absent if there are none. Optional. */
+    public Builder uncoveredAgents(List<String> value) { this.uncoveredAgents = value; return this; }
+
+    public TenantBudget build() { return new TenantBudget(tenant, eachMember, members, prices, rejectUncovered, uncoveredAgents); }
+  }
+}

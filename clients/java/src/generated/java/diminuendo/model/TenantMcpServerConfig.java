@@ -28,6 +28,11 @@ public record TenantMcpServerConfig(
     String type,
     Map<String, String> credentials,
     McpOAuthConfig oauth) {
+  /** Hides the values of secrets. */
+  @Override public String toString() {
+    return "TenantMcpServerConfig[command=" + command + ", args=" + (args == null ? null : "***") + ", env=" + (env == null ? null : "***") + ", url=" + (url == null ? null : "***") + ", headers=" + (headers == null ? null : "***") + ", type=" + type + ", credentials=" + credentials + ", oauth=" + oauth + "]";
+  }
+
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {

@@ -36,4 +36,54 @@ public record TestRun(
     Long durationMs,
     String message,
     String output,
-    Boolean outputTruncated) {}
+    Boolean outputTruncated) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String id;
+    private String of;
+    private String status;
+    private Boolean passed;
+    private List<String> missingNames;
+    private Long exitCode;
+    private Long durationMs;
+    private String message;
+    private String output;
+    private Boolean outputTruncated;
+
+    private Builder() {}
+
+    /** ID of a test run, unique within its comparison. */
+    public Builder id(String value) { this.id = value; return this; }
+    /** Origin of the tests: {@code base} for the existing ones, or the session ID of an attempt. */
+    public Builder of(String value) { this.of = value; return this; }
+    /**
+     * Status of a test run.
+     * <ul>
+     * <li>{@code pending}, {@code running}: it has not ended.
+     * <li>{@code passed}, {@code failed}: the result of the test command.
+     * <li>{@code incompatible}: the tests fail only because they use names that this code does not have. This is not a verdict on the code.
+     * <li>{@code timed_out}: the command exceeded the repository's {@code testTimeLimitMs}.
+     * <li>{@code error}: the command could not run, for example because the set-up failed, or its failure did not repeat.
+     * <li>{@code cancelled}: it was stopped, or one of its attempts did not complete.
+     * </ul> See {@link TestRunStatus}.
+     */
+    public Builder status(String value) { this.status = value; return this; }
+    /** Whether the tests passed. Null unless {@code status} is {@code passed} or {@code failed}. */
+    public Builder passed(boolean value) { this.passed = value; return this; }
+    /** Names that the tests use and the code does not have. Optional. */
+    public Builder missingNames(List<String> value) { this.missingNames = value; return this; }
+    /** Exit code of the command. Absent if it did not exit by itself. Optional. */
+    public Builder exitCode(long value) { this.exitCode = value; return this; }
+    /** Duration of the command in milliseconds. Optional. */
+    public Builder durationMs(long value) { this.durationMs = value; return this; }
+    /** Reason why the run has no result. Optional. */
+    public Builder message(String value) { this.message = value; return this; }
+    /** Output of the command. Within a comparison, at most its last 2,000 characters; in a list of comparisons, empty. */
+    public Builder output(String value) { this.output = value; return this; }
+    /** True if the command wrote more than {@code output} contains. Absent otherwise. Optional. */
+    public Builder outputTruncated(boolean value) { this.outputTruncated = value; return this; }
+
+    public TestRun build() { return new TestRun(id, of, status, passed, missingNames, exitCode, durationMs, message, output, outputTruncated); }
+  }
+}

@@ -20,4 +20,29 @@ public record ThinkingComplete(
     String text) implements DurableEvent, SessionStreamEvent {
   /** Always {@code thinking.complete}. */
   @JsonProperty("type") public String type() { return "thinking.complete"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String sessionId;
+    private long seq;
+    private long ts;
+    private String turnId;
+    private String text;
+
+    private Builder() {}
+
+    /** Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist. */
+    public Builder sessionId(String value) { this.sessionId = value; return this; }
+    /** Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused. */
+    public Builder seq(long value) { this.seq = value; return this; }
+    /** Time of the event, in Unix milliseconds. */
+    public Builder ts(long value) { this.ts = value; return this; }
+    /** Turn ID, assigned by the gateway. */
+    public Builder turnId(String value) { this.turnId = value; return this; }
+    /** The complete reasoning text since {@code thinking.start}. */
+    public Builder text(String value) { this.text = value; return this; }
+
+    public ThinkingComplete build() { return new ThinkingComplete(sessionId, seq, ts, turnId, text); }
+  }
 }

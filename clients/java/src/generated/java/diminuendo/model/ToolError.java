@@ -24,4 +24,35 @@ public record ToolError(
     Boolean interrupted) implements DurableEvent, SessionStreamEvent {
   /** Always {@code tool_error}. */
   @JsonProperty("type") public String type() { return "tool_error"; }
+
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String sessionId;
+    private long seq;
+    private long ts;
+    private String turnId;
+    private String toolCallId;
+    private String message;
+    private Boolean interrupted;
+
+    private Builder() {}
+
+    /** Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist. */
+    public Builder sessionId(String value) { this.sessionId = value; return this; }
+    /** Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused. */
+    public Builder seq(long value) { this.seq = value; return this; }
+    /** Time of the event, in Unix milliseconds. */
+    public Builder ts(long value) { this.ts = value; return this; }
+    /** Turn ID, assigned by the gateway. */
+    public Builder turnId(String value) { this.turnId = value; return this; }
+    /** Tool call ID. Unique within the turn. */
+    public Builder toolCallId(String value) { this.toolCallId = value; return this; }
+    /** Human-readable reason for the failure. */
+    public Builder message(String value) { this.message = value; return this; }
+    /** True if the turn ended before the tool call. The outcome of the tool call is then unknown. Optional. */
+    public Builder interrupted(boolean value) { this.interrupted = value; return this; }
+
+    public ToolError build() { return new ToolError(sessionId, seq, ts, turnId, toolCallId, message, interrupted); }
+  }
 }

@@ -9,4 +9,20 @@ package diminuendo.model;
  */
 public record ToolLocation(
     String path,
-    Long line) {}
+    Long line) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String path;
+    private Long line;
+
+    private Builder() {}
+
+    /** Path relative to the workspace, or absolute if the file is outside it. */
+    public Builder path(String value) { this.path = value; return this; }
+    /** Line number, starting at 1. Optional. */
+    public Builder line(long value) { this.line = value; return this; }
+
+    public ToolLocation build() { return new ToolLocation(path, line); }
+  }
+}

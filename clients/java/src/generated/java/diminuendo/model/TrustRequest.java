@@ -17,4 +17,29 @@ public record TrustRequest(
     List<ProgramFile> files,
     long moreFiles,
     List<String> commands,
-    TrustRequestAcceptance acceptance) {}
+    TrustRequestAcceptance acceptance) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String repositoryId;
+    private List<ProgramFile> files;
+    private long moreFiles;
+    private List<String> commands;
+    private TrustRequestAcceptance acceptance;
+
+    private Builder() {}
+
+    /** ID of a registered repository, assigned by the gateway. */
+    public Builder repositoryId(String value) { this.repositoryId = value; return this; }
+    /** The most important files: settings first, then the scripts that they run. */
+    public Builder files(List<ProgramFile> value) { this.files = value; return this; }
+    /** Number of further files. */
+    public Builder moreFiles(long value) { this.moreFiles = value; return this; }
+    /** Saved commands of the repository that would run the code of a fork's pull request without a sandbox. */
+    public Builder commands(List<String> value) { this.commands = value; return this; }
+    /** Fields for the {@code PATCH} of the repository. Running agents use the accepted files from their next turn. */
+    public Builder acceptance(TrustRequestAcceptance value) { this.acceptance = value; return this; }
+
+    public TrustRequest build() { return new TrustRequest(repositoryId, files, moreFiles, commands, acceptance); }
+  }
+}

@@ -11,4 +11,20 @@ import java.util.List;
  */
 public record TrustRequestAcceptance(
     Boolean isTrusted,
-    List<String> acceptedVersions) {}
+    List<String> acceptedVersions) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private Boolean isTrusted;
+    private List<String> acceptedVersions;
+
+    private Builder() {}
+
+    /** Present if the request is about the repository's own branches. Optional. */
+    public Builder isTrusted(boolean value) { this.isTrusted = value; return this; }
+    /** Present if the request is about a pull request. Optional. */
+    public Builder acceptedVersions(List<String> value) { this.acceptedVersions = value; return this; }
+
+    public TrustRequestAcceptance build() { return new TrustRequestAcceptance(isTrusted, acceptedVersions); }
+  }
+}

@@ -11,4 +11,20 @@ import java.util.List;
  */
 public record TurnQueue(
     List<QueuedTurn> items,
-    SessionPause pause) {}
+    SessionPause pause) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private List<QueuedTurn> items;
+    private SessionPause pause;
+
+    private Builder() {}
+
+    /** At most {@code queuedTurns} turns, in the order in which they will run. */
+    public Builder items(List<QueuedTurn> value) { this.items = value; return this; }
+    /** Absent unless the session is paused. Optional. */
+    public Builder pause(SessionPause value) { this.pause = value; return this; }
+
+    public TurnQueue build() { return new TurnQueue(items, pause); }
+  }
+}

@@ -11,4 +11,23 @@ package diminuendo.model;
 public record UnreadableSecret(
     String tenantId,
     String subject,
-    String message) {}
+    String message) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String tenantId;
+    private String subject;
+    private String message;
+
+    private Builder() {}
+
+    /** Tenant that the secret belongs to. */
+    public Builder tenantId(String value) { this.tenantId = value; return this; }
+    /** Path of the resource that the secret belongs to, for example {@code credentials/GITLAB_TOKEN}. */
+    public Builder subject(String value) { this.subject = value; return this; }
+    /** Explanation with the ID of the missing key. */
+    public Builder message(String value) { this.message = value; return this; }
+
+    public UnreadableSecret build() { return new UnreadableSecret(tenantId, subject, message); }
+  }
+}

@@ -25,4 +25,41 @@ public record UploadedFile(
     String createdBy,
     Instant createdAt,
     Instant expiresAt,
-    Instant deletedAt) {}
+    Instant deletedAt) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String id;
+    private String name;
+    private String mimeType;
+    private long size;
+    private String hash;
+    private String createdBy;
+    private Instant createdAt;
+    private Instant expiresAt;
+    private Instant deletedAt;
+
+    private Builder() {}
+
+    /** ID of an uploaded file, assigned by the gateway. */
+    public Builder id(String value) { this.id = value; return this; }
+    /** File name, without folders and control characters. */
+    public Builder name(String value) { this.name = value; return this; }
+    /** Media type, for example {@code image/png}. Determined from the content, otherwise as declared by the client. */
+    public Builder mimeType(String value) { this.mimeType = value; return this; }
+    /** Size in bytes. */
+    public Builder size(long value) { this.size = value; return this; }
+    /** SHA-256 hash of a file's bytes, as 64 lower-case hexadecimal digits. */
+    public Builder hash(String value) { this.hash = value; return this; }
+    /** User who uploaded the file. */
+    public Builder createdBy(String value) { this.createdBy = value; return this; }
+    /** Time of the upload. */
+    public Builder createdAt(Instant value) { this.createdAt = value; return this; }
+    /** Time at which the file is deleted or, if it is deleted already, removed permanently. Absent if it stays until somebody deletes it. Optional. */
+    public Builder expiresAt(Instant value) { this.expiresAt = value; return this; }
+    /** Time at which the file was deleted. Present only in the list of deleted files. Optional. */
+    public Builder deletedAt(Instant value) { this.deletedAt = value; return this; }
+
+    public UploadedFile build() { return new UploadedFile(id, name, mimeType, size, hash, createdBy, createdAt, expiresAt, deletedAt); }
+  }
+}

@@ -24,4 +24,44 @@ public record UsageItem(
     Long cacheWriteTokens,
     long outputTokens,
     String credits,
-    String unchargedCredits) {}
+    String unchargedCredits) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String key;
+    private String name;
+    private long turns;
+    private long inputTokens;
+    private long cachedInputTokens;
+    private Long cacheWriteTokens;
+    private long outputTokens;
+    private String credits;
+    private String unchargedCredits;
+
+    private Builder() {}
+
+    /**
+     * Value that the turns have in common: a day in UTC, the ID of a session, user or project, an agent type, or the name of a model.
+     * Empty for turns without a project, of an unknown model, or that an agent started by itself.
+     */
+    public Builder key(String value) { this.key = value; return this; }
+    /** Current name of the session, or address of the user. Absent if there is none. Optional. */
+    public Builder name(String value) { this.name = value; return this; }
+    /** Number of turns that ended, without those that were stopped or failed before they used anything. By model, a turn counts for each model that it used. */
+    public Builder turns(long value) { this.turns = value; return this; }
+    /** Input tokens, including cached ones. */
+    public Builder inputTokens(long value) { this.inputTokens = value; return this; }
+    /** Number of the input tokens that were read from a cache. */
+    public Builder cachedInputTokens(long value) { this.cachedInputTokens = value; return this; }
+    /** Number of the input tokens that were written to a cache. Absent if it is 0. Optional. */
+    public Builder cacheWriteTokens(long value) { this.cacheWriteTokens = value; return this; }
+    /** Output tokens. */
+    public Builder outputTokens(long value) { this.outputTokens = value; return this; }
+    /** Credits that the turns were charged. */
+    public Builder credits(String value) { this.credits = value; return this; }
+    /** Price of the turns that were not charged because the tenant was never granted credits. Absent if it is 0. Optional. */
+    public Builder unchargedCredits(String value) { this.unchargedCredits = value; return this; }
+
+    public UsageItem build() { return new UsageItem(key, name, turns, inputTokens, cachedInputTokens, cacheWriteTokens, outputTokens, credits, unchargedCredits); }
+  }
+}

@@ -13,4 +13,23 @@ import java.time.Instant;
 public record UsageLimit(
     String name,
     Long usedPercent,
-    Instant resetsAt) {}
+    Instant resetsAt) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private String name;
+    private Long usedPercent;
+    private Instant resetsAt;
+
+    private Builder() {}
+
+    /** Name of a limit of a subscription, as its agent reports it. */
+    public Builder name(String value) { this.name = value; return this; }
+    /** Absent if the agent does not report it. Optional. */
+    public Builder usedPercent(long value) { this.usedPercent = value; return this; }
+    /** Absent if the agent does not report it. Optional. */
+    public Builder resetsAt(Instant value) { this.resetsAt = value; return this; }
+
+    public UsageLimit build() { return new UsageLimit(name, usedPercent, resetsAt); }
+  }
+}

@@ -11,4 +11,20 @@ import java.util.List;
  */
 public record WaitingTurnCount(
     List<String> labels,
-    long count) {}
+    long count) {
+  public static Builder builder() { return new Builder(); }
+
+  public static final class Builder {
+    private List<String> labels;
+    private long count;
+
+    private Builder() {}
+
+    /** Labels of their agent and their repository, sorted. */
+    public Builder labels(List<String> value) { this.labels = value; return this; }
+    /** Number of turns; at least 1. */
+    public Builder count(long value) { this.count = value; return this; }
+
+    public WaitingTurnCount build() { return new WaitingTurnCount(labels, count); }
+  }
+}
