@@ -1,8 +1,8 @@
-import { type DiminuendoClient, GatewayError, type RestClient, type SessionProcess } from "#sdk";
+import type { DiminuendoClient, RestClient, SessionProcess } from "#sdk";
+import { GatewayError } from "#sdk/shared/errors";
 import { InputQueue } from "../../../shared/input-queue.ts";
 import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
-import { unreachableFor } from "../../gateway/connection.ts";
 import { COMMON, SESSION } from "../../options/shared-options.ts";
 
 /** Queries that the gateway has answered already. */
@@ -46,6 +46,7 @@ async function attach(
   rest: RestClient,
   target: { sessionId: string; processId: string },
 ): Promise<number | null> {
+  const { unreachableFor } = await import("../../gateway/connection.ts");
   const { stdin, stdout } = process;
   const end = Promise.withResolvers<number | null>();
   // A call fails if the process or the connection has ended, and events report both.
