@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { constants } from "node:os";
 import { readText } from "../packages/text-files/decode-text.ts";
@@ -5,7 +6,13 @@ import { parseJsonWithComments } from "../packages/text-files/json-with-comments
 import { loadChecks } from "./checks/load-checks.ts";
 import { readOptions, type SuiteOptions, USAGE, UsageError } from "./options.ts";
 import { record } from "./record/main.ts";
-import { applyExpectedFailures, type ExpectedFailure, isExpected } from "./runner/expected-failures.ts";
+import {
+  applyExpectedFailures,
+  type ExpectedFailure,
+  isExpected,
+  type ReportedOutcome,
+  updatedExpectations,
+} from "./runner/expected-failures.ts";
 import { jsonReport, junitReport, outcomeText, summaryText } from "./runner/reports.ts";
 import { runChecks } from "./runner/run-checks.ts";
 import { mistakesIn, selectChecks } from "./runner/select-checks.ts";
@@ -14,9 +21,9 @@ import { readSpec, type Spec } from "./spec/spec.ts";
 import { agentsFile } from "./target/agents-file.ts";
 import { RemoteTarget } from "./target/remote-target.ts";
 import { describeOffer, LACKS } from "./target/running/offer.ts";
-import { probeGateway, UnusableTarget } from "./target/running/probe.ts";
+import { probeGateway } from "./target/running/probe.ts";
 import { StartedTarget } from "./target/started-target.ts";
-import type { Target } from "./target/target.ts";
+import { type Target, UnusableTarget } from "./target/target.ts";
 
 const EXIT_DEPARTS = 1;
 const EXIT_USAGE = 2;
@@ -61,7 +68,8 @@ async function main(args: readonly string[]): Promise<number> {
     return 0;
   }
   if (checks.length === 0) throw new UsageError("No check matches --only.");
-  const expected = options.expected === null ? [] : await expectedIn(options.expected);
+  const { expected: file, writeExpected } = options;
+  const expected = file === null || (writeExpected && !existsSync(file)) ? [] : await expectedIn(file);
   const isText = options.report === "text";
   let target: Target | undefined;
   const interruption = new AbortController();
@@ -79,10 +87,13 @@ async function main(args: readonly string[]): Promise<number> {
     checks.every(({ needs }) => needs.core),
   );
   try {
+    if (target instanceof StartedTarget) await target.startShared(checks.some(({ id }) => !id.startsWith("concordance-")));
+    let finished = 0;
     const outcomes = await runChecks(spec, target, checks, (outcome) => {
       // Checks fail when their sessions are deleted under them.
       if (interruption.signal.aborted) return;
       const [result] = applyExpectedFailures([outcome], expected);
+      if (options.report === "junit" && result) process.stderr.write(`[${++finished}/${checks.length}] ${outcomeText(spec, result)}\n`);
       // The summary lists the checks that could not run, by what they lack.
       if (isText && result && result.status !== "missing") process.stdout.write(`${outcomeText(spec, result)}\n`);
     });
@@ -96,8 +107,11 @@ async function main(args: readonly string[]): Promise<number> {
     if (target instanceof RemoteTarget && target.leftBehind.length > 0) {
       process.stderr.write(`These sessions of the checks were not deleted: ${target.leftBehind.join(" ")}\n`);
     }
+    const unlisted = results.filter(({ isUnlistedSkip }) => isUnlistedSkip);
+    if (file !== null && writeExpected) await writeExpectations(file, results, expected);
+    else if (file !== null) for (const { check } of unlisted) process.stderr.write(`Skipped, but not listed in ${file}: ${check.id}\n`);
     if (results.some(({ isFailure }) => isFailure)) return EXIT_DEPARTS;
-    return results.some(({ status }) => status === "missing") ? EXIT_INCOMPLETE : 0;
+    return unlisted.length > 0 ? EXIT_INCOMPLETE : 0;
   } finally {
     await target.end();
   }
@@ -115,13 +129,24 @@ async function expectedIn(file: string): Promise<ExpectedFailure[]> {
   return known;
 }
 
+/** Updates the list of expected failures, and names each violation that it newly accepts. @throws UsageError */
+async function writeExpectations(file: string, results: readonly ReportedOutcome[], previous: readonly ExpectedFailure[]): Promise<void> {
+  await writeFile(file, `${JSON.stringify(updatedExpectations(results, previous), null, 2)}\n`).catch((error: Error) => {
+    throw new UsageError(`Cannot write --expected ${file}: ${error.message}`);
+  });
+  process.stderr.write(`Wrote ${file}. It applies from the next run on.\n`);
+  for (const { check, rule } of results.filter(({ status, isFailure }) => status === "failed" && isFailure)) {
+    process.stderr.write(`Warning: the file now accepts that ${check.id} violates ${rule}.\n`);
+  }
+}
+
 /** @throws UnusableTarget */
 async function targetOf(
   spec: Spec,
-  { url, concordance, tokens, tenant, start, startConcordance, report }: SuiteOptions,
+  { url, concordance, tokens, tenant, start, startConcordance, env, report }: SuiteOptions,
   isCoreOnly: boolean,
 ): Promise<Target> {
-  if (start !== null || startConcordance !== null) return StartedTarget.start({ gateway: start, concordance: startConcordance });
+  if (start !== null || startConcordance !== null) return StartedTarget.start({ gateway: start, concordance: startConcordance, env });
   if (url === null) return new RemoteTarget({ gateway: null, concordance, tokens, tenant });
   const offer = await probeGateway(spec, url, tokens, isCoreOnly);
   const { tenantId } = offer.identities[0];

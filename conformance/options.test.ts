@@ -63,6 +63,10 @@ test.each([
   [[...URL_, "--report", "xml"], "--report must be one of text, json, junit."],
   [[...URL_, "--speed"], /--speed/],
   [[...URL_, "--profile", "acp"], "Cannot check --profile acp. Choose from core, gateway, rest."],
+  [[...URL_, "--write-expected"], "--write-expected needs --expected FILE."],
+  [[...URL_, "--env", "A=1"], "--env needs --start"],
+  [["--start", "x", "--env", "PORT=1"], "--env cannot set PORT"],
+  [["--start", "x", "--env", "NO_SUCH_VARIABLE"], 'The variable "NO_SUCH_VARIABLE" is not set.'],
   [["serve"], /serve/],
 ])("%j is rejected with a message", (args, message) => {
   expect(() => readOptions(args)).toThrow(UsageError);

@@ -18,18 +18,23 @@ Running server. On a gateway, checks create and delete sessions of their own, an
 Server started by the suite, which also restarts it and signs its tokens:
   --start COMMAND         gateway, for example "node server/main.ts". Checks the profiles core-v*, gateway-v*, rest-v* and acp-v*
   --start-concordance COMMAND   Concordance node. Checks the profiles concordance-v*
+  --env NAME[=VALUE]      variable for these servers; without a value, it is taken from your environment. Repeat for more
+A command runs without a shell, several times at once. A gateway listens on HOST and PORT (0 means any free port), keeps its data in
+DATA_DIR, trusts the tokens of AUTH_URL, and prints its address, such as http://127.0.0.1:4711. The README has the whole contract.
 
   --profile NAME          check only this profile: core, gateway, rest, acp or concordance. Repeat for more. core needs only /ws
                           and an echo agent; gateway includes it
   --only GLOB             run only checks with a matching id, or that cover the requirement with this id. Repeat for more
-  --report FORMAT         format of the report on standard output: text (the default), json or junit
-  --expected FILE         known failures, as a JSON array of {check, rule, reason}. The run fails if one of them passes
+  --report FORMAT         format of the report on standard output: text (the default), json or junit. With junit, progress
+                          goes to standard error
+  --expected FILE         known failures and skips, as a JSON array of {check, rule, reason}. The run fails if one of them passes
+  --write-expected        create or update that file from this run. The exit status still follows its previous contents
   --traceability FILE     write the requirements with the checks that cover them
   --list                  list the checks without running them
   --help                  show this help
 
-Exit status: 0 if the server conforms, 1 if not, 2 if the command line, the address or a token cannot be used, 3 if no rule is
-violated, but checks were skipped, because the target lacks what they require.
+Exit status: 0 if the server conforms, 1 if not, 2 if the command line, the address or a token cannot be used, or a server
+cannot start, 3 if no rule is violated, but checks that --expected does not list were skipped, because the target lacks what they require.
 `;
 
 /** The command line is invalid. */
@@ -45,11 +50,14 @@ export interface SuiteOptions {
   tenant: string | null;
   start: string[] | null;
   startConcordance: string[] | null;
+  /** Further variables of the servers that the suite starts. */
+  env: Record<string, string>;
   /** Profiles to check in all their versions, such as `gateway`. Empty if there is no target. */
   profiles: string[];
   only: string[];
   report: "text" | "json" | "junit";
   expected: string | null;
+  writeExpected: boolean;
   traceability: string | null;
   list: boolean;
   help: boolean;
@@ -57,6 +65,8 @@ export interface SuiteOptions {
 
 const PROFILES = ["core", "gateway", "rest", "acp", "concordance"];
 const REPORTS = ["text", "json", "junit"] as const;
+/** Variables by which the suite controls every gateway that it starts. */
+const RESERVED_VARIABLES = ["PORT", "DATA_DIR", "DEV_MODE", "AUTH_URL", "AGENTS_FILE", "CREDIT_GRANTS"];
 
 /** Parses the command line. @throws UsageError */
 export function readOptions(args: readonly string[]): SuiteOptions {
@@ -69,6 +79,8 @@ export function readOptions(args: readonly string[]): SuiteOptions {
   }
   if (url !== null && acp !== null && baseUrlOf(url) !== baseUrlOf(acp))
     throw new UsageError("--url and --acp must name the same gateway.");
+  if (values.env !== undefined && !isStarted) throw new UsageError("--env needs --start or --start-concordance.");
+  if (values["write-expected"] && values.expected === undefined) throw new UsageError("--write-expected needs --expected FILE.");
   const reported = REPORTS.find((one) => one === report);
   if (reported === undefined) throw new UsageError(`--report must be one of ${REPORTS.join(", ")}.`);
   const reachable = [
@@ -92,10 +104,12 @@ export function readOptions(args: readonly string[]): SuiteOptions {
     tenant: values.tenant ?? null,
     start: start === undefined ? null : words(start),
     startConcordance: startConcordance === undefined ? null : words(startConcordance),
+    env: Object.fromEntries((values.env ?? []).map(namedVariable)),
     profiles,
     only,
     report: reported,
     expected: values.expected ?? null,
+    writeExpected: values["write-expected"] ?? false,
     traceability: values.traceability ?? null,
     list,
     help,
@@ -114,10 +128,12 @@ function parse(args: readonly string[]) {
         tenant: { type: "string" },
         start: { type: "string" },
         "start-concordance": { type: "string" },
+        env: { type: "string", multiple: true },
         profile: { type: "string", multiple: true },
         only: { type: "string", multiple: true },
         report: { type: "string" },
         expected: { type: "string" },
+        "write-expected": { type: "boolean" },
         traceability: { type: "string" },
         list: { type: "boolean" },
         help: { type: "boolean", short: "h" },
@@ -126,6 +142,14 @@ function parse(args: readonly string[]) {
   } catch (error) {
     throw new UsageError(error instanceof Error ? error.message : String(error));
   }
+}
+
+/** Parses `NAME=VALUE`, or a name alone, whose value is in the environment. @throws UsageError */
+function namedVariable(text: string): [string, string] {
+  const [, name = "", value = process.env[name]] = /^([^=]+)(?:=(.*))?$/s.exec(text) ?? [];
+  if (RESERVED_VARIABLES.includes(name)) throw new UsageError(`--env cannot set ${name}, because the suite sets it.`);
+  if (value === undefined) throw new UsageError(`The variable "${name}" is not set. Use --env NAME=VALUE.`);
+  return [name, value];
 }
 
 /** Parses `name=token`, or a token alone, which belongs to `owner`. Tokens may contain `=`. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { readSpec } from "../spec/spec.ts";
 import type { Check, Outcome } from "./check.ts";
-import { applyExpectedFailures } from "./expected-failures.ts";
+import { applyExpectedFailures, updatedExpectations } from "./expected-failures.ts";
 import { jsonReport, junitReport, outcomeText, summaryText } from "./reports.ts";
 import { mistakesIn, selectChecks } from "./select-checks.ts";
 import { traceability, uncovered } from "./traceability.ts";
@@ -37,6 +37,23 @@ test.each([[[]], [KNOWN]])("a check that cannot run is skipped in every format, 
   expect(junitReport(spec, results)).toMatch(/failures="0" skipped="1".*<skipped message="A &lt;token&gt;."\/>/s);
   const checks = [{ status: "missing", skipped: true, isFailure: false }];
   expect(JSON.parse(jsonReport(spec, results))).toMatchObject({ passed: 0, failed: 0, skipped: 1, missing: 1, checks });
+});
+
+test("an entry that was written for a skip accepts no later failure", () => {
+  const written = updatedExpectations([{ check: PING, status: "missing", what: "A token.", ms: 0 }], []);
+  expect(written).toEqual([{ check: PING.id, rule: "skipped", reason: "A token." }]);
+  expect(applyExpectedFailures([FAILED], written)).toMatchObject([{ isFailure: true, note: "Expected to be skipped." }]);
+});
+
+test.each<[string, Outcome[], unknown]>([
+  ["did not run", [], KNOWN],
+  ["failed as expected", [FAILED], KNOWN],
+  ["was skipped", [{ ...PASSED, status: "missing" }], KNOWN],
+  ["ended with an error", [{ ...PASSED, status: "broken" }], KNOWN],
+  ["passed", [PASSED], []],
+  ["violated another rule", [{ ...FAILED, rule: "WS-REF-1" }], [{ check: PING.id, rule: "WS-REF-1", reason: FAILED.what }]],
+])("the list is updated for a check that %s", (_, outcomes, list) => {
+  expect(updatedExpectations(outcomes, KNOWN)).toEqual(list);
 });
 
 test.each(["failed", "broken"] as const)("%s is a failure", (status) => {

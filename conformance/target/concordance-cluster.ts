@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { TemporaryFolder } from "./cleanup.ts";
-import { StartedProcess } from "./started-process.ts";
+import { StartedProcess, type StartOptions } from "./started-process.ts";
 import type { NodeChoice } from "./target.ts";
 
 /** API keys of a cluster that the suite starts. */
@@ -27,19 +27,24 @@ interface Node {
 
 /** A Concordance cluster started by the suite, one process for each node. */
 export class ConcordanceCluster {
-  readonly #command: readonly string[];
+  readonly #options: StartOptions;
   readonly #folder: TemporaryFolder;
   readonly #nodes: Node[] = [];
 
-  private constructor(command: readonly string[], folder: TemporaryFolder) {
-    this.#command = command;
+  private constructor(options: StartOptions, folder: TemporaryFolder) {
+    this.#options = options;
     this.#folder = folder;
   }
 
   /** Resolves when every node can vote. */
-  static async start(command: readonly string[], nodes: number, electionMs = ELECTION_MS): Promise<ConcordanceCluster> {
+  static async start(
+    command: readonly string[],
+    nodes: number,
+    electionMs = ELECTION_MS,
+    env: StartOptions["env"] = {},
+  ): Promise<ConcordanceCluster> {
     const timeouts = ["--election-ms", String(electionMs), "--heartbeat-ms", "100"];
-    const cluster = new ConcordanceCluster([...command, ...timeouts], await TemporaryFolder.make("concordance"));
+    const cluster = new ConcordanceCluster({ command: [...command, ...timeouts], env }, await TemporaryFolder.make("concordance"));
     try {
       for (let count = 0; count < nodes; count += 1) await cluster.#add();
       return cluster;
@@ -95,8 +100,8 @@ export class ConcordanceCluster {
     const own = ["--node-id", name, "--listen", listen, "--data-dir", join(this.#folder.path, name)];
     const keys = ["--api-key", KEYS.full, "--agent-key", KEYS.agent];
     return StartedProcess.start({
-      command: [...this.#command, ...own, ...keys, "--log-level", "error", ...more],
-      env: {},
+      command: [...this.#options.command, ...own, ...keys, "--log-level", "error", ...more],
+      env: this.#options.env,
     });
   }
 

@@ -42,7 +42,7 @@ export class StartedProcess implements ServerProcess {
     const ended = new Promise<number | string>((resolve) => child.once("exit", (code, signal) => resolve(code ?? signal ?? 0)));
     const url = new Promise<string>((resolve, reject) => {
       const failed = (why: string) => reject(new Error(`"${command.join(" ")}" ${why}:\n${output.slice(-2000)}`));
-      timer = setTimeout(() => failed("did not print its address"), START_MS);
+      timer = setTimeout(() => failed(`did not print its address within ${START_MS / 1000} s`), START_MS);
       const keep = (chunk: Buffer) => {
         output = `${output}${chunk}`.slice(-KEPT);
       };
@@ -56,7 +56,7 @@ export class StartedProcess implements ServerProcess {
         resolve(own);
       });
       child.stderr?.on("data", keep);
-      child.once("error", reject);
+      child.once("error", ({ message }) => reject(new Error(`${message}. The command runs without a shell; pass variables with --env.`)));
       void ended.then((how) => failed(`ended with ${how}`));
     });
     try {

@@ -8,12 +8,14 @@ import { GatewayServer } from "./gateway-server.ts";
 import { Issuer } from "./issuer.ts";
 import { Lazy } from "./lazy.ts";
 import { StartedServers } from "./started-servers.ts";
-import { MissingPrerequisite, type ServerRequirements, type Target, type TargetServers } from "./target.ts";
+import { MissingPrerequisite, type ServerRequirements, type Target, type TargetServers, UnusableTarget } from "./target.ts";
 
 /** Commands that start the servers to be checked. */
 export interface StartedOptions {
   gateway: readonly string[] | null;
   concordance: readonly string[] | null;
+  /** Further variables of the servers. Those of the suite and of a check take precedence. */
+  env?: Readonly<Record<string, string>>;
   /** Another build of the test agent. */
   agent?: string;
 }
@@ -64,6 +66,14 @@ export class StartedTarget implements Target {
     return new StartedTarget(options, await Issuer.start(), model, folder);
   }
 
+  /** Starts the shared servers, so that a faulty command is reported once and not by every check. @throws UnusableTarget */
+  async startShared(needsGateway: boolean): Promise<void> {
+    // The gateway starts Concordance first, if there is a command for it.
+    await (needsGateway ? this.#gateway : this.#cluster).get().catch((error: Error) => {
+      throw new UnusableTarget(`Cannot start the server: ${error.message}`);
+    });
+  }
+
   async servers({ env, restarts = false, nodes, electionMs }: ServerRequirements): Promise<TargetServers> {
     const number = this.#lastNumber++;
     const cluster = nodes === undefined ? this.#cluster : new Lazy(() => this.#startCluster(nodes, electionMs));
@@ -99,12 +109,12 @@ export class StartedTarget implements Target {
     const store: Record<string, string> =
       this.#options.concordance === null ? {} : { CONCORDANCE_URL: (await cluster.get()).urls.join(","), CONCORDANCE_API_KEY: KEYS.full };
     const own = { DEV_MODE: "false", CREDIT_GRANTS: "tenant", AUTH_URL: this.#issuer.url, AGENTS_FILE: agentsIn(this.#folder) };
-    return GatewayServer.start(this.#options.gateway, { ...own, ...store, ...env });
+    return GatewayServer.start(this.#options.gateway, { ...this.#options.env, ...own, ...store, ...env });
   }
 
   async #startCluster(nodes: number, electionMs?: number): Promise<ConcordanceCluster> {
     if (this.#options.concordance === null) throw new MissingPrerequisite("Requires Concordance: use --start-concordance.");
-    return ConcordanceCluster.start(this.#options.concordance, nodes, electionMs);
+    return ConcordanceCluster.start(this.#options.concordance, nodes, electionMs, this.#options.env);
   }
 }
 

@@ -6,6 +6,11 @@ export class MissingPrerequisite extends Error {
   override readonly name = "MissingPrerequisite";
 }
 
+/** No check can run with the given address, tokens or command. That violates no rule. */
+export class UnusableTarget extends Error {
+  override readonly name = "UnusableTarget";
+}
+
 /** Names of the identities whose tokens can be given for a running target. */
 export const IDENTITIES = [
   "owner",

@@ -4,6 +4,7 @@ import { isObject } from "../../trace/match.ts";
 import { call } from "../../wire/http.ts";
 import type { HttpResponse } from "../../wire/peer.ts";
 import { openSocket } from "../../wire/socket.ts";
+import { UnusableTarget } from "../target.ts";
 import type { Identity, Offer, OfferedAgent, User } from "./offer.ts";
 
 /** Time for each frame of the greeting. */
@@ -14,11 +15,6 @@ const UNAUTHORIZED = 401;
 const ME = "/api/v1/me";
 /** Token for a gateway without authentication, if none is given. */
 const ANY_TOKEN = "no-token-needed";
-
-/** No check can run with the given address and tokens. That violates no rule. */
-export class UnusableTarget extends Error {
-  override readonly name = "UnusableTarget";
-}
 
 /** Finds out what a running gateway offers. Only reads, and with `isCoreOnly` only from `/ws` if that works. @throws UnusableTarget */
 export async function probeGateway(spec: Spec, url: string, tokens: ReadonlyMap<string, string>, isCoreOnly = false): Promise<Offer> {

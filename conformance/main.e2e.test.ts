@@ -1,0 +1,52 @@
+import { execFile } from "node:child_process";
+import { mkdtempSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { GatewayServer } from "./target/gateway-server.ts";
+import { OWN_GATEWAY } from "./target/own-servers.ts";
+
+function suite(...args: string[]): Promise<{ status: unknown; stdout: string; stderr: string }> {
+  const env = { ...process.env, PASSED: "yes", WITHHELD: "secret" };
+  return new Promise((resolve) => {
+    execFile(process.execPath, [join(import.meta.dirname, "main.ts"), ...args], { env }, (error, stdout, stderr) =>
+      resolve({ status: error?.code ?? 0, stdout, stderr }),
+    );
+  });
+}
+
+const newFile = () => join(mkdtempSync(join(tmpdir(), "expected-")), "expected.json");
+const node = (script: string) => `"${process.execPath}" -e "${script}" --`;
+
+test("a written list covers its skips and no others, and JUnit has its progress on standard error", async () => {
+  const gateway = await GatewayServer.start(OWN_GATEWAY, { DEV_MODE: "true" });
+  onTestFinished(() => gateway.end());
+  const file = newFile();
+  const args = ["--url", gateway.process.url, "--expected", file, "--only", "gateway-v1/log/kill"];
+  expect(await suite(...args, "--write-expected")).toMatchObject({ status: 3 });
+  expect(await suite(...args, "--report", "junit")).toEqual({
+    status: 0,
+    stdout: expect.stringMatching(/^<\?xml.*<skipped .*<\/testsuites>\n$/s),
+    stderr: expect.stringContaining("[1/1] - gateway-v1/log/kill"),
+  });
+  const further = "gateway-v1/negatives/ws";
+  expect(await suite(...args, "--only", further)).toMatchObject({ status: 3, stderr: `Skipped, but not listed in ${file}: ${further}\n` });
+});
+
+test("the run that lists a violation warns of it and fails, and a list that cannot be written is an error", async () => {
+  const server = node(`const server = http.createServer((_, response) => response.writeHead(404).end());
+    server.listen(0, process.env.HOST, () => console.log('http://127.0.0.1:' + server.address().port))`);
+  const args = ["--start", server, "--only", "gateway-v1/connection/ping", "--write-expected", "--expected"];
+  const warning = expect.stringContaining("now accepts that gateway-v1/connection/ping violates WS-");
+  expect(await suite(...args, newFile())).toMatchObject({ status: 1, stderr: warning });
+  expect(await suite(...args, join(newFile(), "below"))).toMatchObject({ status: 2, stderr: expect.stringMatching(/^Cannot write/) });
+});
+
+test.each(["--start", "--start-concordance"])("%s passes the named variables, and reports a failed start once", async (option) => {
+  const server = node("const { GIVEN, PASSED, WITHHELD } = process.env; console.error(GIVEN, PASSED, WITHHELD); process.exitCode = 7");
+  expect(await suite(option, server, "--env", "GIVEN=a=b", "--env", "PASSED")).toEqual({
+    status: 2,
+    stdout: "",
+    stderr: expect.stringMatching(/^Cannot start the server: .* ended with 7:\na=b yes undefined\s+$/),
+  });
+});
