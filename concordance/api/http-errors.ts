@@ -102,8 +102,9 @@ export function toKnownError(error: unknown, logger: Logger, where: string): Con
   return new ConcordanceError("INTERNAL", "Internal error. See the log of the node.");
 }
 
-export function pathNotFound(): ConcordanceError {
-  return new ConcordanceError("NOT_FOUND", "The path does not exist.");
+export function pathNotFound(path = ""): ConcordanceError {
+  const advice = " Encode each / within a namespace or key as %2F, as in /api/v1/kv/tenant:acme%2Fsettings/theme.";
+  return new ConcordanceError("NOT_FOUND", `The path does not exist.${path.includes("/kv/") ? advice : ""}`);
 }
 
 /** Answers a request that is not valid HTTP or did not arrive in time, and closes its connection. */

@@ -42,7 +42,7 @@ export function findRoute(method: string, path: string): Match {
     if (endpoint.row.method === wanted && isAt(endpoint, given)) return { row: endpoint.row, parameters: parametersOf(endpoint, given) };
   }
   const others = endpoints.filter((endpoint) => isAt(endpoint, given)).map(({ row }) => row.method);
-  if (others.length === 0) throw pathNotFound();
+  if (others.length === 0) throw pathNotFound(path);
   throw new MethodNotFound([...new Set(others)]);
 }
 
