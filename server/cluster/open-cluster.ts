@@ -49,6 +49,8 @@ export interface OpenClusterOptions extends Pick<ModuleContext, "logger" | "onFa
   readonly startThread?: StartThread | undefined;
 }
 
+type StoreOptions = Pick<OpenClusterOptions, "config" | "hasAccounts" | "keys" | "dataDir" | "logger">;
+
 /** Time for which a gateway that starts waits for PostgreSQL, in ms. */
 const START_MS = 30_000;
 
@@ -57,21 +59,10 @@ const START_MS = 30_000;
  *
  * @throws StorageError if a folder cannot be used, if a key is missing, or if PostgreSQL does not respond or rejects the gateway
  */
-export async function openCluster({
-  config,
-  hasAccounts = false,
-  slots = 0,
-  keys,
-  dataDir,
-  version,
-  logger,
-  onFault,
-  startThread,
-}: OpenClusterOptions): Promise<Cluster> {
+export async function openCluster(options: OpenClusterOptions): Promise<Cluster> {
+  const { config, slots = 0, keys, dataDir, version, logger, onFault, startThread } = options;
   const id = randomUUID();
-  const { databaseUrl, listenUrl, takeoverMs, filesDir, filesBucket } = config;
-  const onUnreachable = (error: unknown) =>
-    error === null ? logger.info("PostgreSQL answers again") : logger.error({ error }, "PostgreSQL is away");
+  const { databaseUrl, takeoverMs, filesDir } = config;
   /** Undoes the steps so far, last first. */
   const undo: (() => unknown)[] = [];
   const fence = new Fence();
@@ -87,40 +78,7 @@ export async function openCluster({
   try {
     const unlock = lockFolder(dataDir);
     undo.push(unlock);
-    const database = new Database({
-      url: databaseUrl,
-      listenUrl,
-      name: connectionName(id),
-      connections: CONNECTIONS.statements,
-      onUnreachable,
-    });
-    undo.push(() => database.close());
-    const prepare = () => prepareDatabase(database, { ...config, hasAccounts }).catch((error: Error) => withMistake(error, databaseUrl));
-    for (const { message, remedy } of await database.persist(prepare, START_MS))
-      logger.warn({ problem: message, remedy }, "database check warns");
-    const openBucket = async () =>
-      filesBucket && new (await import("../files/uploads/objects/s3-store.ts")).S3Store({ bucket: filesBucket, logger });
-    const [bucket, probe] = [await openBucket(), await openBucket()];
-    const closeBucket = () => {
-      bucket?.close();
-      probe?.close();
-    };
-    undo.push(closeBucket);
-    const checkMark = probe === null ? undefined : checkMarkAtFirstUse(probe, logger);
-    const checkSettings = async () => {
-      await checkFileStore(database.query, filesDir, bucket, checkMark);
-      if (keys !== undefined) await checkKeys(database, config, keys);
-    };
-    const pending = await pendingMigrations(database.query);
-    // A gateway that cannot join must not migrate, because those of the previous version may not start afterwards.
-    if (pending > 0 && (await isUsed(database.query))) await checkSettings();
-    const migration = {
-      conversion: convertSnapshots(join(dataDir, "copies"), logger),
-      onWaiting: () => logger.info("waiting for another gateway to migrate the database"),
-    };
-    await database.persist(() => migrate(database, migration).catch((error: Error) => withMistake(error, databaseUrl)), START_MS);
-    if (pending > 1) logger.warn("migrated the database; gateways of the previous version cannot start again");
-    await checkSettings();
+    const { database, bucket, closeBucket } = await openStores(id, options, undo);
     const peerServer = await PeerServer.open(config);
     undo.push(() => peerServer.close());
     const membership = new Membership({
@@ -184,6 +142,54 @@ export async function openCluster({
     }
     throw cause;
   }
+}
+
+/** Migrates the database as a starting gateway would, without joining the cluster. @throws StorageError */
+export async function migrateCluster(options: StoreOptions): Promise<void> {
+  const undo: (() => unknown)[] = [];
+  await openStores(randomUUID(), options, undo).finally(() => Promise.all(undo.map((step) => step())));
+}
+
+/** Connects to the database and the bucket, checks them, and migrates. @param undo gets the functions that close them */
+async function openStores(id: string, { config, hasAccounts = false, keys, dataDir, logger }: StoreOptions, undo: (() => unknown)[]) {
+  const { databaseUrl, listenUrl, filesDir, filesBucket } = config;
+  const onUnreachable = (error: unknown) =>
+    error === null ? logger.info("PostgreSQL answers again") : logger.error({ error }, "PostgreSQL is away");
+  const database = new Database({
+    url: databaseUrl,
+    listenUrl,
+    name: connectionName(id),
+    connections: CONNECTIONS.statements,
+    onUnreachable,
+  });
+  undo.push(() => database.close());
+  const prepare = () => prepareDatabase(database, { ...config, hasAccounts }).catch((error: Error) => withMistake(error, databaseUrl));
+  for (const { message, remedy } of await database.persist(prepare, START_MS))
+    logger.warn({ problem: message, remedy }, "database check warns");
+  const openBucket = async () =>
+    filesBucket && new (await import("../files/uploads/objects/s3-store.ts")).S3Store({ bucket: filesBucket, logger });
+  const [bucket, probe] = [await openBucket(), await openBucket()];
+  const closeBucket = () => {
+    bucket?.close();
+    probe?.close();
+  };
+  undo.push(closeBucket);
+  const checkMark = probe === null ? undefined : checkMarkAtFirstUse(probe, logger);
+  const checkSettings = async () => {
+    await checkFileStore(database.query, filesDir, bucket, checkMark);
+    if (keys !== undefined) await checkKeys(database, config, keys);
+  };
+  const pending = await pendingMigrations(database.query);
+  // A gateway that cannot join must not migrate, because those of the previous version may not start afterwards.
+  if (pending > 0 && (await isUsed(database.query))) await checkSettings();
+  const migration = {
+    conversion: convertSnapshots(join(dataDir, "copies"), logger),
+    onWaiting: () => logger.info("waiting for another gateway to migrate the database"),
+  };
+  await database.persist(() => migrate(database, migration).catch((error: Error) => withMistake(error, databaseUrl)), START_MS);
+  if (pending > 1) logger.warn("migrated the database; gateways of the previous version cannot start again");
+  await checkSettings();
+  return { database, bucket, closeBucket };
 }
 
 async function emptyFolder(path: string): Promise<void> {

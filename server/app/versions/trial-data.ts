@@ -24,17 +24,25 @@ export function beginTrial(dataDir: string, root: string, migrations: Migrations
       throw error;
     });
     await writeTrial(dataDir, root, "trying");
-    for (const database of await databasesIn(dataDir)) {
-      const path = join(dataDir, database);
-      const kind = database === PLATFORM ? "platform" : "registry";
-      try {
-        openForWriting(path, kind, migrations[kind]).close();
-      } catch (error) {
-        // A damaged database fails in every version, and the other tenants work without it.
-        if (statSync(path).size > 0 && findDamage(path) === null) throw error;
-      }
-    }
+    await migrateFolder(dataDir, migrations);
   });
+}
+
+/** Migrates the platform and all registries of a locked folder. Returns those that are damaged. */
+export async function migrateFolder(dataDir: string, migrations: Migrations = MIGRATIONS): Promise<string[]> {
+  const damaged: string[] = [];
+  for (const database of await databasesIn(dataDir)) {
+    const path = join(dataDir, database);
+    const kind = database === PLATFORM ? "platform" : "registry";
+    try {
+      openForWriting(path, kind, migrations[kind]).close();
+    } catch (error) {
+      // A damaged database fails in every version, and the other tenants work without it.
+      if (statSync(path).size > 0 && findDamage(path) === null) throw error;
+      damaged.push(database);
+    }
+  }
+  return damaged;
 }
 
 /** Puts the copy back. Can be repeated after an interruption. */

@@ -1,10 +1,19 @@
 import { HELP_OPTION } from "../../arguments.ts";
 import { command } from "../../command.ts";
-import { ACCEPT_LOSS_OPTION, HOST_OPTIONS, JSON_OPTION } from "../../options/shared-options.ts";
+import { ACCEPT_LOSS_OPTION, DATA_DIR_OPTION, HOST_OPTIONS, JSON_OPTION } from "../../options/shared-options.ts";
 
 const FOR_CLUSTER = "Set the variables of the database, FILES_DIR or OBJECTS_URL, and ENCRYPTION_KEYS as for the gateways of the cluster.";
 
 export const COMMANDS = [
+  command({
+    name: "migrate",
+    about: "migrate the data to this version, without starting a gateway",
+    example: "diminuendo migrate --data-dir /var/lib/diminuendo",
+    details:
+      "A gateway migrates by itself when it starts. Use this command to do that in a separate step, such as an init container. Give it the gateway's variables, and a data folder that no gateway is using. With DATABASE_URL, it migrates that database, and the other gateways keep running. Otherwise it migrates the tenants of the folder; each session follows when it is opened. Make a backup first.",
+    options: { ...DATA_DIR_OPTION, ...HELP_OPTION },
+    program: () => "server/app/commands/migrate/main",
+  }),
   command({
     name: "cluster import",
     about: "move a data folder into an empty cluster",
