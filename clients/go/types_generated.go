@@ -4704,7 +4704,11 @@ type SessionCreated struct {
 
 func (v *SessionCreated) GetType() string { return v.Type }
 
-// SessionUpdated: The name, project or metadata of a session was changed.
+// SessionUpdated: The name, project or metadata of a session was changed. That includes the automatic name that a session gets from its first prompt.
+//
+// Two connections do not get the event for that first name, because the frozen profile `gateway-v1` forbids it: the one that sends the
+// prompt (trace `turns/echo`), and one that has left the session before (trace `log/leave`). They find the name with `list_sessions` after the
+// turn, or with `watch_sessions`. All connections get a later name that an agent or a model has chosen.
 type SessionUpdated struct {
 	// Always `session_updated`.
 	Type string `json:"type" zero:"session_updated"`
@@ -8143,6 +8147,12 @@ type Settings struct {
 type SettingsPatch struct {
 	// New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.
 	Settings map[string]any `json:"settings" zero:"{}"`
+}
+
+// SessionValueSet: Values of a session, which its agent can read. `config/*` on `/acp` accesses the same entries in the scope `session`.
+type SessionValueSet struct {
+	// Values of any JSON type by key. A request has at most `configPatchKeys`. In it, null deletes a key, and omitted keys stay unchanged.
+	Values map[string]any `json:"values" zero:"{}"`
 }
 
 // RetentionPreviewRequest: Request body for previewing a retention policy.

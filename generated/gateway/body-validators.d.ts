@@ -66,6 +66,7 @@ export declare const MembersUpdate_body: Validator;
 export declare const NotificationsReplace_body: Validator;
 export declare const NotificationsTest_body: Validator;
 export declare const TenantSettingsUpdate_body: Validator;
+export declare const SessionValuesUpdate_body: Validator;
 export declare const RetentionPreview_body: Validator;
 export declare const RetentionPreviewAutomation_body: Validator;
 export declare const ProjectsCreate_body: Validator;

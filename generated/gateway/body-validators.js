@@ -65,6 +65,7 @@ export const MembersUpdate_body = validate_whole_MemberPatch;
 export const NotificationsReplace_body = validate_whole_NotificationSettings;
 export const NotificationsTest_body = validate_whole_NotificationTest;
 export const TenantSettingsUpdate_body = validate_whole_SettingsPatch;
+export const SessionValuesUpdate_body = validate_whole_SessionValueSet;
 export const RetentionPreview_body = validate_whole_RetentionPreviewRequest;
 export const RetentionPreviewAutomation_body = validate_whole_RetentionPreviewRequest;
 export const ProjectsCreate_body = validate_whole_NewProject;
@@ -19892,6 +19893,40 @@ return false;
 }
 }
 validate_whole_SessionPatch.errors = vErrors;
+return errors === 0;
+}
+
+function validate_whole_SessionValueSet(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.values === undefined) && (missing0 = "values")){
+validate_whole_SessionValueSet.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.values !== undefined){
+let data0 = data.values;
+const _errs1 = errors;
+if(errors === _errs1){
+if(data0 && typeof data0 == "object" && !Array.isArray(data0)){
+}
+else {
+validate_whole_SessionValueSet.errors = [{instancePath:instancePath+"/values",schemaPath:"#/properties/values/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+}
+}
+}
+else {
+validate_whole_SessionValueSet.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_SessionValueSet.errors = vErrors;
 return errors === 0;
 }
 

@@ -285,6 +285,7 @@ import type {
   SessionProcessList,
   SessionPullRequest,
   SessionTestRun,
+  SessionValueSet,
   SessionVisibility,
   Settings,
   SettingsPatch,
@@ -2368,6 +2369,23 @@ export interface TenantSettingsUpdateInput {
 }
 
 export type TenantSettingsUpdateResult = { status: 200; body: Settings; headers: { etag: string } };
+
+export interface SessionValuesReadInput {
+  sessionId: SessionId;
+}
+
+export type SessionValuesReadResult = { status: 200; body: SessionValueSet; headers: { etag: string } } | { status: 304; headers: { etag: string } };
+
+export interface SessionValuesUpdateInput {
+  sessionId: SessionId;
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  ifNoneMatch?: string;
+  body: SessionValueSet;
+}
+
+export type SessionValuesUpdateResult = { status: 200; body: SessionValueSet; headers: { etag: string } };
 
 export interface RetentionPreviewInput {
   body: RetentionPreviewRequest;
@@ -4974,6 +4992,17 @@ export interface TenantSettingsOperations<Call> {
   readonly update: (input: TenantSettingsUpdateInput, call: Call) => Promise<TenantSettingsUpdateResult>;
 }
 
+export interface SessionValuesOperations<Call> {
+  /** Returns the values of a session. Fails with `MESSAGE_TOO_LARGE` if they exceed `listBytes`. */
+  readonly read: (input: SessionValuesReadInput, call: Call) => Promise<SessionValuesReadResult>;
+
+  /**
+   * Sets values that the agent of a session can read, also within a turn. Either all changes are applied or none. `If-Match` works as it
+   * does for the tenant's settings. The agent's model can see the values, so store secrets as credentials instead.
+   */
+  readonly update: (input: SessionValuesUpdateInput, call: Call) => Promise<SessionValuesUpdateResult>;
+}
+
 export interface RetentionOperations<Call> {
   /** Returns the sessions that a retention policy of the tenant would archive or delete now. Changes nothing. */
   readonly preview: (input: RetentionPreviewInput, call: Call) => Promise<RetentionPreviewResult>;
@@ -5744,6 +5773,7 @@ export interface Operations<Call> {
   readonly notifications: NotificationsOperations<Call>;
   readonly inbox: InboxOperations<Call>;
   readonly tenantSettings: TenantSettingsOperations<Call>;
+  readonly sessionValues: SessionValuesOperations<Call>;
   readonly retention: RetentionOperations<Call>;
   readonly projects: ProjectsOperations<Call>;
   readonly rooms: RoomsOperations<Call>;

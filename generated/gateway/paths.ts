@@ -192,6 +192,8 @@ export const PATHS = {
   "Inbox.readAll": "/api/v1/inbox/read-all",
   "TenantSettings.read": "/api/v1/settings",
   "TenantSettings.update": "/api/v1/settings",
+  "SessionValues.read": "/api/v1/sessions/{sessionId}/values",
+  "SessionValues.update": "/api/v1/sessions/{sessionId}/values",
   "Retention.preview": "/api/v1/retention/preview",
   "Retention.previewAutomation": "/api/v1/automations/{automationId}/retention/preview",
   "Projects.list": "/api/v1/projects",

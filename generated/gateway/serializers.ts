@@ -371,6 +371,7 @@ import type {
   SessionUnarchived,
   SessionUpdated,
   SessionUsage,
+  SessionValueSet,
   SettingValues,
   Settings,
   SettingsUpdated,
@@ -1345,6 +1346,10 @@ export function serializeInboxChange(value: InboxChange): string {
 
 export function serializeSettings(value: Settings): string {
   return "{\"settings\":" + (JSON.stringify(value.settings) ?? "null") + "}";
+}
+
+export function serializeSessionValueSet(value: SessionValueSet): string {
+  return "{\"values\":" + (JSON.stringify(value.values) ?? "null") + "}";
 }
 
 export function serializeRetentionPreview(value: RetentionPreview): string {

@@ -10195,7 +10195,13 @@ export interface SessionUnarchived {
   session: Session;
 }
 
-/** The name, project or metadata of a session was changed. */
+/**
+ * The name, project or metadata of a session was changed. That includes the automatic name that a session gets from its first prompt.
+ *
+ * Two connections do not get the event for that first name, because the frozen profile `gateway-v1` forbids it: the one that sends the
+ * prompt (trace `turns/echo`), and one that has left the session before (trace `log/leave`). They find the name with `list_sessions` after the
+ * turn, or with `watch_sessions`. All connections get a later name that an agent or a model has chosen.
+ */
 export interface SessionUpdated {
   type: "session_updated";
   /** The `ref` of the message that this event answers. Absent if that message had none, and in announcements. */
@@ -10215,6 +10221,12 @@ export interface SessionUsage {
    * included. Null until a turn reports a cost.
    */
   cost: Cost | null;
+}
+
+/** Values of a session, which its agent can read. `config/*` on `/acp` accesses the same entries in the scope `session`. */
+export interface SessionValueSet {
+  /** Values of any JSON type by key. A request has at most `configPatchKeys`. In it, null deletes a key, and omitted keys stay unchanged. */
+  values: Record<string, unknown>;
 }
 
 /** Audience of a session. */

@@ -38,6 +38,8 @@ export const DEFAULT_NAME = defaultName();
 
 /** Decides whether a prompt or the agent names a session. */
 export class SessionNaming {
+  /** IDs of the connections that do not get the name from the first prompt. */
+  readonly excludedClients = new Set<string>();
   readonly #record: SessionRecord;
   /** Whether the session keeps its name, even if it is the default one. */
   #isNamed: boolean;
@@ -50,6 +52,11 @@ export class SessionNaming {
     this.#record = record;
     this.#isNamed = hadTurns;
     this.#isUnknown = hadTurns;
+  }
+
+  /** The frozen profile `gateway-v1` forbids announcing the first name to a connection that sends the prompt, or has left the session. */
+  exclude(clientId: string | undefined): void {
+    if (clientId !== undefined && !this.#isNamed) this.excludedClients.add(clientId);
   }
 
   /** Keeps the current name: later prompts do not rename the session. */

@@ -34,7 +34,13 @@ model SessionCreated {
   session: Session;
 }
 
-/** The name, project or metadata of a session was changed. */
+/**
+ * The name, project or metadata of a session was changed. That includes the automatic name that a session gets from its first prompt.
+ *
+ * Two connections do not get the event for that first name, because the frozen profile `gateway-v1` forbids it: the one that sends the
+ * prompt (trace `turns/echo`), and one that has left the session before (trace `log/leave`). They find the name with `list_sessions` after the
+ * turn, or with `watch_sessions`. All connections get a later name that an agent or a model has chosen.
+ */
 @event
 @chapter("Sessions")
 model SessionUpdated {

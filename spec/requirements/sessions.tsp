@@ -149,3 +149,10 @@ enum IsolationRules {
   /** Two tenants with equal user ids, project ids and client turn ids share nothing. */
   `WS-TENANT-4`,
 }
+
+/** Automatic names of sessions. */
+@requirements("gateway-v4")
+enum SessionNameRules {
+  /** The name that a session gets from its first prompt is announced to the tenant's other connections, unless they have left the session. */
+  `WS-SESSION-NAME-1`,
+}

@@ -66,3 +66,10 @@ interface PairedDevices {
   @raises(ErrorCode.NOT_FOUND)
   delete(@path pairedDeviceId: PairedDeviceId): Deleted | Problem;
 }
+
+/** Pairing of devices. */
+@requirements("rest-v4")
+enum PairingRules {
+  /** A gateway at which people sign in pairs no device. Only its operators can ask for a link, or list and revoke devices. */
+  `REST-PAIRING-1`,
+}

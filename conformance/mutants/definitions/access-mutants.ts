@@ -190,6 +190,10 @@ const FIRST_MAX_USER_ID_LENGTH = 128;
 
 /** Servers that violate the requirements for tokens and identities. */
 export const IDENTITY_MUTANTS: readonly Mutant[] = [
+  confusingIdentities(
+    { name: "owner-pairs", rule: "REST-PAIRING-1", about: "Lets the owner of a tenant pair devices." },
+    { owner: "operator" },
+  ),
   confusingIdentities({ name: "endless-token", rule: "WS-IDENTITY-1", about: "Accepts a token without expiry." }, { endless: "owner" }),
   onServerFrame({ name: "name-cut", rule: "WS-IDENTITY-2", about: "Truncates long user ids." }, (frame) => {
     const { identity } = frame as { identity?: { userId: string } };

@@ -1,7 +1,16 @@
 import type { JsonObject } from "../../trace/format.ts";
 import { isObject } from "../../trace/match.ts";
 import type { Mutant } from "../mutant.ts";
-import { changed, confusingIdentities, type MutantDescription, onClientFrame, onRequest, onServerFrame, onSocket } from "../tamper.ts";
+import {
+  changed,
+  confusingIdentities,
+  type MutantDescription,
+  onBody,
+  onClientFrame,
+  onRequest,
+  onServerFrame,
+  onSocket,
+} from "../tamper.ts";
 
 /** Servers that violate the requirements for sessions, logs and tenants. */
 export const SESSION_MUTANTS: readonly Mutant[] = [
@@ -28,6 +37,10 @@ export const SESSION_MUTANTS: readonly Mutant[] = [
     (frame) =>
       frame["ref"] === undefined && /^session_(created|updated|archived|unarchived|deleted)$/.test(String(frame["type"])) ? null : frame,
   ),
+  onServerFrame({ name: "silent-naming", rule: "WS-SESSION-NAME-1", about: "Does not announce a new name." }, (frame) =>
+    frame["ref"] === undefined && frame["type"] === "session_updated" ? null : frame,
+  ),
+  onBody({ name: "values-lost", rule: "REST-VALUES-1", about: "Stores no values of sessions." }, /\/values$/, () => ({ values: {} })),
   onSocket({ name: "delete-archives", rule: "WS-SESSION-7", about: "Archives sessions instead of deleting them." }, () => ({
     toServer: (frame) => (frame["type"] === "delete_session" ? changed(frame, { type: "archive_session" }) : frame),
     toClient: (frame) =>

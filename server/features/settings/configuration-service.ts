@@ -20,6 +20,7 @@ import type { ConfigCaller, ConfigSubscriber } from "./config-caller.ts";
 import { storeActor } from "./config-caller.ts";
 import { noEntry } from "./config-errors.ts";
 import type { ConfigStore } from "./config-store.ts";
+import { clearDocument } from "./entry-documents.ts";
 import { sessionNamespace } from "./namespaces.ts";
 import { hasProject, noProject, type Write, type WrittenProject, writeBesideProjects } from "./projects/project-checks.ts";
 import { type Access, type ConfigTarget, locate, mustBeWritable, type ResolvedScope } from "./scopes.ts";
@@ -166,7 +167,7 @@ export class ConfigurationService implements ConfigMethods<ConfigCaller> {
     try {
       if (!(await store.mayHaveEntries())) return;
       const tenant = await store.tenant(tenantId);
-      await tenant.clear(sessionNamespace(tenantId, sessionId), GATEWAY_ACTOR);
+      await clearDocument(tenant, sessionNamespace(tenantId, sessionId), GATEWAY_ACTOR);
     } catch (error) {
       logger.warn({ tenantId, sessionId, error }, "failed to remove the configuration of a deleted session");
     }

@@ -72,6 +72,11 @@ export async function patchDocument(
   return readDocument(tenant, namespace);
 }
 
+/** Removes all entries of a document, and its guard. */
+export async function clearDocument(tenant: TenantConfiguration, namespace: string, actor: string): Promise<void> {
+  for (const each of [namespace, `${namespace}/${GUARD.below}`]) await tenant.clear(each, actor);
+}
+
 async function conditional(
   tenant: TenantConfiguration,
   namespace: string,

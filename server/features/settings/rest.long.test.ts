@@ -236,3 +236,15 @@ test("the configuration of a session goes when the session is deleted", async ()
   expect((await ask("DELETE", `/sessions/${body.id}`)).status).toBe(204);
   await expect.poll(async () => (await config.list({ ...target, prefix: "", limit: 10 }, caller)).items).toEqual([]);
 });
+
+test("REST sets the values that an agent reads, hides the skills among them, and leaves nothing of a deleted session", async () => {
+  const { body: session } = await ask("POST", "/sessions", { agentType: "echo" });
+  const tenant = await (await testConfiguration(store.addresses)).store.tenant(store.tenantId);
+  const namespace = sessionNamespace(store.tenantId, session.id);
+  const entries = async (below = "") => (await tenant.contents(namespace + below)).entries;
+  await tenant.set(namespace, `skill:${session.id}`, true, {});
+  expect((await ask("PATCH", `/sessions/${session.id}/values`, { values: { ticket: 4711 } })).body).toEqual({ values: { ticket: 4711 } });
+  expect(await entries()).toMatchObject([{ value: true }, { key: "ticket", value: 4711 }]);
+  await ask("DELETE", `/sessions/${session.id}`);
+  await expect.poll(async () => [await entries(), await entries("/document")]).toEqual([[], []]);
+});

@@ -13,6 +13,7 @@ import { hasProject } from "./projects/project-checks.ts";
 import { projectDefaults } from "./projects/project-defaults.ts";
 import { ProjectsOperations } from "./projects/projects-operations.ts";
 import type { ChangeRecorder, ConnectStore } from "./store-connection.ts";
+import { SessionValuesOperations } from "./values/session-values-operations.ts";
 import { approverLists, defaultVisibilities, fileQuotas } from "./values/setting-readers.ts";
 import { TenantSettingsOperations } from "./values/settings-operations.ts";
 
@@ -54,6 +55,7 @@ export function settingsModule(context: ModuleContext, { parts, recorder, cluste
     operations: {
       me: new MeOperations({ store, now }),
       tenantSettings: new TenantSettingsOperations(store),
+      sessionValues: new SessionValuesOperations(store),
       projects: new ProjectsOperations({ store, catalogues, approvers, now }),
     },
     onMemberErasure: (tenantId, userId) => eraseUser(store, tenantId, userId).then(() => []),

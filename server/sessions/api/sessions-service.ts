@@ -225,7 +225,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     const name = session.naming.nameFrom(prompt);
     if (name === null) return;
     const answer = session.nextAnswer();
-    if (!(await this.#setName(name, session, tenantId))) return;
+    if (!(await this.#setName(name, session, tenantId, [...session.naming.excludedClients]))) return;
     // The next report of a waiting turn may be hours away.
     if (session.slot.isBlocked) this.#options.activity.changed(tenantId, session);
     void this.#improveName(prompt, answer, session, tenantId);
@@ -267,7 +267,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
   }
 
   /** Names a session, unless a user has named it in the meantime. Never rejects. */
-  async #setName(name: string, session: SessionRuntime, tenantId: string): Promise<boolean> {
+  async #setName(name: string, session: SessionRuntime, tenantId: string, exceptClients: readonly string[] = []): Promise<boolean> {
     const { record } = session;
     const { storage, broadcaster, logger } = this.#options;
     try {
@@ -286,7 +286,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     }
     void broadcaster.announceEverywhere(textFrame(serializeSessionUpdated({ session: toSession(record) })), {
       ...audienceOf(tenantId, record),
-      showsNames: true,
+      exceptClients,
     });
     return true;
   }

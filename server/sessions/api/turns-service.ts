@@ -36,6 +36,7 @@ export class TurnsService implements TurnsHandlers<SessionCall> {
     const { tenantId, userId } = call.membership;
     const { turnId, duplicate, queued, position, pause, begin } = await call.session.accept(message, userId, call.connection, terms);
     call.afterReply(begin);
+    call.session.naming.exclude(call.connection?.clientId);
     // The turn begins after the reply. A reply that waited for the name would let the next turn overtake this one.
     if (!duplicate) void this.#sessions.nameAfter(message.text, call.session, tenantId);
     return {

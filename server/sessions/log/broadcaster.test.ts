@@ -29,7 +29,7 @@ function stage() {
     return subscriber;
   };
   const member = (userId: string, tenantId = "acme") => new Member(userId, tenantId, "", "member");
-  const ada = add(here, "ada", "acme", ["one", "two"], { membership: member("ada"), clientId: "a", showsNames: true });
+  const ada = add(here, "ada", "acme", ["one", "two"], { membership: member("ada"), clientId: "a" });
   const bob = add(here, "bob", "acme", [], { membership: member("bob"), clientId: "b" });
   add(here, "carol", null, ["one"], { userId: "carol" });
   add(here, "job", null, ["one"]);
@@ -39,9 +39,9 @@ function stage() {
 
 test.each<[Omit<Audience, "tenantId">, string[]]>([
   [{}, ["ada", "bob"]],
-  [{ showsNames: true }, ["ada"]],
+  [{ exceptClients: ["b"] }, ["ada"]],
   [{ sessionId: "one" }, ["ada", "bob", "carol", "job"]],
-  [{ sessionId: "one", showsNames: true }, ["ada", "carol", "job"]],
+  [{ sessionId: "one", exceptClients: ["b"] }, ["ada", "carol", "job"]],
   [{ sessionId: "one", only: ["bob", "carol", "eve"] }, ["bob", "carol"]],
   [{ sessionId: "one", without: ["ada"] }, ["bob", "carol"]],
   [{ only: ["ada", "bob"], without: ["bob"] }, ["ada"]],

@@ -9,8 +9,6 @@ import { ALONE, type Gateways } from "../../core/util/gateways.ts";
 export interface Subscriber extends LogSubscriber {
   /** Delivers any other message, as a text frame. */
   deliverMessage(frame: Buffer): void;
-  /** Whether it shows the name that a session gets from its first prompt, although it does not watch the activity of sessions. */
-  readonly showsNames?: boolean;
   /** Access of its caller, if it is a connection that can carry messages about it. */
   readonly membership?: Membership | null;
   /** Its caller, if it has no `membership`. Subscribers with neither work for the gateway, and get no announcements of private sessions. */
@@ -33,8 +31,8 @@ export interface Audience {
   readonly tenantId: string;
   /** Adds the subscribers of this session. */
   readonly sessionId?: string;
-  /** Only connections that show the names that sessions get from their first prompts. */
-  readonly showsNames?: true;
+  /** Omits the connections with these IDs. */
+  readonly exceptClients?: readonly string[];
   /** Only the connections of these users. */
   readonly only?: Readers;
   /** Only the connections of other users than these. */
@@ -157,9 +155,9 @@ export class Broadcaster extends LogBroadcaster<Subscriber> {
     await this.#gateways.publish(TOPIC, announcement);
   }
 
-  #recipients({ tenantId, sessionId, showsNames, only = null, without }: Audience): Set<Subscriber> {
+  #recipients({ tenantId, sessionId, exceptClients, only = null, without }: Audience): Set<Subscriber> {
     const members = this.members(tenantId);
-    const recipients = new Set(showsNames ? members.values().filter((member) => member.showsNames) : members);
+    const recipients = new Set(exceptClients ? members.values().filter(({ clientId = "" }) => !exceptClients.includes(clientId)) : members);
     if (sessionId !== undefined) for (const subscriber of this.participants(sessionId)) recipients.add(subscriber);
     if (only === null && without === undefined) return recipients;
     return new Set(

@@ -29,7 +29,6 @@ export class AcpConnection implements AcpClient, Subscriber, AccessHolder {
   readonly channel: AcpChannel;
   readonly requests: ClientRequests;
   readonly routing: AcpRouting | null;
-  readonly showsNames = true;
   /** Receives configuration changes. Replaced when the connection logs out, which ends the subscriptions of the former user. */
   subscriber: ConfigSubscriber = this.#newSubscriber();
   /** The member that it belongs to; null before it is authenticated. */

@@ -88,6 +88,7 @@ export class ConnectionService implements ConnectionHandlers<ClientCall> {
   }
 
   async leaveSession({ type, sessionId }: LeaveSessionReceived, call: ClientCall) {
+    call.session.naming.exclude(connectionOf(call).clientId);
     this.#leave(connectionOf(call), sessionId);
     return { messageType: type, sessionId };
   }

@@ -88,6 +88,7 @@ public abstract class Services {
   public SessionRewindsService sessionRewinds() { return new SessionRewindsService(caller); }
   public SessionSettingsService sessionSettings() { return new SessionSettingsService(caller); }
   public SessionTestsService sessionTests() { return new SessionTestsService(caller); }
+  public SessionValuesService sessionValues() { return new SessionValuesService(caller); }
   public SessionsService sessions() { return new SessionsService(caller); }
   public SignInProvidersService signInProviders() { return new SignInProvidersService(caller); }
   public SignedInAgentsService signedInAgents() { return new SignedInAgentsService(caller); }

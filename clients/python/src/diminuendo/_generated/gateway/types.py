@@ -1012,7 +1012,12 @@ class SessionCreated(TypedDict):
 
 
 class SessionUpdated(TypedDict):
-    """The name, project or metadata of a session was changed."""
+    """The name, project or metadata of a session was changed. That includes the automatic name that a session gets from its first prompt.
+
+    Two connections do not get the event for that first name, because the frozen profile `gateway-v1` forbids it: the one that sends the
+    prompt (trace `turns/echo`), and one that has left the session before (trace `log/leave`). They find the name with `list_sessions` after the
+    turn, or with `watch_sessions`. All connections get a later name that an agent or a model has chosen.
+    """
 
     type: Literal["session_updated"]
     ref: NotRequired[Ref]
@@ -10147,6 +10152,13 @@ class SessionTestRun(TypedDict):
     """Whether the session's files have changed since."""
     createdAt: Instant
     """Time at which the run was requested."""
+
+
+class SessionValueSet(TypedDict):
+    """Values of a session, which its agent can read. `config/*` on `/acp` accesses the same entries in the scope `session`."""
+
+    values: dict[str, Any]
+    """Values of any JSON type by key. A request has at most `configPatchKeys`. In it, null deletes a key, and omitted keys stay unchanged."""
 
 
 class SetMode(TypedDict):
