@@ -17,7 +17,13 @@ function watched(page: Page) {
   return { requested, complaints };
 }
 
-const PAGES = ["", "/guides/console", "/reference/gateway/messages", "/reference/gateway/rest-sessions", "/reference/concordance/stream"];
+const PAGES = [
+  "",
+  "/guides/console",
+  "/reference/gateway/messages",
+  "/reference/gateway/rest-sessions/post-apiv1sessions",
+  "/reference/concordance/stream",
+];
 
 /** Returns the contrast of two colours according to WCAG 2. Runs in the page. */
 function contrastOf(element: Element, ground: Element): number {
@@ -91,10 +97,22 @@ test("the search finds messages, fields and close codes, and keeps the query for
     await page.getByRole("searchbox").fill(query);
     await results.filter({ hasText: first }).first().waitFor();
   }
-  await page.getByRole("searchbox").fill("upload file");
-  await expect.poll(() => results.first().locator("strong").textContent()).toBe("POST /api/v1/files");
-  await page.getByRole("searchbox").fill("run_turn");
-  await expect.poll(() => results.first().locator("strong").textContent()).toBe("run_turn");
+  for (const [query, first] of [
+    ["stop a turn", "POST /api/v1/sessions/{sessionId}/stop"],
+    ["approve", "POST /api/v1/sessions/{sessionId}/answers"],
+    ["cancel", "POST /api/v1/sessions/{sessionId}/stop"],
+    ["pagination", "Paging"],
+    ["cancel job", "POST /api/v1/jobs/{jobId}/cancel"],
+    ["upload file", "POST /api/v1/files"],
+    ["how do I remove projects?", "DELETE /api/v1/projects/{projectId}"],
+    ["post /api/v1/turns", "POST /api/v1/turns"],
+    ["idempot", "Idempotency"],
+    ["NewSession", "NewSession"],
+    ["run_turn", "run_turn"],
+  ] as const) {
+    await page.getByRole("searchbox").fill(query);
+    await expect.poll(() => results.first().locator("strong").textContent(), { message: query }).toBe(first);
+  }
   await page.keyboard.press("Enter");
   await page.waitForURL(/messages#run_turn$/);
   await page.goBack();
@@ -108,16 +126,34 @@ test("links into /docs/rest lead to the same endpoint, type or chapter", async (
   const gateway = await sharedGateway();
   const page = await (await useBrowser()).newPage();
   for (const [from, to] of [
-    ["/#tag/api-keys/GET/api/v1/api-keys/{apiKeyId}", "rest-api-keys#get-apiv1api-keysapikeyid"],
-    ["#api-1/tag/projects/POST/api/v1/projects.body.name", "rest-projects#post-apiv1projects"],
+    ["/#tag/api-keys/GET/api/v1/api-keys/{apiKeyId}", "rest-api-keys/get-apiv1api-keysapikeyid"],
+    ["#api-1/tag/projects/POST/api/v1/projects.body.name", "rest-projects/post-apiv1projects"],
     ["/#tag/webhooks/webhook/POST/journalentry", "rest-webhooks#webhook-journalentry"],
     ["/#tag/ag-ui", "rest-ag-ui"],
     ["/#description/paging", "rest#paging"],
-    ["/#models/NewSession", "types#newsession"],
+    ["/#models/NewSession", "types/newsession"],
   ]) {
     await page.goto(`${gateway.url}/docs/rest${from}`, { waitUntil: "commit" });
     await page.waitForURL(`${gateway.url}/docs/reference/gateway/${to}`, { waitUntil: "commit" });
   }
+});
+
+test("the anchor of a type or endpoint leads to its page, which has an entry in the sidebar and coloured code", async () => {
+  const gateway = await sharedGateway();
+  const page = await (await useBrowser()).newPage();
+  for (const [from, to] of [
+    ["gateway/types#sessionid", "gateway/types/sessionid"],
+    ["concordance/rest#get-metrics", "concordance/rest/get-metrics"],
+    ["gateway/rest-turns#post-apiv1turns", "gateway/rest-sessions/post-apiv1turns"],
+  ]) {
+    await page.goto(`${gateway.url}/docs/reference/${from}`, { waitUntil: "commit" });
+    await page.waitForURL(`${gateway.url}/docs/reference/${to}`);
+  }
+  const entry = page.locator("nav [aria-current]");
+  expect(await entry.textContent()).toBe("Runs a turn to its end");
+  expect(await entry.evaluate((link) => link.getBoundingClientRect().bottom < innerHeight)).toBe(true);
+  const colours = await page.locator("pre span").evaluateAll((spans) => spans.map((span) => getComputedStyle(span).color));
+  expect(new Set(colours).size).toBeGreaterThan(2);
 });
 
 test("examples keep the chosen language, and can be sent: a form, JSON and a stream", async () => {
@@ -126,9 +162,9 @@ test("examples keep the chosen language, and can be sent: a form, JSON and a str
   const { complaints } = watched(page);
   await page.goto(`${gateway.url}/docs`);
   await page.getByRole("button", { name: "Python" }).click();
-  await page.goto(`${gateway.url}/docs/reference/gateway/rest-files`);
-  expect(await page.locator("#post-apiv1files ~ div pre:visible").first().textContent()).toContain(`SyncRestClient("${gateway.url}"`);
-  await page.locator("#post-apiv1files ~ .languages").first().getByText("Try it").click();
+  await page.goto(`${gateway.url}/docs/reference/gateway/rest-files/post-apiv1files`);
+  expect(await page.locator("pre:visible").first().textContent()).toContain(`SyncRestClient("${gateway.url}"`);
+  await page.locator(".languages").first().getByText("Try it").click();
   const form = page.locator("form:visible");
   for (const [request, response] of [
     [await form.locator("textarea").inputValue(), /^201 .*"notes\.txt"/s],

@@ -12,7 +12,7 @@ export const DOCS = "/docs";
 /** A section of the navigation. */
 export interface NavigationGroup {
   readonly title: string;
-  readonly links: readonly { readonly title: string; readonly address: string }[];
+  readonly links: readonly { readonly title: string; readonly address: string; readonly isNested?: boolean }[];
 }
 
 export interface DocsPage {
@@ -36,6 +36,7 @@ export function pageHtml({ title, address, main, navigation }: DocsPage): string
 <title>${escaped(title)}</title>
 <link rel="icon" href="${ICON}">
 <link rel="stylesheet" href="${DOCS}/reference/style.css">
+<script type="module" src="${DOCS}/reference/navigation.js"></script>
 </head>
 <body>
 <header><a href="${DOCS}">Diminuendo</a> <a href="${DOCS}/manual">Manual</a> <a href="${DOCS}#search">Search</a> <a href="#site-navigation">All pages</a></header>
@@ -50,7 +51,8 @@ ${navigation.map((group) => groupHtml(group, address)).join("\n")}
 
 function groupHtml({ title, links }: NavigationGroup, current: string): string {
   const items = links.map(
-    ({ title, address }) => `<li><a href="${address}"${address === current ? ' aria-current="page"' : ""}>${escaped(title)}</a></li>`,
+    ({ title, address, isNested }) =>
+      `<li${isNested ? ' class="level-3"' : ""}><a href="${address}"${address === current ? ' aria-current="page"' : ""}>${escaped(title)}</a></li>`,
   );
   return `<h2>${escaped(title)}</h2>\n<ul>\n${items.join("\n")}\n</ul>`;
 }
@@ -67,8 +69,16 @@ export function contentsHtml(markdown: string): string {
   return `<details class="contents"><summary>On this page</summary>\n<ul>\n${items.join("\n")}\n</ul>\n</details>\n`;
 }
 
-/** Renders Markdown of this project, whose HTML is trusted. A link that leads nowhere becomes its text. */
-export function markdownHtml(markdown: string, resolve: ResolveLink): string {
+/**
+ * Renders Markdown of this project, whose HTML is trusted. A link that leads nowhere becomes its text.
+ *
+ * @param codeHtml renders the content of a code block
+ */
+export function markdownHtml(
+  markdown: string,
+  resolve: ResolveLink,
+  codeHtml: (text: string, language?: string) => string = escaped,
+): string {
   const idOf = uniqueIds();
   const marked = new Marked({
     renderer: {
@@ -86,7 +96,7 @@ export function markdownHtml(markdown: string, resolve: ResolveLink): string {
       html: ({ text }) => text.replace(/(?<=<img src=")[^"]+/, (target) => resolve(target) ?? ""),
       // Wide blocks scroll separately. `tabindex` makes that possible by keyboard.
       code({ text, lang }) {
-        return `<pre tabindex="0" role="region" aria-label="Example${lang ? ` in ${lang}` : ""}"><code>${escaped(text)}</code></pre>\n`;
+        return `<pre tabindex="0" role="region" aria-label="Example${lang ? ` in ${lang}` : ""}"><code>${codeHtml(text, lang)}</code></pre>\n`;
       },
       table({ header, rows }) {
         const cells = (tag: string, row: typeof header) =>

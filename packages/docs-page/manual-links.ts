@@ -12,6 +12,8 @@ const NAMED_PAGES = new Map([
   ...Object.entries(PACKAGE_PAGES).map(([name, file]) => [`packages/${name}`, file] as const),
 ]);
 const GUIDE = /^(?:start|guides|operate|reference|internals)\/[a-z0-9-]+$/;
+/** Matches the `#` in the address of an endpoint or a type. In HTML, these sections of the reference are pages. */
+const SECTION_PAGE = /(?<=\/reference\/\w+\/types)#|(?<=\/reference\/\w+\/rest[\w-]*)#(?=(?:get|head|post|put|patch|delete|options)-)/;
 /** Matches code, in which nothing is a link, or a link or image with its target. */
 const CODE_OR_LINK = /^```[\s\S]*?^```$|(!?\[(?:`[^`\n]*`|[^\]`\n])*\])\(([^)\s]+)\)|`[^`\n]*`/gm;
 
@@ -29,7 +31,12 @@ export function addressOfLink(target: string, file: string, extension: "" | ".md
   if (/^(?:#|[a-z]+:)/.test(target)) return target;
   const [relative = "", fragment] = target.split("#");
   const address = addressOfFile(join(dirname(file), relative), extension);
-  return address === null || fragment === undefined ? address : `${address}#${fragment}`;
+  return address === null || fragment === undefined ? address : sectionAddress(address, fragment);
+}
+
+/** Returns the address of a section of a page. */
+export function sectionAddress(page: string, anchor: string): string {
+  return `${page}#${anchor}`.replace(SECTION_PAGE, "/");
 }
 
 /** Rewrites the links of a page to the addresses of Markdown on the gateway. A link that leads nowhere becomes its text. */

@@ -362,7 +362,7 @@ interface Sessions {
    * Answers a question or permission request of the agent. Only the first answer counts; later ones fail with
    * `QUESTION_NOT_FOUND`. If the tenant has the setting `sessions.approvers`, others than these can only reject a permission request.
    */
-  @summary("Answers a request of the agent")
+  @summary("Approves or answers an agent's request")
   @post
   @route("/{sessionId}/answers")
   @permission(Permission.sessionWrite)

@@ -3,7 +3,10 @@
  * still there when the user returns from one of them.
  */
 
+import { rank, withTerms } from "./ranking.js";
+
 const MAX_RESULTS = 50;
+const MAX_SUMMARY_LENGTH = 160;
 const input = document.querySelector("#search");
 const status = document.querySelector("#search-status");
 const results = document.querySelector("#search-results");
@@ -12,6 +15,7 @@ let loading;
 function loadIndex() {
   loading ??= fetch(new URL("search.json", import.meta.url))
     .then((response) => (response.ok ? response.json() : Promise.reject(new Error(`HTTP status ${response.status}`))))
+    .then((entries) => entries.map(withTerms))
     .catch((error) => {
       loading = undefined;
       throw error;
@@ -19,24 +23,8 @@ function loadIndex() {
   return loading;
 }
 
-/** Lower is better; undefined if an entry lacks one of the words. */
-function rankOf({ title, page, summary, names }, query, words) {
-  const name = title.toLowerCase();
-  const text = `${name} ${names} ${summary} ${page}`.toLowerCase();
-  if (!words.every((word) => text.includes(word))) return undefined;
-  if (name === query) return 0;
-  // A task, such as "upload file", begins with the verb of the summary of its endpoint or message.
-  const [verb, ...objects] = summary
-    .toLowerCase()
-    .split(/[.,:]/)[0]
-    .split(" ", words.length + 3);
-  const isTask = words.length > 1 && verb === `${words[0]}s` && words.slice(1).every((word) => objects.some((one) => one.startsWith(word)));
-  if (isTask || name.startsWith(query)) return 1;
-  if (words.every((word) => name.includes(word))) return 2;
-  return words.every((word) => names.toLowerCase().includes(word)) ? 3 : 4;
-}
-
-function itemOf({ title, page, address, summary }) {
+function itemOf({ title, page, address, text }) {
+  const summary = text.length > MAX_SUMMARY_LENGTH ? `${text.slice(0, MAX_SUMMARY_LENGTH)}…` : text;
   const link = document.createElement("a");
   link.href = new URL(address, import.meta.url);
   const name = document.createElement("strong");
@@ -50,8 +38,8 @@ function itemOf({ title, page, address, summary }) {
 }
 
 async function search() {
-  const query = input.value.trim().toLowerCase();
-  history.replaceState(null, "", query === "" ? location.pathname : `?q=${encodeURIComponent(input.value.trim())}`);
+  const query = input.value.trim();
+  history.replaceState(null, "", query === "" ? location.pathname : `?q=${encodeURIComponent(query)}`);
   if (query === "") {
     results.replaceChildren();
     status.textContent = "";
@@ -65,13 +53,9 @@ async function search() {
     return;
   }
   // The user has typed on while the index was loading.
-  if (input.value.trim().toLowerCase() !== query) return;
-  const words = query.split(/\s+/);
-  const found = index
-    .map((entry) => ({ entry, rank: rankOf(entry, query, words) }))
-    .filter(({ rank }) => rank !== undefined)
-    .sort((left, right) => left.rank - right.rank);
-  results.replaceChildren(...found.slice(0, MAX_RESULTS).map(({ entry }) => itemOf(entry)));
+  if (input.value.trim() !== query) return;
+  const found = rank(index, query);
+  results.replaceChildren(...found.slice(0, MAX_RESULTS).map(itemOf));
   const shown = found.length > MAX_RESULTS ? `, the first ${MAX_RESULTS} are shown` : "";
   status.textContent = found.length === 0 ? "No results." : `${found.length} ${found.length === 1 ? "result" : "results"}${shown}`;
 }
@@ -83,13 +67,14 @@ function sectionsOf(fragment) {
   const page = { tag: `gateway/rest-${name}`, description: "gateway/rest" }[kind] ?? "gateway/types";
   const heading = kind === "tag" ? rest.replace(/^webhook\/post/, "webhook").replace("/", "-") : name;
   // The path of a field can follow, after a full stop.
-  return [heading, heading.split(".")[0]].map((text) => `${page}#${text.replaceAll(/%7[bd]|[^\w-]/g, "")}`).concat(page);
+  return [heading, heading.split(".")[0]].map((text) => `${page}/${text.replaceAll(/%7[bd]|[^\w-]/g, "")}`).concat(page);
 }
 
 /** Opens the section for a link into `/docs/rest`, which redirects here. Only the browser knows its fragment. */
 async function followRestLink() {
   for (const section of sectionsOf(location.hash.toLowerCase())) {
-    if ((await loadIndex()).some(({ address }) => address === section)) return location.replace(new URL(section, import.meta.url));
+    const entry = (await loadIndex()).find(({ address }) => address.replace("#", "/") === section);
+    if (entry !== undefined) return location.replace(new URL(entry.address, import.meta.url));
   }
 }
 

@@ -29,6 +29,7 @@ export function indexPage(firstCalls: string, groups: readonly PageGroup[], docu
     title: "Reference",
     markdown: page(
       heading(1, "Reference"),
+      "Tools and generators read the [OpenAPI document](../openapi/gateway.json), or one of the [other formats](#machine-readable-documents).",
       firstCalls.trim().replaceAll(`](../../${folder}/`, "]("),
       ...groups.map(({ title, about = "", pages }) => page(heading(2, title), about, list(pages.map(pageLine)))),
       heading(2, "Machine-readable documents"),

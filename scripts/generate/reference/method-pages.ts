@@ -58,11 +58,11 @@ function methodSection(protocol: ProtocolModel, method: MethodModel, full: Examp
     list([
       `Parameters: ${toType(params)}. Result: ${toType(result)}.`,
       `Access: ${access}. If the response is lost: ${REPEATABLE[repeatable] ?? repeatable}.`,
-      `Errors: ${errors.map(toError).join(", ")}.`,
     ]),
     fieldTable(protocol.$defs[params] ?? {}, protocol.$defs),
     jsonBlock({ jsonrpc: "2.0", id: 1, method: name, params: full.get(params) }),
     jsonBlock({ jsonrpc: "2.0", id: 1, result: full.get(result) }),
+    `Errors: ${errors.map(toError).join(", ")}.`,
   );
 }
 

@@ -48,10 +48,10 @@ export function operationHeading({ method, path }: OperationModel): string {
 function operationSection(source: RestSource, operation: OperationModel, described: OpenApiOperation): string {
   const { protocol, full } = source;
   const { doc, publicAccess, forOperators, access, authenticated, parameters, body, responses, errors } = operation;
+  const fieldsOf = (schema: JsonSchema | null) => fieldTable(protocol.$defs[typeName(schema)] ?? {}, protocol.$defs);
   return page(
     heading(2, operationHeading(operation)),
     doc,
-    requestSamples(source, operation, described),
     list(
       [
         authenticated ? "" : "No token required.",
@@ -60,26 +60,28 @@ function operationSection(source: RestSource, operation: OperationModel, describ
         forOperators ? "Only for operators." : "",
         permissionsSentence(operation, toPermission),
         access === null || access === "none" ? "" : `Requires a key with ${access} access.`,
-        body === null ? "" : `Body: ${typeText(body)}.`,
-        ...responses.map(responseText),
-        errors.length === 0 ? "" : `Errors: ${errors.map(toError).join(", ")}.`,
       ].filter((fact) => fact !== ""),
     ),
+    heading(3, "Request"),
     parameterTable(parameters, protocol.$defs),
-    fieldTable(protocol.$defs[typeName(body)] ?? {}, protocol.$defs),
+    body === null ? "" : page(`Body: ${typeText(body)}.`, fieldsOf(body)),
+    requestSamples(source, operation, described),
+    heading(3, "Response"),
+    ...responses.map((response) => page(responseText(response), fieldsOf(response.content["application/json"] ?? null))),
     // The example of a type shows a success.
     ...responses
       .filter(({ status }) => status < 400)
       .flatMap((response) => responseSamples(protocol, response, full))
       .map((sample) => block("http", sample)),
     ...responses.map((response) => eventTable(protocol, response)),
+    errors.length === 0 ? "" : page(heading(3, "Errors"), errors.map(toError).join(", ")),
   );
 }
 
 function responseText({ status, doc, content, events }: ResponseModel): string {
   const streamed = (mediaType: string) => (events !== undefined && /event-stream|ndjson/.test(mediaType) ? ` of ${typeText(events)}` : "");
   const types = Object.entries(content).map(([type, schema]) => (schema === null ? code(type) + streamed(type) : typeText(schema)));
-  return `Response ${code(String(status))}: ${types.length === 0 ? doc : types.join(" or ")}${types.length === 0 ? "" : "."}`;
+  return `Status ${code(String(status))}: ${types.length === 0 ? doc : types.join(" or ")}${types.length === 0 ? "" : "."}`;
 }
 
 function parameterTable(parameters: readonly ParameterModel[], $defs: ProtocolModel["$defs"]): string {
@@ -88,7 +90,7 @@ function parameterTable(parameters: readonly ParameterModel[], $defs: ProtocolMo
     parameters.map(({ wireName, in: place, schema, required, doc }) => [
       code(wireName),
       place,
-      typeText(schema),
+      typeText(schema, $defs),
       required ? "yes" : "",
       meaning(schema, $defs, doc),
     ]),

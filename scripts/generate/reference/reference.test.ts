@@ -5,6 +5,7 @@ import { GATEWAY } from "../../../spec/test/gateway-model.ts";
 import { publishedExamples } from "../example-requests.ts";
 import type { OpenApi } from "../openapi.ts";
 import { withTaskOrder } from "../tasks.ts";
+import { fieldTable } from "./fields.ts";
 import { operationHeading } from "./operation-pages.ts";
 import { tagPageName } from "./page-links.ts";
 
@@ -94,6 +95,39 @@ test("every endpoint stands on its page, with a request, its answers, its parame
       for (const code of errors) expect(found).toContain(`[\`${code}\`](errors.md#${code.toLowerCase()})`);
     }
   }
+});
+
+test("an endpoint has the fields of its request and response before its errors", () => {
+  const found = section(page(GATEWAY, "rest-projects"), "`POST /api/v1/projects`");
+  expect(found).toMatch(/### Request.*\| `name` \|.*### Response.*\| `createdAt` \|.*### Errors[^|]*$/s);
+});
+
+test("plain types are printed in place, with their descriptions, values and rules", () => {
+  const to = (name: string) => ({ $ref: `#/$defs/${name}` });
+  const properties = {
+    a: { ...to("Name"), description: "Author." },
+    b: { anyOf: [to("Size"), { type: "null" as const }] },
+    c: to("Names"),
+    d: to("Kind"),
+    e: to("Tree"),
+  };
+  const text = fieldTable(
+    { properties },
+    {
+      Name: { type: "string", description: "A name.", maxLength: 9 },
+      Size: { type: "string", enum: ["s", "m"] },
+      Names: { type: "array", items: to("Name"), maxItems: 2 },
+      Kind: { anyOf: [{ type: "string" }, { type: "string", const: "new" }] },
+      Tree: { type: "array", items: to("Tree") },
+    },
+  );
+  expect(text.split("\n").slice(2)).toEqual([
+    "| `a` | string |  | Author. A name. At most 9 characters. |",
+    '| `b` | string or null |  | One of `"s"`, `"m"`. |',
+    "| `c` | array of string |  | At most 2 items. <br>Each item: A name. At most 9 characters. |",
+    '| `d` | string |  | Known values: `"new"`. |',
+    "| `e` | [Tree](types.md#tree) |  |  |",
+  ]);
 });
 
 test("a stream lists its events, and shows how to follow it", () => {

@@ -13,7 +13,7 @@ import { answerTime, eventRate, type MetricSeries, metricSeries, type Period, pe
 import { metricsProblem, readiness, readinessProblem, samples, startSampling } from "./sampling.ts";
 
 /** Page of the documentation that describes the metrics. */
-const METRICS_PAGE = new URL("docs/reference/gateway/rest-operations#get-metrics", ROOT).href;
+const METRICS_PAGE = new URL("docs/reference/gateway/rest-operations/get-metrics", ROOT).href;
 
 const CHART_WIDTH = 240;
 const CHART_HEIGHT = 48;

@@ -39,7 +39,7 @@ test("pages and documents come without a token, each as what it is, and pages ma
     );
     expect(response.headers.get("x-content-type-options")).toBe("nosniff");
     expect(await response.text()).not.toMatch(
-      /<script(?! type="module" src="[./]*docs\/reference\/(?:search|samples)\.js"><\/script>)|style=|https?:\/\/(?!127\.0\.0\.1|www\.w3\.org|agentclientprotocol)[\w.-]+\.(js|css)/,
+      /<script(?! type="module" src="[./]*docs\/reference\/(?:search|samples|navigation)\.js"><\/script>)|style=|https?:\/\/(?!127\.0\.0\.1|www\.w3\.org|agentclientprotocol)[\w.-]+\.(js|css)/,
     );
   }
   for (const path of [...DOCUMENTS, "/docs/protocol.json"]) {

@@ -32,6 +32,8 @@ test.each([
   "/docs/packages/constructor",
   `/docs/guides/${"a".repeat(300)}`,
   "/docs/reference/gateway/nothing",
+  "/docs/reference/gateway/types/nothing",
+  "/docs/reference/gateway/types/..%2ferrors",
   "/docs/openapi/nothing.json",
   "/docs/openapi/..%2f..%2fpackage.json",
   "/docs/openapi/%2e%2e/manifest.json",

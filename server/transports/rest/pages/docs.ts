@@ -29,7 +29,7 @@ const STATIC_FILES = [
   { path: /^reference\/style\.css$/, file: "server/dist/docs/reference/style.css", contentType: "text/css; charset=utf-8" },
   { path: /^reference\/[a-z]+\.js$/, file: "server/dist/docs/$&", contentType: "text/javascript; charset=utf-8" },
   { path: /^reference\/search\.json$/, file: "server/dist/docs/reference/search.json", contentType: JSON_TYPE },
-  { path: /^reference\/([a-z]+\/[a-z-]+)\/?$/, file: "server/dist/docs/reference/$1.html", contentType: HTML },
+  { path: /^reference\/([a-z]+\/[a-z-]+(?:\/[\w-]+)?)\/?$/, file: "server/dist/docs/reference/$1.html", contentType: HTML },
   { path: /^reference\/(?:[a-z]+\/[a-z-]+|index)\.md$/, file: "generated/$&", contentType: MARKDOWN },
   { path: /^openapi\/[a-z]+-(?:3\.0|basic)\.json$/, file: "server/dist/docs/$&", contentType: JSON_TYPE },
   { path: /^images\/[a-z-]+\.png$/, file: "docs/$&", contentType: "image/png" },
