@@ -6,9 +6,9 @@ const STOP_WORDS = new Set("a an and api by can do for from how i in is it its m
 
 /** Groups of words that readers use for the same thing. */
 const SYNONYMS = [
-  "create add new start, delete remove revoke, update change edit modify rename set, get return read fetch show, stop cancel abort interrupt",
+  "create add new start install, delete remove revoke, update change edit modify rename set, get return read fetch show, stop cancel abort interrupt",
   "approve allow permit accept, reject deny decline, rewind undo revert, stream follow subscribe watch sse, page paginate pagination",
-  "turn prompt, run send, authentication auth login, member user, cost usage, folder directory, repository repo, diff difference",
+  "turn prompt, run send, authentication auth login, member user, cost usage, folder directory, repository repo, diff difference, 2fa mfa factor",
 ].flatMap((line) => line.split(", ").map(termsOf));
 
 /** Splits prose and identifiers into words without their English endings. */

@@ -6,6 +6,8 @@ import { toType } from "./page-links.ts";
 type Definitions = ProtocolModel["$defs"];
 
 const SCALARS = new Set<unknown>(["string", "integer", "number", "boolean"]);
+/** Matches a first sentence that only names a type, without a unit or format. The description of a field replaces it. */
+const LABEL = /^(?![^.]* in )[A-Za-z ,'-]{1,45}\.(?: |(?=\n)|$)/;
 
 /** Renders the fields of an object as a table. @param $defs the types that fields may refer to */
 export function fieldTable({ properties = {}, required = [] }: JsonSchema, $defs: Definitions): string {
@@ -26,7 +28,9 @@ export function meaning(schema: JsonSchema, $defs: Definitions, doc = schema.des
   const plain = plainType(value, $defs);
   const own = { ...plain, ...value, ...schema };
   const item = plainType(typeof own.additionalProperties === "object" ? own.additionalProperties : own.items, $defs);
-  const text = [...new Set([doc, plain?.description])].join(" ").trim() || inheritedDescription(schema, $defs);
+  const text = doc
+    ? `${doc} ${plain?.description?.replace(LABEL, "") ?? ""}`.trim()
+    : (plain?.description ?? inheritedDescription(schema, $defs));
   const parts = [text, valuesSentence(plain), rulesSentence(own)];
   if (item !== undefined) parts.push("\n\nEach item:", item.description ?? "", valuesSentence(item), rulesSentence(item));
   return parts.filter((part) => part !== "").join(" ");
@@ -83,7 +87,8 @@ export function ruleTexts(schema: JsonSchema): string[] {
     exclusiveMaximum === undefined ? "" : `less than ${exclusiveMaximum}`,
     schema["x-max-bytes"] === undefined ? "" : `at most ${schema["x-max-bytes"]} bytes`,
     schema["x-max-json-bytes"] === undefined ? "" : `at most ${schema["x-max-json-bytes"]} bytes as JSON`,
-    schema["x-pattern-message"] ?? (schema.pattern === undefined || format === "uuid" ? "" : `matches ${code(schema.pattern)}`),
+    schema["x-pattern-message"] ??
+      (schema.pattern === undefined || format === "uuid" || format === "date-time" ? "" : `matches ${code(schema.pattern)}`),
     format === undefined ? "" : `format ${format}`,
     schema.default === undefined ? "" : `default ${literal(schema.default)}`,
   ].filter((text) => text !== "");

@@ -114,7 +114,7 @@ test("plain types are printed in place, with their descriptions, values and rule
   const text = fieldTable(
     { properties },
     {
-      Name: { type: "string", description: "A name.", maxLength: 9 },
+      Name: { type: "string", description: "A name.\n\nDeprecated: use IDs.", maxLength: 9 },
       Size: { type: "string", enum: ["s", "m"] },
       Names: { type: "array", items: to("Name"), maxItems: 2 },
       Kind: { anyOf: [{ type: "string" }, { type: "string", const: "new" }] },
@@ -122,9 +122,9 @@ test("plain types are printed in place, with their descriptions, values and rule
     },
   );
   expect(text.split("\n").slice(2)).toEqual([
-    "| `a` | string |  | Author. A name. At most 9 characters. |",
+    "| `a` | string |  | Author. <br>Deprecated: use IDs. At most 9 characters. |",
     '| `b` | string or null |  | One of `"s"`, `"m"`. |',
-    "| `c` | array of string |  | At most 2 items. <br>Each item: A name. At most 9 characters. |",
+    "| `c` | array of string |  | At most 2 items. <br>Each item: A name.<br>Deprecated: use IDs. At most 9 characters. |",
     '| `d` | string |  | Known values: `"new"`. |',
     "| `e` | [Tree](types.md#tree) |  |  |",
   ]);
