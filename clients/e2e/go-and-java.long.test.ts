@@ -83,7 +83,7 @@ async function api<Result>(path: string, body?: object): Promise<Result> {
 
 test("gofmt and Checkstyle find nothing", async () => {
   expect(await outputOf(GO, ["gofmt", "-l", "."])).toBe("");
-  await outputOf(JAVA, ["checkstyle", "-c", "checkstyle.xml", "src/main", "src/test"]);
+  await outputOf(JAVA, ["checkstyle", "-c", "checkstyle.xml", "src/main", "src/test", "jackson3"]);
 });
 
 test.each(LANGUAGES)("%s: the unit tests pass", async (language) => {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"log"
 	"strings"
 	"testing"
 	"time"
@@ -82,4 +83,27 @@ func TestRunEndsWithItsPatienceOrItsContext(t *testing.T) {
 		equal(t, failure.SessionID+failure.IdempotencyKey, "s"+(<-requests).Header.Get(idempotencyKey))
 		equal(t, errors.As(err, new(*TimeoutError)), !errors.Is(err, context.Canceled))
 	}
+}
+
+func TestRequestsAndErrorsCanBeFoundInLogs(t *testing.T) {
+	client, requests := scripted(t, problem(404, `{"code":"NOT_FOUND","detail":"No.","instance":"r1"}`))
+	err := client.Sessions.Delete(t.Context(), "s")
+	equal(t, err.Error(), "NOT_FOUND: No. (request r1)")
+	equal(t, err.(*APIError).RequestID(), "r1")
+	equal(t, (<-requests).UserAgent(), userAgent)
+}
+
+func TestOnlyAGatewayThatHasNeverRespondedCausesAWarning(t *testing.T) {
+	var logged strings.Builder
+	defer log.SetOutput(log.Writer())
+	log.SetOutput(&logged)
+	ok := success(200, `{}`)
+	late, _ := scripted(t, drop, drop, ok)
+	known, _ := scripted(t, ok, respond(502, "text/plain", ""), ok)
+	for _, client := range []*Client{late, known, known} {
+		_, err := client.Me.Read(t.Context())
+		equal(t, err, nil)
+	}
+	equal(t, strings.Count(logged.String(), "\n"), 1)
+	equal(t, strings.Contains(logged.String(), late.url), true)
 }

@@ -30,6 +30,8 @@ type Client struct {
 	onRetry            func(Retry)
 	// hasContact is true once the address has responded. Until then, a wrong address must fail without patience.
 	hasContact atomic.Bool
+	// isQuiet is true once the gateway has responded, or the client has warned that it does not.
+	isQuiet atomic.Bool
 }
 
 // Retry is a failed attempt after which another one follows.
@@ -110,6 +112,7 @@ func WithBackoff(first, longest time.Duration) Option {
 }
 
 // WithRetryHook sets a function that is called before a request is repeated or a stream is opened again.
+// Without it, a gateway that has never responded causes one warning in [log/slog].
 func WithRetryHook(hook func(Retry)) Option {
 	return func(c *Client) { c.onRetry = hook }
 }

@@ -29,8 +29,14 @@ func (e *APIError) Error() string {
 	for _, field := range e.Details {
 		text += " (" + field.Path + " " + field.Message + ")"
 	}
+	if e.Instance != "" {
+		text += " (request " + e.Instance + ")"
+	}
 	return text
 }
+
+// RequestID returns the ID of the request in the gateway's log. It is empty if the error arrived in a stream.
+func (e *APIError) RequestID() string { return e.Instance }
 
 // Retryable reports whether the same request may succeed later.
 func (e *APIError) Retryable() bool { return slices.Contains(retryableCodes, e.Code) }

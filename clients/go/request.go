@@ -64,7 +64,7 @@ type request struct {
 }
 
 func newRequest(call *call) (*request, error) {
-	r := &request{call: call, query: url.Values{}, header: http.Header{}}
+	r := &request{call: call, query: url.Values{}, header: http.Header{"User-Agent": {userAgent}}}
 	r.method, r.target, _ = strings.Cut(call.route, " ")
 	if err := cmp.Or(r.encodePath(), r.encodeParams(), r.encodeBody()); err != nil {
 		return nil, fmt.Errorf("%s: %w", call.route, err)

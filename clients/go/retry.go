@@ -3,6 +3,7 @@ package diminuendo
 import (
 	"context"
 	"errors"
+	"log/slog"
 	"math/rand/v2"
 	"net"
 	"net/http"
@@ -14,7 +15,7 @@ const slowestUplink = 128 << 10
 
 // retry sends a request until it has a response that accept takes, or it may not be repeated. Accept owns the body.
 func (c *Client) retry(ctx context.Context, r *request, accept func(*http.Response, *timedBody) error) error {
-	expected := r.preferredWait() + time.Duration(len(r.content)/slowestUplink)*time.Second
+	expected := r.expectedTime()
 	deadline := time.Now().Add(c.timeout + expected)
 	giveUpAt, isWaiting := deadline, false
 	var failure error
@@ -81,7 +82,15 @@ func (c *Client) pause(ctx context.Context, retry Retry) error {
 	if c.onRetry != nil {
 		c.onRetry(retry)
 	}
+	c.warnOfNoContact(retry.Err)
 	return sleep(ctx, retry.Delay)
+}
+
+// warnOfNoContact reports a wrong address long before the timeout. Attempts continue, because the gateway may be starting.
+func (c *Client) warnOfNoContact(err error) {
+	if c.onRetry == nil && !c.isQuiet.Swap(true) {
+		slog.Warn("diminuendo: the gateway has not responded yet, still trying", "url", c.url, "error", err)
+	}
 }
 
 func sleep(ctx context.Context, delay time.Duration) error {
@@ -90,6 +99,11 @@ func sleep(ctx context.Context, delay time.Duration) error {
 	case <-time.After(delay):
 	}
 	return ctx.Err()
+}
+
+// expectedTime returns the time that the upload and the preferred wait may take.
+func (r *request) expectedTime() time.Duration {
+	return r.preferredWait() + time.Duration(len(r.content)/slowestUplink)*time.Second
 }
 
 func (r *request) isRepeatable() bool {

@@ -16,6 +16,8 @@ import (
 const (
 	progressType    = "application/vnd.diminuendo.progress+json"
 	eventStreamType = "text/event-stream"
+	userAgent       = "diminuendo-go/0.3.0"
+	warnAfter       = 5 * time.Second
 )
 
 var (
@@ -32,13 +34,18 @@ func (c *Client) send(ctx context.Context, r *request, deadline time.Time, limit
 	body := &timedBody{deadline: deadline, silence: c.silence}
 	body.ctx, body.cancel = context.WithCancelCause(ctx)
 	body.timer = time.AfterFunc(min(limit, time.Until(deadline)), func() { body.cancel(errSilent) })
+	warning := time.AfterFunc(r.expectedTime()+warnAfter, func() { c.warnOfNoContact(errSilent) })
 	response, err := c.transport.RoundTrip(outgoing.WithContext(body.ctx))
+	warning.Stop()
 	body.timer.Stop()
 	if err != nil {
 		defer body.cancel(nil)
 		return nil, nil, body.failure(err)
 	}
 	c.hasContact.Store(true)
+	if response.StatusCode < http.StatusBadGateway {
+		c.isQuiet.Store(true)
+	}
 	body.source, response.Body = response.Body, body
 	if !r.isAnsweredBy(response) {
 		defer body.Close()

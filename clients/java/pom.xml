@@ -23,6 +23,19 @@
       <artifactId>jackson-databind</artifactId>
       <version>2.22.4</version>
     </dependency>
+    <!-- Jackson 2 and 3 share these. Without a range, Maven may take the older ones of Jackson 3, with which Jackson 2 does not load. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-annotations</artifactId>
+      <version>[2.22,2.99]</version>
+    </dependency>
+    <!-- Only for the folder jackson3. Everything in src compiles without it. -->
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>3.0.2</version>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>junit</groupId>
       <artifactId>junit</artifactId>
@@ -40,6 +53,10 @@
           <include>LICENSE</include>
         </includes>
       </resource>
+      <resource>
+        <directory>jackson3/services</directory>
+        <targetPath>META-INF/services</targetPath>
+      </resource>
     </resources>
     <plugins>
       <plugin>
@@ -52,7 +69,16 @@
               <goal>add-source</goal>
             </goals>
             <configuration>
-              <sources>src/generated/java</sources>
+              <sources>src/generated/java,jackson3/main</sources>
+            </configuration>
+          </execution>
+          <execution>
+            <id>tests</id>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <sources>jackson3/test</sources>
             </configuration>
           </execution>
         </executions>

@@ -13,6 +13,15 @@ test("all packages have the version of the gateway", () => {
   expect(read("clients/python/pyproject.toml")).toContain(`\nversion = "${version}"\n`);
 });
 
+test.each([
+  ["go", "transport.go"],
+  ["java", "src/main/java/diminuendo/Call.java"],
+  ["python", "src/diminuendo/_http.py"],
+  ["typescript", "src/rest/rest-transport.ts"],
+])("the User-Agent in clients/%s/%s has the version", (sdk, file) => {
+  expect(read(`clients/${sdk}/${file}`)).toContain(`"diminuendo-${sdk}/${version}"`);
+});
+
 test("the changelog begins with this version, and each of its releases is recorded", async () => {
   const releases = [...read("CHANGELOG.md").matchAll(/^## (\d\S+) \(/gm)].map(([, release]) => release);
   expect(releases[0]).toBe(version);

@@ -258,3 +258,21 @@ async def test_clients_share_their_certificates_until_the_variables_change(monke
     monkeypatch.setenv("SSL_CERT_DIR", os.path.dirname(__file__))
     await RestClient("https://gateway.example").close()
     assert len(loads) == 1
+
+
+@pytest.mark.parametrize(("statuses", "warnings"), [([502, 502, 404], 1), ([429, 502, 404], 0)])
+async def test_logs_name_the_sdk_the_request_and_a_gateway_that_has_never_responded(
+    statuses: list[int], warnings: int, caplog: pytest.LogCaptureFixture
+) -> None:
+    remaining = iter(statuses)
+
+    def answer(request: httpx.Request) -> httpx.Response:
+        assert request.headers["user-agent"].startswith("diminuendo-python/")
+        status = next(remaining)
+        problem = {"code": "NOT_FOUND", "detail": "No.", "instance": "r1"} if status == 404 else None
+        return httpx.Response(status, json=problem, headers={"content-type": "application/problem+json"})
+
+    async with httpx.AsyncClient(transport=httpx.MockTransport(answer)) as http:
+        with pytest.raises(RestError, match=r"NOT_FOUND: No. \(request r1\)"):
+            await RestClient("http://gateway.example", http=http, retry=SOON).me.read()
+    assert caplog.text.count("http://gateway.example has not responded") == warnings

@@ -6,10 +6,12 @@ import ssl
 
 import httpx
 
+USER_AGENT = "diminuendo-python/0.3.0"
+
 
 def http_client(limits: httpx.Limits, tls: ssl.SSLContext | None = None) -> httpx.AsyncClient:
     """Returns a new client."""
-    return httpx.AsyncClient(limits=limits, verify=tls or default_tls())
+    return httpx.AsyncClient(limits=limits, verify=tls or default_tls(), headers={"user-agent": USER_AGENT})
 
 
 def default_tls() -> ssl.SSLContext:

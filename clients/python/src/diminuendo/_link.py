@@ -7,7 +7,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Generic, Literal, Protocol, TypeAlias, TypeVar
 
-from ._outage import Outage
+from ._outage import FirstContact, Outage
 from ._reconnect import Backoff, Disconnect, reconnect_delay
 from ._token import NoTokenError, TokenSource, token_of
 from .errors import ClosedError
@@ -98,6 +98,7 @@ class Link(Generic[C]):
         """After `timeout` seconds, a link that only reaches another server gives up, and one without observers logs a warning."""
         self._token_timeout = token_timeout
         self._outage = Outage(timeout)
+        self._first_contact = FirstContact("The gateway")
         self._has_opened = False
         """Whether a connection was open since the link was opened."""
         self._owner = owner
@@ -191,6 +192,7 @@ class Link(Generic[C]):
         self._open_since = time.monotonic()
         self._has_opened = True
         self._outage.end()
+        self._first_contact.is_quiet = True
         self._change("open")
         opening, self._opening = self._opening, None
         if opening is not None and not opening.done():
@@ -217,6 +219,7 @@ class Link(Generic[C]):
         self._drop()
         self._timer = asyncio.get_running_loop().call_later(delay, self._connect)
         if not self._owner.link_is_observed():
+            self._first_contact.warn(loss.error)
             self._outage.warn(loss.error)
         if was_open:
             self._owner.link_disconnected()

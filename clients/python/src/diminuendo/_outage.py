@@ -4,6 +4,22 @@ import logging
 import time
 
 _LOG = logging.getLogger("diminuendo")
+WARN_AFTER = 5.0
+"""Time after which a first request without a response causes a warning, in seconds."""
+
+
+class FirstContact:
+    """Reports a wrong address long before the time limit. Attempts continue, because the gateway may be starting."""
+
+    def __init__(self, name: str, *, is_quiet: bool = False) -> None:
+        self._name = name
+        self.is_quiet = is_quiet
+        """True once the gateway has responded, or the warning was logged."""
+
+    def warn(self, reason: object) -> None:
+        if not self.is_quiet:
+            self.is_quiet = True
+            _LOG.warning("%s has not responded yet, still trying. %s", self._name, reason)
 
 
 class Outage:

@@ -11,6 +11,7 @@ from websockets.exceptions import ConnectionClosed, InvalidStatus, WebSocketExce
 from websockets.http11 import Response
 from websockets.typing import Subprotocol
 
+from ._http import USER_AGENT
 from ._redirects import is_same_server
 
 ABNORMAL = 1006
@@ -84,6 +85,7 @@ class WebSocket:
             url,
             subprotocols=[Subprotocol(name) for name in subprotocols] or None,
             additional_headers=headers,
+            user_agent_header=USER_AGENT,
             compression=None,
             max_size=None,
             open_timeout=open_timeout,

@@ -142,6 +142,7 @@ export async function* followStream<Item extends { readonly type: string }>(
     if (!hasStarted && retryInMs >= outage.leftMs) {
       throw RequestTimeoutError.after(`${endpoint} could not be started within ${transport.timeoutMs} ms.`, failure);
     }
+    transport.firstContact.warn(failure.message);
     if (transport.onRetry === undefined) outage.warn(failure);
     else transport.onRetry({ endpoint, error: failure, retryInMs });
     await pause(retryInMs, signal);

@@ -1,7 +1,8 @@
 import type { RequestProgress, TurnRequest, TurnResult } from "../generated/types.ts";
 import { ConnectionLostError, RequestTimeoutError, UnexpectedAnswerError } from "../shared/errors.ts";
+import { BAD_GATEWAY } from "../shared/foreign-response.ts";
 import { randomId } from "../shared/random-id.ts";
-import { type Backoff, backoff, resolveBackoff } from "../shared/reconnect.ts";
+import { type Backoff, backoff, FirstContact, resolveBackoff } from "../shared/reconnect.ts";
 import { MAX_TIMER_MS, timeLimit, untilAborted } from "../shared/time-limit.ts";
 import type { TokenSource } from "../shared/token.ts";
 import { unsentOf } from "../shared/unsent.ts";
@@ -44,7 +45,7 @@ export interface RestOptions {
   readonly fetch?: typeof globalThis.fetch;
   /** Parses the JSON that is received. The default, `JSON.parse`, rounds integers beyond 2^53. */
   readonly parseJson?: (text: string) => unknown;
-  /** Called before a request is repeated or a stream is opened again. Without it, a stream that stays lost writes a warning. */
+  /** Called before a request is repeated or a stream is opened again. Without it, the client warns of lasting failures. */
   readonly onRetry?: (retry: Retry) => void;
   /** Called about every two seconds while a slow request, such as a commit, has not ended. That of a call takes its place. */
   readonly onProgress?: RequestOptions["onProgress"];
@@ -78,12 +79,16 @@ interface CallInput {
 
 /** Minimum upload speed assumed when waiting for a response, in characters per ms. */
 const SLOWEST_UPLINK = 128;
+const DEFAULT_RETRIES = 3;
+/** Time after which a first request without a response causes a warning, in ms. */
+const WARN_AFTER_MS = 5000;
 
 /** Called when events are expected because of a request sent at `sentAt`; `sessionId` is null if any stream may be dead. */
 export type Expectation = (sessionId: string | null, sentAt: number) => void;
 
 /** Sends requests, and retries them where that is safe. */
 export class RestTransport implements RestCaller {
+  readonly firstContact: FirstContact;
   readonly delays: Backoff;
   readonly probeAfterMs: number;
   readonly timeoutMs: number;
@@ -105,11 +110,13 @@ export class RestTransport implements RestCaller {
     this.#base = httpUrl(options.url);
     this.#token = options.token || undefined;
     this.onRetry = options.onRetry;
+    this.firstContact = new FirstContact(this.#base);
+    this.firstContact.isQuiet = this.onRetry !== undefined;
     this.parseJson = options.parseJson ?? JSON.parse;
     this.#onProgress = options.onProgress;
     this.timeoutMs = timeLimit("requestTimeoutMs", options.requestTimeoutMs ?? 30_000);
     this.probeAfterMs = options.probeAfterMs ?? 5000;
-    this.#maxRetries = options.maxRetries ?? 3;
+    this.#maxRetries = options.maxRetries ?? DEFAULT_RETRIES;
     this.#patienceMs = options.patienceMs ?? (this.#maxRetries > 0 ? 4 * this.timeoutMs : 0);
     if (!(this.#patienceMs >= 0)) throw new TypeError("patienceMs must be 0 or a positive number.");
     this.delays = resolveBackoff(options.retry);
@@ -146,6 +153,7 @@ export class RestTransport implements RestCaller {
         retryInMs = answer === first ? 0 : nextAt - performance.now();
       } catch (error) {
         if (!waits || !call.outlasts(error)) throw call.named(error);
+        this.firstContact.warn((error as Error).message);
         retryInMs = Math.max(nextAt - performance.now(), askedDelay(error));
         this.onRetry?.({ endpoint: `${route.method} ${route.path}`, error: error as Error, retryInMs });
       }
@@ -176,6 +184,7 @@ export class RestTransport implements RestCaller {
         // A rate limit does not stop work that has begun, and after a restart the next gateway does it.
         const isLimited = isReplayed !== undefined && error instanceof RestError && error.code === "RATE_LIMITED";
         if (!isLimited && !(performance.now() + askedDelay(error) < (retriesUntil ?? 0) && mayRetry(error, "keyed", false))) throw error;
+        this.firstContact.warn((error as Error).message);
         nextAt += askedDelay(error);
       }
       await pause(Math.max(nextAt - performance.now(), 0), options.signal);
@@ -209,6 +218,8 @@ export class RestTransport implements RestCaller {
         const isUnsent = unsentOf(error) !== null;
         if (isOver || !mayRetry(error, retryPolicy, attempt > 0)) throw (isUnsent && uncertain) || error;
         if (error instanceof ConnectionLostError && !isUnsent && retryPolicy !== "read") uncertain = error;
+        // The default retries end within two seconds, with an error.
+        if (attempt >= DEFAULT_RETRIES) this.firstContact.warn((error as Error).message);
         const retryInMs = Math.max(asked, backoff(attempt, this.delays, Math.random()));
         this.onRetry?.({ endpoint: `${route.method} ${route.path}`, error: error as Error, retryInMs });
         await pause(retryInMs, options.signal);
@@ -263,7 +274,7 @@ export class RestTransport implements RestCaller {
   async #respond(request: HttpRequest, signal: AbortSignal, retryPolicy: RetryPolicy): Promise<Response> {
     if (retryPolicy === "never") return this.#send(request, signal);
     const sentAt = performance.now();
-    const probeAfterMs = this.probeAfterMs + preferredWaitMs(request.headers[PREFER]) + sizeOf(request) / SLOWEST_UPLINK;
+    const probeAfterMs = this.probeAfterMs + expectedMs(request);
     const { response, isLate } = await firstAnswer((either) => this.#send(request, either), { signal, probeAfterMs });
     // The first connection may be dead, and those of the streams as well.
     if (isLate) for (const expect of this.streams) expect(null, sentAt);
@@ -274,10 +285,17 @@ export class RestTransport implements RestCaller {
     const headers = new Headers(request.headers);
     const token = await this.#tokenWithin(signal);
     if (token !== undefined) authorize(headers, token);
+    // In a page or a web worker, this header would need a preflight request.
+    if (globalThis.location === undefined) headers.set("user-agent", "diminuendo-typescript/0.3.0");
+    const warnAfterMs = Math.min(WARN_AFTER_MS + expectedMs(request), MAX_TIMER_MS);
+    const warning = setTimeout(() => this.firstContact.warn("Nothing was received."), warnAfterMs);
     try {
       const init = { ...request, headers, signal };
+      const sent = fetchEndpoint(this.#fetch, { base: this.#base, url, init, hasCredentials: token !== undefined });
       // Not every `fetch` heeds the signal.
-      return await untilAborted(fetchEndpoint(this.#fetch, { base: this.#base, url, init, hasCredentials: token !== undefined }), signal);
+      const response = await untilAborted(sent, signal);
+      this.firstContact.isQuiet ||= response.status < BAD_GATEWAY;
+      return response;
     } catch (error) {
       if (signal.aborted || error instanceof UnexpectedAnswerError) throw error;
       const unsent = unsentOf(error);
@@ -286,6 +304,8 @@ export class RestTransport implements RestCaller {
           ? "The gateway cannot be reached, or the connection was lost. Whether the request took effect is unknown."
           : `The gateway cannot be reached. ${unsent.explanation}`;
       throw new ConnectionLostError(message, { cause: error });
+    } finally {
+      clearTimeout(warning);
     }
   }
 
@@ -297,6 +317,11 @@ export class RestTransport implements RestCaller {
       throw signal.aborted ? new NoTokenError() : error;
     }
   }
+}
+
+/** Returns the time that the upload and the preferred wait of a request may take. */
+function expectedMs(request: Omit<HttpRequest, "url">): number {
+  return preferredWaitMs(request.headers[PREFER]) + sizeOf(request) / SLOWEST_UPLINK;
 }
 
 /** @throws TypeError if a header cannot contain the token. The platform's own error would reveal the token. */

@@ -4,7 +4,7 @@ import { UnexpectedAnswerError } from "./errors.ts";
 export const PROBLEM_TYPE = "application/problem+json";
 export const TOO_MANY = 429;
 /** From this status on, a proxy reports that it cannot reach the server behind it. */
-const BAD_GATEWAY = 502;
+export const BAD_GATEWAY = 502;
 
 /** Whether a value is an error of the gateway. */
 export function isProblem(value: unknown): value is ProblemDetails {

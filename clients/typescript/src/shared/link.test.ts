@@ -14,11 +14,12 @@ test("a token that comes after its time limit connects at once, as after a perso
   expect((await connecting).previous).toBe("waiting");
 });
 
-test("a client that nobody listens to warns of an outage beyond its time limit", async () => {
+test("a client that nobody listens to warns of its first failure, and of an outage beyond its time limit", async () => {
   const warned = Promise.withResolvers<string>();
-  const warn = vi.spyOn(console, "warn").mockImplementation(warned.resolve);
+  const warn = vi.spyOn(console, "warn").mockReturnValueOnce().mockImplementation(warned.resolve);
   onTestFinished(() => warn.mockRestore());
   const gateway = await ScriptedGateway.start();
   void testClient(gateway.url, { token: () => Promise.reject(new Error("The issuer is away.")), requestTimeoutMs: 20 }).connect();
-  expect(await warned.promise).toContain("The issuer is away.");
+  expect(await warned.promise).toMatch(/no connection for 20 ms.*The issuer is away/);
+  expect(warn.mock.calls[0]?.[0]).toMatch(/has not responded yet.*The issuer is away/);
 });

@@ -1,5 +1,5 @@
 import { ClosedError } from "./errors.ts";
-import { type Backoff, type Disconnect, Outage, reconnectDelay } from "./reconnect.ts";
+import { type Backoff, type Disconnect, FirstContact, Outage, reconnectDelay } from "./reconnect.ts";
 import { MAX_TIMER_MS } from "./time-limit.ts";
 import type { TokenSource } from "./token.ts";
 
@@ -58,6 +58,7 @@ export class Link<Received, Connection extends LinkedConnection> {
   /** Whether a connection was open since the link was opened. */
   #hasOpened = false;
   readonly #outage: Outage;
+  readonly #firstContact = new FirstContact("the gateway");
   /** Number of consecutive connections that were lost before they were stable. */
   #attempt = 0;
   #openSince: number | null = null;
@@ -152,6 +153,7 @@ export class Link<Received, Connection extends LinkedConnection> {
       opened: () => {
         this.#openSince = performance.now();
         this.#hasOpened = true;
+        this.#firstContact.isQuiet = true;
         this.#outage.end();
         this.#change("open");
         this.#opening?.resolve();
@@ -174,7 +176,10 @@ export class Link<Received, Connection extends LinkedConnection> {
     }
     this.#drop();
     this.#timer = setTimeout(() => void this.#connect(), Math.min(delay, MAX_TIMER_MS));
-    if (!this.#owner.isObserved()) this.#outage.warn(loss.error);
+    if (!this.#owner.isObserved()) {
+      this.#firstContact.warn(loss.error.message);
+      this.#outage.warn(loss.error);
+    }
     if (wasOpen) this.#owner.disconnected();
     this.#change("waiting", loss.error, delay);
   }

@@ -93,12 +93,32 @@ export class Outage {
   warn(error: Error): void {
     if (this.leftMs > 0 || this.#hasWarned) return;
     this.#hasWarned = true;
-    // biome-ignore lint/suspicious/noConsole: the only channel that a library has on every platform
-    console.warn(`Diminuendo: no connection for ${this.#limitMs} ms, still trying. ${error.message}`);
+    warn(`no connection for ${this.#limitMs} ms, still trying. ${error.message}`);
   }
 
   end(): void {
     this.#since = null;
     this.#hasWarned = false;
   }
+}
+
+/** Reports a wrong address long before the time limit. Attempts continue, because the gateway may be starting. */
+export class FirstContact {
+  /** True once the gateway has responded, or the warning was written. */
+  isQuiet = false;
+  readonly #name: string;
+
+  constructor(name: string) {
+    this.#name = name;
+  }
+
+  warn(reason: string): void {
+    if (!this.isQuiet) warn(`${this.#name} has not responded yet, still trying. ${reason}`);
+    this.isQuiet = true;
+  }
+}
+
+function warn(message: string): void {
+  // biome-ignore lint/suspicious/noConsole: the only channel that a library has on every platform
+  console.warn(`Diminuendo: ${message}`);
 }

@@ -51,7 +51,7 @@ class RestClient(GatewayOperations):
         - retry: Delays between attempts.
         - http: The httpx client to use, for example with proxies or certificates. The caller closes it. With `follow_redirects`, it
           follows the redirects that keep the method, the endpoint and the query.
-        - on_retry: Called before a request is repeated or a stream is opened again. Without it, a stream that stays lost logs a warning.
+        - on_retry: Called before a request is repeated or a stream is opened again. Without it, the client logs lasting failures.
         - on_progress: Called about every two seconds while a slow request, such as a commit, has not ended.
         - patience: Time for which `turns.run` waits for a gateway that is unreachable. Four times `request_timeout` by default.
 

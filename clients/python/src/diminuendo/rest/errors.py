@@ -25,6 +25,8 @@ class RestError(GatewayError):
         request_id = problem.get("instance")
         self.request_id: str | None = request_id if isinstance(request_id, str) else None
         """ID of the request in the gateway's log."""
+        if self.request_id:
+            self.args = (f"{self.message} (request {self.request_id})",)
         self.turn = cast("TurnResult | None", problem.get("turn"))
         """Result so far, if `turns.run` has failed after its turn was accepted."""
 

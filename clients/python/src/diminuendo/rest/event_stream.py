@@ -11,7 +11,7 @@ from typing import Any, Protocol
 import httpx
 
 from .._generated.gateway.limits import HEARTBEAT_INTERVAL
-from .._outage import Outage
+from .._outage import FirstContact, Outage
 from .._reconnect import Backoff, backoff
 from .._requester import Request, ServerSentEvent
 from .._server_sent_events import EventParser
@@ -33,6 +33,8 @@ NOTHING_RECEIVED = "Nothing was received. A proxy or the httpx client may buffer
 
 class StreamOpener(Protocol):
     """The requester as used by a stream."""
+
+    first_contact: FirstContact
 
     async def authorized(self, headers: Mapping[str, Any] | None, seconds: float) -> dict[str, str]: ...
 
@@ -234,6 +236,7 @@ class EventStream:
         if not self._has_started and delay >= self._outage.left:
             raise RequestTimeoutError.after(f"{self._name} could not be started within {self._timeout:g} s.", failure)
         if self._on_retry is None:
+            self._opener.first_contact.warn(failure)
             self._outage.warn(failure)
         else:
             self._on_retry(Retry(self._name, failure, delay))

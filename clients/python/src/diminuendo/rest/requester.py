@@ -13,6 +13,8 @@ from weakref import WeakSet
 
 import httpx
 
+from .._http import USER_AGENT
+from .._outage import WARN_AFTER, FirstContact
 from .._reconnect import Backoff, backoff
 from .._redirects import repeats
 from .._requester import Answer, Request, ServerSentEvent
@@ -71,6 +73,7 @@ class RestRequester:
         self._limits = limits
         self._probe_after = probe_after
         self._has_contact = False
+        self.first_contact = FirstContact(str(httpx.URL(url).copy_with(userinfo=b"")), is_quiet=on_retry is not None)
         self._streams: WeakSet[EventStream] = WeakSet()
 
     async def request(self, request: Request) -> Answer:
@@ -191,6 +194,7 @@ class RestRequester:
                 self._expect_events(request, sent_at)
                 return answer
             attempt += 1
+            self.first_contact.warn(failure)
             if self._on_retry is not None:
                 self._on_retry(Retry(request.name, failure, delay))
             await asyncio.sleep(delay)
@@ -280,7 +284,16 @@ class RestRequester:
 
     async def _send(self, request: httpx.Request, *, stream: bool) -> httpx.Response:
         """Sends a request. If the httpx client follows redirects, follows only those that repeat the request."""
-        response = await self._http.send(request, stream=stream, follow_redirects=False)
+        # The caller's httpx client may have its own name.
+        if request.headers.get("user-agent", "").startswith("python-httpx/"):
+            request.headers["user-agent"] = USER_AGENT
+        expected = preferred_wait(request.headers.get(PREFER, "")) + int(request.headers.get("content-length", 0)) / SLOWEST_UPLINK
+        warning = asyncio.get_running_loop().call_later(expected + WARN_AFTER, self.first_contact.warn, "Nothing was received.")
+        try:
+            response = await self._http.send(request, stream=stream, follow_redirects=False)
+        finally:
+            warning.cancel()
+        self.first_contact.is_quiet |= response.status_code < httpx.codes.BAD_GATEWAY
         for _ in range(self._http.max_redirects if self._http.follow_redirects else 0):
             redirected = response.next_request
             if redirected is None or not repeats(request, redirected, self._url):

@@ -10,6 +10,11 @@ public final class ApiException extends DiminuendoException {
 
   private final ObjectNode problem;
 
+  /** Creates a rejection, for example in a test. */
+  public ApiException(ProblemDetails problem) {
+    this((ObjectNode) Json.tree(problem));
+  }
+
   ApiException(ObjectNode problem) {
     super(describe(problem), null);
     this.problem = problem;
@@ -20,7 +25,7 @@ public final class ApiException extends DiminuendoException {
     for (var field : problem.path("details")) {
       text.append(" (" + field.path("path").asText() + " " + field.path("message").asText() + ")");
     }
-    return text.toString();
+    return text + (problem.hasNonNull("instance") ? " (request " + problem.get("instance").asText() + ")" : "");
   }
 
   /** Returns one of {@link diminuendo.model.ErrorCode}, or a newer code. */
@@ -33,7 +38,12 @@ public final class ApiException extends DiminuendoException {
     return problem.path("status").asInt();
   }
 
-  /** Returns the whole error, with the invalid fields and the ID of the request. */
+  /** Returns the ID of the request in the gateway's log; empty if the error arrived in a stream. */
+  public String requestId() {
+    return problem.path("instance").asText();
+  }
+
+  /** Returns the whole error, with the invalid fields. */
   public ProblemDetails problem() {
     return Json.convert(problem, ProblemDetails.class);
   }

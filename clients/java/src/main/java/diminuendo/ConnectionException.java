@@ -6,7 +6,7 @@ import java.util.Objects;
 public final class ConnectionException extends DiminuendoException {
   private static final long serialVersionUID = 1;
 
-  ConnectionException(Throwable cause) {
+  public ConnectionException(Throwable cause) {
     super("The gateway cannot be reached, or the connection was lost: " + Objects.requireNonNullElse(cause.getMessage(), cause), cause);
   }
 }

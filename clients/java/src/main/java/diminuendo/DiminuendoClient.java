@@ -94,7 +94,7 @@ public final class DiminuendoClient extends Services {
     private Duration silence = Spec.HEARTBEAT_INTERVAL.plusSeconds(5);
     private Duration minDelay = Duration.ofMillis(250);
     private Duration maxDelay = Duration.ofSeconds(10);
-    private Consumer<Retry> onRetry = retry -> {};
+    private Consumer<Retry> onRetry;
 
     private Builder(String url) {
       this.url = url;
@@ -148,7 +148,10 @@ public final class DiminuendoClient extends Services {
       return this;
     }
 
-    /** Sets a function that is called before a request is repeated or a stream is opened again. */
+    /**
+     * Sets a function that is called before a request is repeated or a stream is opened again. Without it, a gateway that has never
+     * responded causes one warning of the logger {@code diminuendo}.
+     */
     public Builder onRetry(Consumer<Retry> listener) {
       onRetry = Objects.requireNonNull(listener);
       return this;

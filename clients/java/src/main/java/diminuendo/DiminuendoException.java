@@ -35,7 +35,8 @@ public class DiminuendoException extends RuntimeException {
     return super.getMessage() + (idempotencyKey == null ? "" : " (" + session + "idempotency key " + idempotencyKey + ")");
   }
 
-  DiminuendoException inTurn(String session, String key) {
+  /** Sets the session and the key, as {@link TurnsService#run} does. Returns this exception. */
+  public DiminuendoException inTurn(String session, String key) {
     sessionId = session;
     idempotencyKey = key;
     return this;

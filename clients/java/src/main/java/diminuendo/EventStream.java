@@ -19,6 +19,12 @@ public final class EventStream<T> extends Sequence<T> implements AutoCloseable {
     this.source = source;
   }
 
+  /** Returns a stream of given events, for a test. */
+  public static <T> EventStream<T> of(Class<T> type, Iterable<? extends T> events) {
+    var remaining = events.iterator();
+    return new EventStream<>(type, () -> remaining.hasNext() ? Json.tree(remaining.next()) : null);
+  }
+
   /** Releases the connection. Any thread may call it; a loop that waits for an event then ends. */
   @Override
   public void close() {
@@ -53,6 +59,6 @@ public final class EventStream<T> extends Sequence<T> implements AutoCloseable {
     /** Waits for the next event. Returns null at the end. */
     JsonNode next();
 
-    void close();
+    default void close() {}
   }
 }

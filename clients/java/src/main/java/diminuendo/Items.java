@@ -3,6 +3,7 @@ package diminuendo;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Collections;
 import java.util.Iterator;
+import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -12,27 +13,32 @@ import java.util.stream.Stream;
  * @param <T> The type of the items.
  */
 public final class Items<T> implements Iterable<T> {
-  private final Caller caller;
-  private final Class<T> type;
-  private final Supplier<Call> firstPage;
+  private final Supplier<Sequence<T>> loader;
 
   Items(Caller caller, Class<T> type, Supplier<Call> firstPage) {
-    this.caller = caller;
-    this.type = type;
-    this.firstPage = firstPage;
+    this(() -> load(caller, type, firstPage.get()));
+  }
+
+  private Items(Supplier<Sequence<T>> loader) {
+    this.loader = loader;
+  }
+
+  /** Returns given items, for a test. */
+  public static <T> Items<T> of(Class<T> type, List<? extends T> items) {
+    return new Items<>(() -> EventStream.of(type, items));
   }
 
   @Override
   public Iterator<T> iterator() {
-    return load(firstPage.get()).iterator();
+    return loader.get().iterator();
   }
 
   /** Returns the items as a lazy stream. */
   public Stream<T> stream() {
-    return load(firstPage.get()).stream();
+    return loader.get().stream();
   }
 
-  private Sequence<T> load(Call call) {
+  private static <T> Sequence<T> load(Caller caller, Class<T> type, Call call) {
     return new Sequence<>(type) {
       private Iterator<JsonNode> items = Collections.emptyIterator();
       private boolean hasMorePages = true;

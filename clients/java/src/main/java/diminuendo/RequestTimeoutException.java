@@ -4,7 +4,7 @@ package diminuendo;
 public final class RequestTimeoutException extends DiminuendoException {
   private static final long serialVersionUID = 1;
 
-  RequestTimeoutException(String endpoint, DiminuendoException cause) {
+  public RequestTimeoutException(String endpoint, DiminuendoException cause) {
     super(endpoint + " timed out. " + cause.getMessage(), cause);
   }
 }

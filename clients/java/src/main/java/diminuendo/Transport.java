@@ -3,10 +3,13 @@ package diminuendo;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -14,6 +17,7 @@ import java.util.regex.Pattern;
 final class Transport {
   /** Speed of uploads that time limits allow for, in bytes per millisecond. */
   private static final long SLOWEST_UPLINK = 128;
+  private static final long WARN_AFTER = 5000;
   private static final Pattern WAIT = Pattern.compile("(?i)\\bwait\\s*=\\s*\"?(\\d{1,9})");
   private static final ExecutorService TOKEN_THREADS = Executors.newCachedThreadPool(task -> {
     var thread = new Thread(task, "diminuendo-token");
@@ -24,6 +28,8 @@ final class Transport {
   final ClientOptions options;
   /** True once the address has responded. Until then, a wrong address must fail without patience. */
   private volatile boolean hasContact;
+  /** True once the gateway has responded, or the client has warned that it does not. */
+  private final AtomicBoolean isQuiet = new AtomicBoolean();
 
   Transport(ClientOptions options) {
     this.options = options;
@@ -31,8 +37,7 @@ final class Transport {
 
   /** Sends a request until it has a response that {@code accept} takes, or it may not be repeated. That function owns the body. */
   <T> T retry(Call call, Function<Response, T> accept) {
-    var wait = WAIT.matcher(call.headers.getOrDefault("Prefer", ""));
-    long expected = (wait.find() ? Long.parseLong(wait.group(1)) * 1000 : 0) + call.content.contentLength() / SLOWEST_UPLINK;
+    long expected = expectedTime(call);
     long giveUpAt = Waiter.now() + options.timeout() + expected;
     boolean isWaiting = false;
     DiminuendoException failure = null;
@@ -65,6 +70,7 @@ final class Transport {
     try {
       var response = exchange(call, body, Math.min(limit, deadline - Waiter.now()));
       hasContact = true;
+      isQuiet.compareAndSet(false, response.status() < 502);
       if (!response.answers(call)) {
         throw response.error();
       }
@@ -77,11 +83,29 @@ final class Transport {
   }
 
   void pause(Call call, DiminuendoException error, long delay) {
-    options.onRetry().accept(new Retry(call.endpoint, error, Duration.ofMillis(delay)));
+    if (options.onRetry() != null) {
+      options.onRetry().accept(new Retry(call.endpoint, error, Duration.ofMillis(delay)));
+    }
+    warnOfNoContact(error.getMessage());
     call.waiter.sleep(delay);
   }
 
+  /** Reports a wrong address long before the timeout. Attempts continue, because the gateway may be starting. */
+  private void warnOfNoContact(String reason) {
+    if (options.onRetry() == null && !isQuiet.getAndSet(true)) {
+      System.getLogger("diminuendo").log(System.Logger.Level.WARNING, options.url() + " has not responded yet, still trying. " + reason);
+    }
+  }
+
+  /** Returns the time that the upload and the preferred wait may take. */
+  private static long expectedTime(Call call) {
+    var wait = WAIT.matcher(call.headers.getOrDefault("Prefer", ""));
+    return (wait.find() ? Long.parseLong(wait.group(1)) * 1000 : 0) + call.content.contentLength() / SLOWEST_UPLINK;
+  }
+
   private Response exchange(Call call, TimedBody body, long limit) {
+    var silence = new CompletableFuture<String>();
+    silence.completeOnTimeout(TimedBody.SILENT, expectedTime(call) + WARN_AFTER, TimeUnit.MILLISECONDS).thenAccept(this::warnOfNoContact);
     try {
       var received = call.waiter.await(options.http().sendAsync(call.toRequest(options.url()), info -> body), limit);
       return new Response(received.statusCode(), received.headers(), body);
@@ -89,6 +113,8 @@ final class Transport {
       throw new ConnectionException(new HttpTimeoutException(TimedBody.SILENT));
     } catch (ExecutionException error) {
       throw error.getCause() instanceof CancellationException cancelled ? cancelled : new ConnectionException(error.getCause());
+    } finally {
+      silence.cancel(false);
     }
   }
 

@@ -4,7 +4,7 @@ package diminuendo;
 public final class TurnLostException extends DiminuendoException {
   private static final long serialVersionUID = 1;
 
-  TurnLostException(String message) {
+  public TurnLostException(String message) {
     super(message, null);
   }
 }

@@ -9,6 +9,10 @@ public final class UnexpectedResponseException extends DiminuendoException {
   private final int status;
   private final Duration retryAfter;
 
+  public UnexpectedResponseException(int status, Duration retryAfter) {
+    this(status, ".", retryAfter);
+  }
+
   UnexpectedResponseException(int status, String detail, Duration retryAfter) {
     super("Unexpected response: HTTP " + status + detail, null);
     this.status = status;

@@ -6,6 +6,7 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotNull;
 import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertTrue;
 
 import diminuendo.model.Fork;
 import diminuendo.model.TextDelta;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.logging.Logger;
 import org.junit.Rule;
 import org.junit.Test;
 
@@ -26,6 +28,30 @@ public class CallsTest {
   private static final TurnRequest TURN = TurnRequest.builder().text("Hello").build();
 
   @Rule public final ScriptedGateway gateway = new ScriptedGateway();
+
+  @Test
+  public void requestsAndErrorsCanBeFoundInLogs() {
+    var client = gateway.replying(json(404, "{'code':'NOT_FOUND','detail':'No.','instance':'r1'}")).build();
+    var error = assertThrows(ApiException.class, () -> client.sessions().delete("s"));
+    assertEquals("NOT_FOUND: No. (request r1)", error.getMessage());
+    assertEquals("r1", new ApiException(error.problem()).requestId());
+    assertTrue(gateway.headers("User-Agent").get(0).startsWith("diminuendo-java/"));
+  }
+
+  @Test
+  public void onlyAGatewayThatHasNeverRespondedCausesAWarning() {
+    var warnings = new ArrayList<String>();
+    var logger = Logger.getLogger("diminuendo");
+    logger.setFilter(entry -> warnings.add(entry.getMessage()));
+    var known = gateway.replying(json(200, "{}"), json(502, ""), json(200, "{}")).build();
+    known.me().read();
+    known.me().read();
+    assertEquals(List.of(), warnings);
+    gateway.replying(json(502, ""), json(502, ""), json(200, "{}")).build().me().read();
+    logger.setFilter(null);
+    assertEquals(1, warnings.size());
+    assertTrue(warnings.get(0).contains("/prefix has not responded"));
+  }
 
   @Test
   public void invalidArgumentsSendNothing() {
