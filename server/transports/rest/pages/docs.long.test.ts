@@ -117,7 +117,9 @@ test("llms.txt leads to the Markdown of every page of the manual and the referen
       if (href.startsWith(gateway.url)) found.add(href);
     }
   }
-  const pages = [...MANUAL, ...PAGES].filter((page) => page !== "/docs").map((page) => `${gateway.url}${page}.md`);
+  // The Markdown of an endpoint or type is a section of the page that lists it.
+  const files = PAGES.map((page) => page.split("/", 5).join("/"));
+  const pages = [...MANUAL, ...files].filter((page) => page !== "/docs").map((page) => `${gateway.url}${page}.md`);
   expect(pages.filter((page) => !found.has(page) && !page.endsWith("/manual.md"))).toEqual([]);
   const index = await (await gateway.request("GET", "/docs/llms.txt")).text();
   expect(index).toMatch(/^# Diminuendo\n\n> /);
