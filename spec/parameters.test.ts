@@ -134,8 +134,8 @@ testAll(
 );
 
 testAll(
-  "a query parameter is given once or not at all",
-  CASES.filter(([, { parameter }]) => parameter.in === "query"),
+  "a query parameter that is not a list is given once or not at all",
+  CASES.filter(([, { parameter, schema }]) => parameter.in === "query" && schema.type !== "array"),
   ([, { parameter, validate, others }]) => {
     const text = VALUES[parameter.wireName] ?? "1";
     expect(validate({ ...others, [parameter.wireName]: [text, text] })).toBe(false);

@@ -46,8 +46,8 @@ export async function outputOf(cwd: string, [program, ...args]: Command): Promis
 }
 
 /** @param folder becomes a module that uses the SDK */
-export async function buildGo(folder: string, programs: Programs): Promise<Build> {
-  write(join(folder, "go.mod"), `module example\ngo 1.24\nrequire diminuendo v0.0.0\nreplace diminuendo => ${JSON.stringify(GO)}\n`);
+export async function buildGo(folder: string, programs: Programs, sdk = GO): Promise<Build> {
+  write(join(folder, "go.mod"), `module example\ngo 1.24\nrequire diminuendo v0.0.0\nreplace diminuendo => ${JSON.stringify(sdk)}\n`);
   for (const [name, source] of Object.entries(programs)) write(join(folder, name, "main.go"), source);
   await outputOf(folder, ["go", "build", "-o", "bin/", "./...", "diminuendo/internal/driver"]);
   const program = (name: string): Command => [join(folder, "bin", name)];
@@ -55,12 +55,12 @@ export async function buildGo(folder: string, programs: Programs): Promise<Build
 }
 
 /** Fails for any warning of the compiler. @param folder receives the classes */
-export async function buildJava(folder: string, programs: Programs): Promise<Build> {
+export async function buildJava(folder: string, programs: Programs, sdk = JAVA): Promise<Build> {
   for (const [name, source] of Object.entries(programs)) write(join(folder, name, "Main.java"), `package ${name}; ${source}`);
-  const sources = [...globSync("src/**/*.java", { cwd: JAVA }), ...Object.keys(programs).map((name) => join(folder, name, "Main.java"))];
+  const sources = [...globSync("src/**/*.java", { cwd: sdk }), ...Object.keys(programs).map((name) => join(folder, name, "Main.java"))];
   const classes = ["-cp", [folder, ...JARS].join(":")];
   const checks = ["-Xlint:all,-path", "-Xdoclint:all,-missing", "-Werror", "-proc:none", "-encoding", "UTF-8"];
-  await outputOf(JAVA, ["javac", ...JVM.map((flag) => `-J${flag}`), ...checks, ...classes, "-d", folder, ...sources]);
+  await outputOf(sdk, ["javac", ...JVM.map((flag) => `-J${flag}`), ...checks, ...classes, "-d", folder, ...sources]);
   const java = (...args: string[]): Command => ["java", ...JVM, ...classes, ...args];
   const tests = sources.flatMap((path) => /^src\/test\/java\/(.+Test)\.java$/.exec(path)?.[1]?.replaceAll("/", ".") ?? []);
   return {

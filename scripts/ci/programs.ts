@@ -95,7 +95,8 @@ export async function installPrograms(files: readonly string[], folder: string):
     if (suites.has(suite)) steps.push(await runStep(`npm ci in ${args[0]}`, ["npm", "ci", "--prefix", ...args]));
   }
 
-  if (suites.has("python") && !("PYTHON_ENVIRONMENT" in process.env)) {
+  const needsPython = suites.has("python") || sources.some((source) => source.includes('testWith("PYTHON_ENVIRONMENT"'));
+  if (needsPython && !("PYTHON_ENVIRONMENT" in process.env)) {
     process.env["PYTHON_ENVIRONMENT"] = join(folder, "python");
     // pip takes eight times as long as uv. It still installs the SDK in `test_package.py`.
     const install = [

@@ -58,6 +58,8 @@ async function emittedFiles(main: string, emit: string[], dependOn: (path: strin
     emit,
     outputDir: OUTPUT,
     warningAsError: true,
+    // Deprecated types stay in use, because nothing that was released is removed.
+    ignoreDeprecated: true,
     options: {
       "@typespec/openapi3": { "openapi-versions": ["3.1.0"], "file-type": "json", "omit-unreachable-types": true },
       "@typespec/json-schema": { "file-type": "json" },

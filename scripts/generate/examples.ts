@@ -1,4 +1,5 @@
 import type { JsonSchema, ParameterModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import { resolved } from "../../spec/protocol/src/emit/discriminator.ts";
 import { referencedName } from "../../spec/protocol/src/schema-parts.ts";
 
 /** Example values by type name. */
@@ -18,14 +19,17 @@ const exampleFieldIndexes = new WeakMap<Examples, ExampleFields>();
  * Returns a value for a parameter: from an example that has a property of its type with its name, or else with the name `id` or any other,
  * otherwise the smallest valid value.
  */
-export function sampleParameter({ name, schema }: ParameterModel, { $defs }: ProtocolModel, full: Examples): unknown {
+export function sampleParameter(parameter: ParameterModel, protocol: ProtocolModel, full: Examples): unknown {
+  const [{ name, schema }, { $defs }] = [parameter, protocol];
+  const { items, enum: values } = resolved(protocol, schema);
+  if (items !== undefined) return [sampleParameter({ ...parameter, name: "", schema: items }, protocol, full)];
   const found = fieldsByType($defs, full).get(schema.$ref) ?? [];
   const named = (wanted: string) => found.find(([key]) => key === wanted);
   const best = named(name) ?? (schema.$ref === undefined ? undefined : (named("id") ?? found[0]));
   if (best !== undefined) return best[1];
   const { $ref } = schema;
   const inner = $ref && [...full].flatMap(([type, example]) => valuesWithin($defs[type] ?? {}, example, $ref, $defs))[0];
-  return inner || (schema.default ?? schema.minimum ?? 1);
+  return inner || (schema.default ?? schema.minimum ?? values?.[0] ?? (schema.type === "string" ? "1" : schema.type === "boolean" || 1));
 }
 
 function fieldsByType($defs: ProtocolModel["$defs"], full: Examples): ExampleFields {

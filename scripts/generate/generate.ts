@@ -6,6 +6,8 @@ import { asyncApi } from "../../spec/protocol/src/emit/asyncapi.ts";
 import { openRpc } from "../../spec/protocol/src/emit/openrpc.ts";
 import { emitAcp } from "./acp.ts";
 import type { StepRunner } from "./cache.ts";
+import { checkCollisions } from "./check-collisions.ts";
+import { checkConstructs } from "./check-constructs.ts";
 import { documented, protocolNamed, socketOf } from "./client-parts.ts";
 import { compileProtocol, compileSpec } from "./compile-spec.ts";
 import { emitConcordance } from "./concordance.ts";
@@ -63,6 +65,7 @@ export async function generate(runStep: StepRunner): Promise<Map<string, string>
     withoutContent.push(...spec.withoutContent);
     document.protocols.push(...spec.document.protocols);
     for (const protocol of spec.document.protocols) {
+      checkConstructs(protocol);
       const { name, $defs } = protocol;
       const { full, minimal } = publishedExamples(protocol);
       const described = documented(protocol);
@@ -115,6 +118,7 @@ export async function generate(runStep: StepRunner): Promise<Map<string, string>
     ...emitJava(gateway),
   ];
   for (const [path, content] of emitted) generated.set(path, content);
+  checkCollisions(document, generated);
   generated.set("generated/gateway/console-paths.ts", consolePaths());
   return generated.set("generated/manifest.json", json(buildManifest(ROOT, generated)));
 }

@@ -1,5 +1,6 @@
 import { STATUS_CODES } from "node:http";
 import type { ErrorCodeModel, JsonSchema, OperationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import { resolved } from "../../spec/protocol/src/emit/discriminator.ts";
 import { permissionsSentence } from "./emit/needed-permissions.ts";
 import { exampleRequestOf } from "./example-requests.ts";
 import { type Examples, typeName } from "./examples.ts";
@@ -29,6 +30,12 @@ export function withDetails(openapi: OpenApi, protocol: ProtocolModel, examples:
     if (operation.forOperators) found.description = `${operation.doc}\n\nOnly for operators.`;
     // Without authentication, the official emitter writes a list with one empty option. Tools handle an empty list better.
     if (!operation.authenticated) found.security = [];
+    for (const parameter of found.parameters ?? []) {
+      // A list repeats its parameter. TypeSpec's default is to join the items with commas, which they then cannot contain.
+      const shared = openapi.components.parameters?.[typeName(parameter)] ?? parameter;
+      if (resolved(protocol, operation.parameters.find(({ wireName }) => wireName === shared.name)?.schema ?? {}).items)
+        shared.explode = true;
+    }
     exemplifyParameters(found, operation, protocol, examples.full);
     exemplifyBody(found, operation, examples.full);
     for (const [status, response] of Object.entries(found.responses)) describe(status, response, operation, protocol, examples.full);

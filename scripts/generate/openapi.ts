@@ -16,6 +16,7 @@ export interface OpenApi extends DocumentHead {
     securitySchemes: Record<string, SecurityScheme>;
     examples?: Record<string, { value: unknown }>;
     responses?: Record<string, OpenApiResponse>;
+    parameters?: Record<string, { name: string; explode?: boolean }>;
   };
   paths: Record<string, Record<string, OpenApiOperation>>;
   tags?: { name: string; description?: string }[];
@@ -31,7 +32,7 @@ export interface OpenApiOperation {
   description?: string;
   "x-codeSamples"?: readonly { lang: string; label: string; source: string }[];
   security?: Record<string, string[]>[];
-  parameters?: { name?: string; description?: string; example?: unknown }[];
+  parameters?: { $ref?: string; name?: string; description?: string; example?: unknown; explode?: boolean }[];
   requestBody?: { content: Record<string, OpenApiContent> };
   responses: Record<string, OpenApiResponse>;
 }

@@ -16,7 +16,7 @@ model Owner { list: Pet[] }
 model Pet { name: string }
 interface Pets {
   @get
-  list(): Pet[];
+  list(@query name: string): Pet[];
 }
 `;
 
@@ -30,6 +30,8 @@ async function described(error: unknown): Promise<string> {
 test.each([
   [new SpecError("Pet", "Pet is wrong."), "spec/pets.tsp:5:7 - error: Pet is wrong."],
   [operationError({ resource: "Pets", name: "list" }, "is wrong."), "spec/pets.tsp:8:3 - error: Pets.list is wrong."],
+  [new SpecError("Pets.list.name", "Wrong."), "spec/pets.tsp:8:15 - error: Wrong."],
+  [new SpecError(["Owner.inherited", "PetCreateOrUpdate"], "Wrong."), "spec/pets.tsp:4:7 or spec/pets.tsp:5:7 - error: Wrong."],
   [new SpecError("Toy", "Toy is missing."), "Toy is missing."],
   [new Error("The spec lacks a limit."), "The spec lacks a limit."],
 ])("%s is reported at its declaration if there is one, and without a stack trace", async (error, expected) => {

@@ -2,7 +2,7 @@ import type { JsonSchema, OperationModel, ProtocolModel } from "@diminuendo/type
 import { docComment, importTypes, literal, lowerFirst, propertyName } from "../../../spec/protocol/src/emit/source-code.ts";
 import { typeOf } from "../../../spec/protocol/src/emit/types.ts";
 import { referencesOf } from "../client-parts.ts";
-import { operationError, SpecError } from "../spec-error.ts";
+import { operationError } from "../spec-error.ts";
 import { permissionsText } from "./needed-permissions.ts";
 import {
   EVENT_STREAM,
@@ -23,7 +23,7 @@ type Body = { readonly kind: "json"; readonly type: string } | { readonly kind: 
 export function emitRestClient(protocol: ProtocolModel): string {
   const { operations } = protocol;
   const resources = resourcesOf(protocol);
-  const items = operations.filter(isPage).map((operation) => itemSchema(protocol.$defs, pageOf(operation)));
+  const items = operations.filter(isPage).map((operation) => itemSchema(protocol, operation));
   return sourceFile(
     "spec/rest/*.tsp",
     'import type { Answer, RequestOptions, RestCaller, RestFiles, RestPages } from "../rest/rest-caller.ts";',
@@ -80,18 +80,24 @@ ${methods.join("\n")}}`;
 }
 
 function method(protocol: ProtocolModel, operation: OperationModel): string {
-  const isOptional = operation.body === null && !operation.takesFiles && operation.parameters.every(({ required }) => !required);
+  const isOptional =
+    operation.body === null && !operation.takesFiles && !operation.takesBytes && operation.parameters.every(({ required }) => !required);
   const input = `input: ${inputName(operation)}${isOptional ? " = {}" : ""}`;
   const head = `${docComment(methodDoc(operation), "  ")}  ${operation.name}(${input}, options?: RequestOptions)`;
   const route = literal(routeOf(operation));
+  // The transport looks up the parameters of the path and the query by their names on the wire.
+  const renamed = operation.parameters
+    .filter((one) => one.in !== "header" && one.name !== one.wireName)
+    .map(({ name, wireName }) => `${literal(wireName)}: input[${literal(name)}]`);
+  const given = renamed.length === 0 ? "input" : `{ ...input, ${renamed.join(", ")} }`;
   const body = responseBodyOf(operation);
   if (isPage(operation)) {
     const page = pageOf(operation);
-    const types = `${page}, ${typeOf(itemSchema(protocol.$defs, page))}`;
-    return `${head}: RestPages<${types}> {\n    return this.#rest.pages<${types}>(${route}, input, options);\n  }\n`;
+    const types = `${page}, ${typeOf(itemSchema(protocol, operation))}`;
+    return `${head}: RestPages<${types}> {\n    return this.#rest.pages<${types}>(${route}, ${given}, options);\n  }\n`;
   }
   const type = body.kind === "json" ? body.type : body.kind === "bytes" ? "Response" : "null";
-  return `${head}: Promise<Answer<${type}>> {\n    return this.#rest.request<${type}>(${route}, input, options);\n  }\n`;
+  return `${head}: Promise<Answer<${type}>> {\n    return this.#rest.request<${type}>(${route}, ${given}, options);\n  }\n`;
 }
 
 function methodDoc(operation: OperationModel): string {
@@ -141,9 +147,9 @@ function pageOf(operation: OperationModel): string {
 }
 
 /** Returns the schema of the items of a page. */
-function itemSchema($defs: ProtocolModel["$defs"], page: string): JsonSchema {
-  const items = $defs[page]?.properties?.["items"]?.items;
-  if (items === undefined) throw new SpecError(page, `${page} is returned by an endpoint with a cursor, but has no items.`);
+function itemSchema({ $defs }: ProtocolModel, operation: OperationModel): JsonSchema {
+  const items = $defs[pageOf(operation)]?.properties?.["items"]?.items;
+  if (items === undefined) throw operationError(operation, "has a cursor, but does not return a named model with items.");
   return items;
 }
 

@@ -27,11 +27,11 @@ ${protocol.events
 /** Emits a map of all messages with their replies, and the messages that are safe to repeat. */
 export function emitCalls(protocol: ProtocolModel): string {
   const rows = protocol.messages.map(
-    (message) => `  ${message.type}: { message: ${message.model}; reply: ${replyOf(protocol, message)} };`,
+    (message) => `  ${propertyName(message.type)}: { message: ${message.model}; reply: ${replyOf(protocol, message)} };`,
   );
   const reads = protocol.messages.flatMap((message) => {
     const condition = readCondition(message);
-    return condition === null ? [] : [`  ${message.type}: ${literal(condition)},`];
+    return condition === null ? [] : [`  ${propertyName(message.type)}: ${literal(condition)},`];
   });
   return sourceFile(
     "spec/gateway/client-messages.tsp",

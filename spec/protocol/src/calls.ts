@@ -1,6 +1,7 @@
-import { getDoc, type Model, type Namespace, type Program } from "@typespec/compiler";
+import type { Model, Namespace, Program } from "@typespec/compiler";
 import * as decorated from "./decorators.ts";
 import { raisedErrorCodes } from "./decorators.ts";
+import { docOf } from "./docs.ts";
 import { definitionName, type SchemaWriter } from "./json-schema.ts";
 import type { MethodModel, NotificationModel, ProtocolModel } from "./model.ts";
 
@@ -32,7 +33,7 @@ function methodModel(program: Program, namespace: Namespace, schemas: SchemaWrit
     name: decorated.rpcMethods.get(program, model) ?? "",
     ...parameters(program, schemas, model),
     result: resultName(program, schemas, model),
-    doc: getDoc(program, model) ?? "",
+    doc: docOf(program, model),
     chapter: decorated.chapters.get(program, model) ?? "",
     access: decorated.accessLevels.get(program, model) ?? DEFAULTS.access,
     repeatable: decorated.repetitions.get(program, model) ?? DEFAULTS.repeatable,
@@ -44,7 +45,7 @@ function notificationModel(program: Program, schemas: SchemaWriter, model: Model
   return {
     name: decorated.rpcNotifications.get(program, model) ?? "",
     ...parameters(program, schemas, model),
-    doc: getDoc(program, model) ?? "",
+    doc: docOf(program, model),
     chapter: decorated.chapters.get(program, model) ?? "",
   };
 }

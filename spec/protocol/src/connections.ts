@@ -1,6 +1,7 @@
-import { type EnumMember, getDoc, type ModelProperty, type Program, walkPropertiesInherited } from "@typespec/compiler";
+import { type EnumMember, type ModelProperty, type Program, walkPropertiesInherited } from "@typespec/compiler";
 import { getHeaderFieldName, getPathParamName, getQueryParamName, isHeader } from "@typespec/http";
 import { connectionParameters } from "./decorators.ts";
+import { docOf } from "./docs.ts";
 import type { SchemaWriter } from "./json-schema.ts";
 import type { ParameterModel } from "./model.ts";
 
@@ -16,7 +17,7 @@ export function socketParameters(program: Program, schemas: SchemaWriter, socket
       ...place,
       required: !property.optional,
       schema: schemas.propertySchema(property),
-      doc: getDoc(program, property) ?? "",
+      doc: docOf(program, property),
     };
   });
 }

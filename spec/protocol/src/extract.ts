@@ -1,7 +1,6 @@
 import {
   type Enum,
   type EnumMember,
-  getDoc,
   getSourceLocation,
   isTemplateDeclaration,
   type Model,
@@ -14,6 +13,7 @@ import { socketParameters } from "./connections.ts";
 import type { ProtocolOptions } from "./decorators.ts";
 import * as decorated from "./decorators.ts";
 import { wireName } from "./decorators.ts";
+import { docOf } from "./docs.ts";
 import { definitionName, SchemaWriter } from "./json-schema.ts";
 import { eventModel, messageModel } from "./messages.ts";
 import type { ProtocolModel, SocketModel, TableEntry } from "./model.ts";
@@ -36,7 +36,7 @@ export function extractProtocol(
   const operations = operationsOf(program, namespace, schemas);
   const published = decorated.publishedTypes.keys(program).filter((type) => isWithin(type, namespace));
   for (const type of published) schemas.schemaOf(type);
-  const described = (member: EnumMember): TableEntry => ({ name: member.name, doc: getDoc(program, member) ?? "" });
+  const described = (member: EnumMember): TableEntry => ({ name: member.name, doc: docOf(program, member) });
   const membersOf = (marked: { get(program: Program, type: Enum): true | undefined }) =>
     enums.filter((type) => marked.get(program, type)).flatMap((type) => [...type.members.values()].filter(schemas.exists));
   const sockets = membersOf(decorated.socketEnums).map((member): SocketModel => {
@@ -49,7 +49,7 @@ export function extractProtocol(
     version,
     supportedVersions: options.supportedVersions ?? [version],
     subprotocolPrefix: options.subprotocolPrefix ?? "",
-    doc: getDoc(program, namespace) ?? "",
+    doc: docOf(program, namespace),
     messages,
     events,
     ...calls,
@@ -75,7 +75,7 @@ export function extractProtocol(
       .filter((type) => decorated.accessTables.get(program, type))
       .map((type) => ({
         name: type.name,
-        doc: getDoc(program, type) ?? "",
+        doc: docOf(program, type),
         rows: [...type.members.values()].map((member) => ({
           ...described(member),
           name: wireName(member),
@@ -91,7 +91,7 @@ export function extractProtocol(
       .filter((type) => decorated.stateEnums.get(program, type))
       .map((type) => ({
         name: type.name,
-        doc: getDoc(program, type) ?? "",
+        doc: docOf(program, type),
         states: [...type.members.values()].map((member) => ({
           ...described(member),
           name: wireName(member),

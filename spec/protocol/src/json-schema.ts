@@ -4,7 +4,6 @@ import {
   getDiscriminatedUnion,
   getDiscriminatedUnionFromInheritance,
   getDiscriminator,
-  getDoc,
   getSummary,
   isArrayModelType,
   isNeverType,
@@ -20,6 +19,7 @@ import {
 import { getVisibilitySuffix, type Visibility } from "@typespec/http";
 import { constraintsOf, isPattern } from "./constraints.ts";
 import { events, exclusions, jsonSizes, jsonTexts, messages, rpcMethods, senders } from "./decorators.ts";
+import { docOf } from "./docs.ts";
 import { jsonValue } from "./json-value.ts";
 import { reportDiagnostic } from "./lib.ts";
 import type { JsonSchema } from "./model.ts";
@@ -318,10 +318,10 @@ export class SchemaWriter {
 
   #described(type: Type): JsonSchema {
     const title = getSummary(this.#program, type);
-    const description = getDoc(this.#program, type);
+    const description = docOf(this.#program, type);
     return {
       ...(title === undefined ? {} : { title }),
-      ...(description === undefined ? {} : { description }),
+      ...(description === "" ? {} : { description }),
       ...(getDeprecated(this.#program, type) === undefined ? {} : { deprecated: true }),
     };
   }

@@ -1,6 +1,7 @@
-import { type EnumMember, getDoc, type Model, type Program } from "@typespec/compiler";
+import type { EnumMember, Model, Program } from "@typespec/compiler";
 import * as decorated from "./decorators.ts";
 import { wireName } from "./decorators.ts";
+import { docOf } from "./docs.ts";
 import type { SchemaWriter } from "./json-schema.ts";
 import type { EventModel, MessageModel, Named } from "./model.ts";
 import { protocolOf } from "./protocol-of.ts";
@@ -49,7 +50,7 @@ function named(program: Program, schemas: SchemaWriter, model: Model): Named {
     ...(tag === undefined || tag.property === "type" ? {} : { typeProperty: tag.property }),
     ...(sockets ? { sockets: sockets.map((socket: EnumMember) => socket.name) } : {}),
     model: model.name,
-    doc: getDoc(program, model) ?? "",
+    doc: docOf(program, model),
     chapter: decorated.chapters.get(program, model) ?? "",
   };
 }

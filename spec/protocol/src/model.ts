@@ -171,6 +171,8 @@ export interface ParameterModel {
   wireName: string;
   in: "path" | "query" | "header";
   required: boolean;
+  /** The option `explode` of `@query`, if the spec sets it. */
+  explode?: boolean;
   schema: JsonSchema;
   doc: string;
 }
@@ -223,6 +225,8 @@ export interface OperationModel {
   takesBytes?: string;
   /** True if `body` is sent as `application/x-www-form-urlencoded`. */
   takesForm?: true;
+  /** True if it has parameters in cookies, which `parameters` omits. */
+  takesCookies?: true;
   responses: ResponseModel[];
   /** Error codes that it can fail with, in the order of their table. Empty if the spec lists none. */
   errors: string[];

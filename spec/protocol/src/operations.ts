@@ -1,4 +1,5 @@
-import { getDoc, type ModelProperty, type Namespace, type Program, type Type } from "@typespec/compiler";
+import { isDeepStrictEqual } from "node:util";
+import type { ModelProperty, Namespace, Program, Type } from "@typespec/compiler";
 import {
   getHeaderFieldName,
   getHttpService,
@@ -10,6 +11,7 @@ import {
 } from "@typespec/http";
 import * as decorated from "./decorators.ts";
 import { raisedErrorCodes, wireName } from "./decorators.ts";
+import { docOf } from "./docs.ts";
 import type { SchemaWriter } from "./json-schema.ts";
 import type { JsonSchema, OperationModel, ParameterModel, ProtocolModel, ResponseModel } from "./model.ts";
 import { referencedName } from "./schema-parts.ts";
@@ -42,7 +44,7 @@ function operationModel(program: Program, namespace: Namespace | null, schemas: 
   return {
     resource: operation.interface?.name ?? "",
     name: operation.name,
-    doc: getDoc(program, operation) ?? "",
+    doc: docOf(program, operation),
     method: http.verb.toUpperCase(),
     path: http.path,
     permission,
@@ -58,6 +60,7 @@ function operationModel(program: Program, namespace: Namespace | null, schemas: 
     sessionParameter: decorated.sessionProperties.get(program, operation) ?? null,
     authenticated: !(http.authentication?.options.every((option) => option.schemes.every((scheme) => scheme.type === "noAuth")) ?? false),
     parameters: http.parameters.parameters.flatMap((parameter) => parameterModel(program, schemas, parameter)),
+    ...(http.parameters.parameters.some(({ type }) => type === "cookie") ? { takesCookies: true } : {}),
     ...bodyModel(schemas, http.parameters.body, resolveRequestVisibility(program, operation, http.verb)),
     responses: http.responses
       .filter(({ statusCodes }) => typeof statusCodes === "number")
@@ -89,14 +92,18 @@ function parameterModel(
 ): ParameterModel[] {
   // The kind of the body determines its content type.
   if (parameter.type === "cookie" || parameter.name.toLowerCase() === "content-type") return [];
+  // In `parameter.explode`, the default cannot be told from a choice.
+  const options = parameter.param.decorators.find(({ definition }) => definition?.name === "@query")?.args[0]?.jsValue;
+  const { explode } = (options ?? {}) as { explode?: boolean };
   return [
     {
       name: parameter.param.name,
       wireName: parameter.type === "header" ? parameter.name.toLowerCase() : parameter.name,
       in: parameter.type,
       required: !parameter.param.optional,
+      ...(explode === undefined ? {} : { explode }),
       schema: schemas.propertySchema(parameter.param),
-      doc: getDoc(program, parameter.param) ?? "",
+      doc: docOf(program, parameter.param),
     },
   ];
 }
@@ -109,7 +116,10 @@ function responseModel(program: Program, schemas: SchemaWriter, response: HttpOp
     for (const property of Object.values(variant.headers ?? {})) headers.add(headerName(program, property));
     if (!variant.body) continue;
     for (const mediaType of variant.body.contentTypes) {
-      content[mediaType] = isJson(mediaType) ? schemas.schemaOf(variant.body.type) : null;
+      const [earlier, schema] = [content[mediaType], isJson(mediaType) ? schemas.schemaOf(variant.body.type) : null];
+      // `Cat | Dog` is two variants with one status.
+      content[mediaType] =
+        earlier && schema && !isDeepStrictEqual(earlier, schema) ? { anyOf: [...(earlier.anyOf ?? [earlier]), schema] } : schema;
       if (SEQUENCES.has(mediaType) && variant.body.type.kind !== "Scalar") stream.events = eventsSchema(schemas, variant.body.type);
     }
   }

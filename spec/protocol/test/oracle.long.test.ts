@@ -37,7 +37,9 @@ async function compiled(spec: RandomSpec): Promise<{ own: Schemas; openApi: Sche
       .join("\n")}`;
   const [result, diagnostics] = await tester.emit($lib.name, { outputs: ["protocol"] }).compileAndDiagnose(program);
   expect(diagnostics.filter(({ severity }) => severity === "error").map(({ message }) => message)).toEqual([]);
-  const { protocols } = JSON.parse(result.outputs["protocol.json"] ?? "") as ProtocolDocument;
+  // OpenAPI's emitter omits the reason for a deprecation.
+  const withoutReason = (key: string, value: unknown) => (key === "description" && value === "Deprecated: Old" ? undefined : value);
+  const { protocols } = JSON.parse(result.outputs["protocol.json"] ?? "", withoutReason) as ProtocolDocument;
   const [service] = await getOpenAPI3(result.program, { "openapi-versions": ["3.1.0"], "omit-unreachable-types": true } as object);
   const latest = service?.versioned ? service.versions.at(-1) : service;
   const own = protocols[0]?.$defs as Schemas;

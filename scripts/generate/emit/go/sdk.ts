@@ -2,7 +2,7 @@ import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { lowerFirst } from "../../../../spec/protocol/src/emit/source-code.ts";
 import { indented } from "../typed/docs.ts";
 import { type Method, type SdkModel, sdkModel } from "../typed/model.ts";
-import { type EnumType, elementOf, type Field, type ObjectType, type UnionType, upperFirst } from "../typed/types.ts";
+import { constantsOf, type EnumType, elementOf, type Field, type ObjectType, type UnionType, upperFirst } from "../typed/types.ts";
 import { aligned, argumentName, block, comment, fieldType, goName, goType, importsOf } from "./source.ts";
 
 const GETTERS = { type: "GetType() string", seq: "GetSeq() int64" };
@@ -37,13 +37,31 @@ function declarations(model: SdkModel): string[] {
   ];
 }
 
-function typeHead(name: string, doc: string): string {
-  return `${comment(doc && `${goName(name)}: ${doc}`)}type ${goName(name)}`;
+/** Starts a description with a name. Tools recognize a deprecation only at the start of a paragraph. */
+function titled(title: string, doc: string, change = (text: string) => text): string {
+  return comment(doc.startsWith("Deprecated: ") ? doc : doc && `${title} ${change(doc)}`);
 }
 
-function enumeration({ name, doc, values }: EnumType): string {
-  const constants = aligned(values.map((value) => [goName(name) + (goName(value) || "Any"), `= ${JSON.stringify(value)}`]));
-  return `${typeHead(name, doc)} = string\n\n// Known values of [${goName(name)}].\nconst (\n${indented(constants, "\t")})`;
+function typeHead(name: string, doc: string): string {
+  return `${titled(`${goName(name)}:`, doc)}type ${goName(name)}`;
+}
+
+function enumeration(type: EnumType): string {
+  const rows = constantsOf(type).map(({ name, value, doc }) => ({
+    doc,
+    cells: [goName(`${type.name} ${goName(name) ? name : "any"}`), `= ${JSON.stringify(value)}`],
+  }));
+  return `${typeHead(type.name, type.doc)} = string\n\n// Known values of [${goName(type.name)}].\nconst (\n${indented(commented(rows), "\t")})`;
+}
+
+/** Lays out rows in columns, below their comments. A comment ends the columns of the rows above it. */
+function commented(rows: readonly { doc: string; cells: string[] }[]): string {
+  const groups: { doc: string; rows: string[][] }[] = [];
+  for (const { doc, cells } of rows) {
+    if (doc !== "" || groups.length === 0) groups.push({ doc, rows: [] });
+    groups.at(-1)?.rows.push(cells);
+  }
+  return groups.map((group) => comment(group.doc) + aligned(group.rows)).join("");
 }
 
 function union({ name, doc, variants, shared }: UnionType): string {
@@ -55,15 +73,7 @@ function union({ name, doc, variants, shared }: UnionType): string {
 }
 
 function structure({ name, doc, fields }: ObjectType, { types, inputs }: SdkModel): string[] {
-  // A comment ends the columns of the fields above it.
-  const groups: Field[][] = [];
-  for (const field of fields) {
-    if (field.doc !== "" || groups.length === 0) groups.push([]);
-    groups.at(-1)?.push(field);
-  }
-  const lines = groups.map(
-    (group) => comment(group[0]?.doc ?? "") + aligned(group.map((one) => [goName(one.name), fieldType(one), tag(one)])),
-  );
+  const lines = commented(fields.map((one) => ({ doc: one.doc, cells: [goName(one.name), fieldType(one), tag(one)] })));
   const receiver = `func (v *${goName(name)})`;
   const shared = new Set(types.unionsOf(name).flatMap((one) => one.shared));
   const decoder = block(`${receiver} UnmarshalJSON(data []byte) error `, "return decodeFields(data, v)\n");
@@ -71,7 +81,7 @@ function structure({ name, doc, fields }: ObjectType, { types, inputs }: SdkMode
   // Only where a request needs it: a struct that embeds a type with this method loses its own fields in JSON.
   const needsEncoder = inputs.has(name) && types.unionsOf(name).length > 0 && fields.some(({ constant }) => constant !== undefined);
   return [
-    block(`${typeHead(name, doc)} struct `, lines.join("")),
+    block(`${typeHead(name, doc)} struct `, lines),
     ...[...shared].map((field) => `${receiver} ${GETTERS[field]} { return v.${goName(field)} }`),
     ...(fields.some(({ type }) => elementOf(type).kind === "union") ? [decoder] : []),
     ...(needsEncoder ? [encoder] : []),
@@ -130,5 +140,5 @@ function serviceMethod({ operation, name, doc, path, params, body, result, statu
   }[result.kind];
   const head = `func (s *${goName(operation.resource)}Service) ${goName(name)}(${declared.filter(Boolean).join(", ")}) ${returned} `;
   const call = `return ${callee}(ctx, s.client, &call{${members.filter(Boolean).join(", ")}})\n`;
-  return comment(`${goName(name)} ${lowerFirst(doc)}`) + block(head, call);
+  return titled(goName(name), doc, lowerFirst) + block(head, call);
 }

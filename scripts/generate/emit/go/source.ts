@@ -15,16 +15,23 @@ const PRIMITIVES: Readonly<Record<Primitive, string>> = {
   mixed: "any",
 };
 
-/** Returns an exported name: `apiKeyIds` → `APIKeyIDs`. */
+/** Keywords, and the names that the methods of services use. */
+const RESERVED =
+  `break case chan const continue default defer else fallthrough for func go goto if import interface map package range return
+  select struct switch type var any bool float64 int int64 string json time
+  s ctx params options call perform download fetch items events modeKeyed modeSlow modeJob`.split(/\s+/);
+
+/** Returns an exported name: `apiKeyIds` → `APIKeyIDs`, `2fa` → `X2fa`. */
 export function goName(name: string): string {
   const words = wordsOf(name).map((word) => word.replace(INITIALISMS, (_, letters: string, plural) => letters.toUpperCase() + plural));
-  return words.map(upperFirst).join("");
+  return words.map(upperFirst).join("").replace(/^\d/, "X$&");
 }
 
 /** Returns the name of an argument: `sessionId` → `sessionID`. */
 export function argumentName(name: string): string {
   const [first = ""] = wordsOf(name);
-  return (first + goName(name).slice(first.length)).replace(/^(type|range|import|package|map|default)$/, "$1Name");
+  const joined = goName(name).slice(0, first.length).toLowerCase() + goName(name).slice(first.length);
+  return RESERVED.includes(joined) ? `${joined}Name` : joined;
 }
 
 /** Whether a type needs a pointer in order to be nil. */

@@ -1,10 +1,30 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import { ROOT } from "../../files.ts";
+import { SpecError } from "../../spec-error.ts";
+import { deprecationOf } from "../needed-permissions.ts";
 import { underBanner } from "../source-file.ts";
 import { type Method, type SdkModel, sdkModel } from "../typed/model.ts";
-import { type EnumType, type Field, hasThreeStates, holdsSecret, type ObjectType, type UnionType } from "../typed/types.ts";
-import { block, constantName, fieldType, html, importsOf, javadoc, javaName, javaType } from "./source.ts";
+import {
+  constantsOf,
+  type EnumType,
+  type Field,
+  hasThreeStates,
+  holdsSecret,
+  type ObjectType,
+  type Type,
+  type UnionType,
+} from "../typed/types.ts";
+import { block, constantName, documented, fieldType, html, importsOf, isClassName, javadoc, javaName, javaType } from "./source.ts";
 
 const FOLDER = "clients/java/src/generated/java";
+const RUNTIME = "clients/java/src/main/java/diminuendo";
+/** Names in `java.lang`, which every file imports. */
+const JAVA_LANG = [
+  /^(Byte|Character|Enum|Float|Integer|IO|Math|Number|Package|Record|Short|System|Thread(Death|Group|Local)?|Void)$/,
+  /^(Char|Class|Functional|Inheritable|Module|Process|Runtime|Safe|Scoped|Security|Stack|Strict|String)|(able|Error|Exception)$/,
+];
 const GETTERS = {
   type: "/** Name of the variant in JSON. */\nString type();",
   seq: "/** Position in the log. */\nlong seq();",
@@ -14,8 +34,15 @@ const GETTERS = {
 export function emitJava(protocol: ProtocolModel): Map<string, string> {
   const model = sdkModel(protocol);
   const files = new Map<string, string>();
+  const declared = [...model.types.unions.values(), ...model.types.objects.values()];
+  const deprecated = declared
+    .filter((one) => deprecationOf(one) || ("fields" in one && one.fields.some(deprecationOf)))
+    .map(({ name }) => name);
   const writer = (scope: string, imported: readonly string[]) => (name: string, code: string) => {
-    const source = `package ${scope};\n\n${importsOf(code, imported)}${code}\n`;
+    if (!isClassName(name)) throw new SpecError(name, `${name} cannot name a type in Java. Rename it.`);
+    // Only the programs that use the SDK should get warnings.
+    const warns = deprecated.some((one) => code.includes(one));
+    const source = `package ${scope};\n\n${importsOf(code, imported)}${warns ? code.replace(/^public /m, '@SuppressWarnings("deprecation")\n$&') : code}\n`;
     files.set(`${FOLDER}/${scope.replace(".", "/")}/${name}.java`, underBanner("spec/main.tsp", source));
   };
   const addType = writer("diminuendo.model", ["diminuendo.Json", "diminuendo.OrNull", "diminuendo.Variant"]);
@@ -31,15 +58,17 @@ export function emitJava(protocol: ProtocolModel): Map<string, string> {
 }
 
 function constants({ name, doc, values }: EnumType): string {
-  const lines = values.map((value) => `public static final String ${constantName(value)} = ${JSON.stringify(value)};`);
-  return javadoc(html(doc)) + block(`public final class ${name}`, [lines.join("\n"), `private ${name}() {}`]);
+  const lines = constantsOf({ name, doc, values }).map(
+    (one) => `${documented(one.doc)}public static final String ${constantName(one.name)} = ${JSON.stringify(one.value)};`,
+  );
+  return documented(doc) + block(`public final class ${name}`, [lines.join("\n"), `private ${name}() {}`]);
 }
 
 function union({ name, doc, variants, shared }: UnionType): string {
   const selectors = variants.map((one) => `@Variant(type = ${one.name}.class, field = "${one.field}", value = "${one.value}")\n`);
   const head = `public sealed interface ${name} permits ${variants.map((variant) => variant.name).join(", ")}, Unknown`;
   const getters = shared.map((field) => GETTERS[field]);
-  return javadoc(html(doc)) + selectors.join("") + block(head, getters);
+  return documented(doc) + selectors.join("") + block(head, getters);
 }
 
 function unknown(unions: readonly string[]): string {
@@ -56,7 +85,7 @@ function record({ name, doc, fields }: ObjectType, { types, inputs }: SdkModel):
   const components = own.map((field) => {
     const renamed = javaName(field.name) === field.name ? "" : `@JsonProperty("${field.name}") `;
     const keepsNull = field.isRequired && field.type.isNullable ? "@JsonInclude " : "";
-    return `\n    ${renamed}${keepsNull}${fieldType(field)} ${javaName(field.name)}`;
+    return `\n    ${deprecationOf(field) && "@Deprecated "}${renamed}${keepsNull}${fieldType(field)} ${javaName(field.name)}`;
   });
   const fixed = fields
     .filter(({ constant }) => constant !== undefined)
@@ -66,7 +95,7 @@ function record({ name, doc, fields }: ObjectType, { types, inputs }: SdkModel):
   const unions = types.unionsOf(name).map((one) => one.name);
   const head = `public record ${name}(${components.join(",")})${unions.length === 0 ? "" : ` implements ${unions.join(", ")}`}`;
   const tags = own.map((field) => fieldDoc(field) && `@param ${javaName(field.name)} ${fieldDoc(field)}`);
-  return javadoc(html(doc), ...tags) + block(head, [...fixed, ...redactedToString(name, own), ...builder(name, own, inputs.has(name))]);
+  return documented(doc, ...tags) + block(head, [...fixed, ...redactedToString(name, own), ...builder(name, own, inputs.has(name))]);
 }
 
 /** Overrides `toString` of a record that has secrets, in the format of other records. */
@@ -86,6 +115,9 @@ function fieldDoc({ doc, type, isRequired }: Field): string {
 
 /** The builder of a request checks its required fields. That of a response does not, so that a test sets only those that it needs. */
 function builder(name: string, fields: readonly Field[], isInput: boolean): string[] {
+  if (fields.some((field) => setters(field).includes("Builder equals(Object "))) {
+    throw new SpecError(`${name}.equals`, `${name}.equals would override a method of every object in Java. Rename it.`);
+  }
   const values = fields.map((field) => {
     const own = javaName(field.name);
     return isInput && field.isRequired && !field.type.isNullable ? `Objects.requireNonNull(${own}, "${own} is required")` : own;
@@ -102,7 +134,7 @@ function builder(name: string, fields: readonly Field[], isInput: boolean): stri
 function setters(field: Field): string {
   const name = javaName(field.name);
   const setter = (doc: string, head: string, value: string) =>
-    `${javadoc(doc)}public Builder ${head} { this.${name} = ${value}; return this; }`;
+    `${javadoc(doc)}${deprecationOf(field) && "@Deprecated "}public Builder ${head} { this.${name} = ${value}; return this; }`;
   if (field.type.kind === "json") return setter(fieldDoc(field), `${name}(Object value)`, "Json.tree(value)");
   const head = `${name}(${javaType(field.type, false)} value)`;
   if (!hasThreeStates(field)) return setter(fieldDoc(field), head, "value");
@@ -137,25 +169,32 @@ function service(resource: string, methods: readonly Method[]): string {
   ]);
 }
 
+/** Returns a type as a service has to write it, where the classes of its own package and of `java.lang` are visible, too. */
+function serviceType(type: Type): string {
+  const name = javaType(type);
+  const isHidden = name === "Spec" || existsSync(join(ROOT, RUNTIME, `${name}.java`)) || JAVA_LANG.some((names) => names.test(name));
+  return isHidden && (type.kind === "object" || type.kind === "union") ? `diminuendo.model.${name}` : name;
+}
+
 function serviceMethod({ operation, name, doc, path, params, body, result, statuses, mode }: Method): string {
   const { takesFiles, takesBytes } = operation;
-  const bodyType = takesFiles ? "List<FileUpload>" : takesBytes ? "byte[]" : body && javaType(body);
+  const bodyType = takesFiles ? "List<FileUpload>" : takesBytes ? "byte[]" : body && serviceType(body);
+  const argument = (field: Field) => javaName(field.name).replace(/^(caller|params|options)$/, "$1_");
   const declared = [
-    ...path.map((field) => `${fieldType(field)} ${javaName(field.name)}`),
+    ...path.map((field) => `${fieldType(field)} ${argument(field)}`),
     bodyType && `${bodyType} body`,
     params && `${params.name} params`,
     "CallOption... options",
   ];
-  const placed = (prefix: string, suffix: string) => (field: Field) =>
-    `.${field.parameter?.in}("${field.parameter?.wireName}", ${prefix}${javaName(field.name)}${suffix})`;
+  const placed = ({ parameter }: Field, value: string) => `.${parameter?.in}("${parameter?.wireName}", ${value})`;
   const parts = [
     `new Call("${operation.method}", "${operation.path}", Call.Mode.${constantName(mode)}, options, ${statuses.join(", ")})`,
-    ...path.map(placed("", "")),
-    ...(params?.fields.map(placed("params.", "()")) ?? []),
+    ...path.map((field) => placed(field, argument(field))),
+    ...(params?.fields.map((field) => placed(field, `params.${javaName(field.name)}()`)) ?? []),
     takesFiles ? ".files(body)" : takesBytes ? `.bytes("${takesBytes}", body)` : body ? ".json(body)" : "",
   ];
   // A class cannot name the items of a list or a map.
-  const type = "type" in result && !("item" in result.type) ? javaType(result.type) : "JsonNode";
+  const type = "type" in result && !("item" in result.type) ? serviceType(result.type) : "JsonNode";
   const [returned, callee] = {
     none: ["void", "caller.perform("],
     bytes: ["InputStream", "return caller.download("],
@@ -164,5 +203,5 @@ function serviceMethod({ operation, name, doc, path, params, body, result, statu
     events: [`EventStream<${type}>`, `return caller.follow(${type}.class, `],
   }[result.kind];
   const head = `public ${returned} ${javaName(name)}(${declared.filter(Boolean).join(", ")})`;
-  return javadoc(html(doc)) + block(head, [`${callee}${parts.join("")});`]);
+  return documented(doc) + block(head, [`${callee}${parts.join("")});`]);
 }

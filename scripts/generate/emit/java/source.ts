@@ -1,3 +1,4 @@
+import { splitDeprecation } from "../../../../spec/protocol/src/emit/source-code.ts";
 import { blocksOf, indented } from "../typed/docs.ts";
 import { type Field, hasThreeStates, type Primitive, type Type, upperFirst, wordsOf } from "../typed/types.ts";
 
@@ -28,11 +29,17 @@ const CLASSES = [
   ...["Arrays", "HashMap", "List", "Map", "Objects", "Set"].map((name) => `java.util.${name}`),
 ];
 
+/** Whether a type can have a name: it is no keyword, and hides nothing that generated classes use without an import. */
+export function isClassName(name: string): boolean {
+  const used = [...Object.values(PRIMITIVES).flat(), "Override", "Deprecated", "SuppressWarnings"];
+  return ![...RESERVED, ...used, "record", "sealed", "permits"].includes(name);
+}
+
 /** Returns the name of a field or a method: `client_id` → `clientId`, `default` → `default_`. */
 export function javaName(name: string): string {
   const [first, ...others] = wordsOf(name);
   const joined = first + others.map(upperFirst).join("");
-  return RESERVED.has(joined) ? `${joined}_` : joined;
+  return RESERVED.has(joined) ? `${joined}_` : joined.replace(/^\d/, "_$&");
 }
 
 export function constantName(name: string): string {
@@ -64,6 +71,14 @@ export function html(doc: string): string {
 export function javadoc(...parts: readonly string[]): string {
   const text = parts.filter((part) => part !== "").join("\n");
   return text.includes("\n") ? `/**\n${indented(text, " * ")}\n */\n` : text && `/** ${text} */\n`;
+}
+
+/** Returns the doc comment for a description of the spec, and the annotation if it is deprecated. @param notes HTML or tags */
+export function documented(doc: string, ...notes: readonly string[]): string {
+  const { text, reason } = splitDeprecation(doc);
+  return reason === undefined
+    ? javadoc(html(text), ...notes)
+    : `${javadoc(html(text), ...notes, `@deprecated ${html(reason)}`)}@Deprecated\n`;
 }
 
 export function block(head: string, members: readonly string[], separator = "\n\n"): string {

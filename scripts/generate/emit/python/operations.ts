@@ -1,6 +1,6 @@
 import type { OperationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { operationError } from "../../spec-error.ts";
-import { operationDoc } from "../needed-permissions.ts";
+import { deprecationOf, operationDoc } from "../needed-permissions.ts";
 import { EVENT_STREAM, finalResponses, isSlow, operationsOf, ownParameters, resourcesOf } from "../operations.ts";
 import { specFiles } from "../source-file.ts";
 import { type Argument, argumentsOf, declaration, gathered, methodDoc, methodHead } from "./parameters.ts";
@@ -141,7 +141,7 @@ function method(protocol: ProtocolModel, operation: OperationModel, style: Style
 function pagingMethod(protocol: ProtocolModel, operation: OperationModel, item: string, style: Style): string {
   const args = givenTo(protocol, operation).filter(({ wireName }) => wireName !== "cursor" && !isOfStream(operation, wireName));
   const doc = docString(
-    `Iterates over all items of \`${snakeCase(operation.name)}\` and loads pages on demand. \`limit\` is the page size.`,
+    `Iterates over all items of \`${snakeCase(operation.name)}\` and loads pages on demand. \`limit\` is the page size.${deprecationOf(operation)}`,
     INNER,
   );
   const head = methodHead(`${snakeCase(operation.name)}_all`, args, style.iterator(item), [], "def");
@@ -158,7 +158,7 @@ function eventTypeOf({ method: verb, responses }: OperationModel): string | null
 function streamMethod(protocol: ProtocolModel, operation: OperationModel, event: string, style: Style): string {
   const args = givenTo(protocol, operation).filter(({ wireName }) => !["limit", "cursor"].includes(wireName));
   const doc = docString(
-    `Streams \`${snakeCase(operation.name)}\`. After a lost connection it reconnects and resumes after the last event.`,
+    `Streams \`${snakeCase(operation.name)}\`. After a lost connection it reconnects and resumes after the last event.${deprecationOf(operation)}`,
     INNER,
   );
   const head = methodHead(`${snakeCase(operation.name)}_stream`, args, style.iterator(`ServerSentEvent[${event}]`), [], "def");
@@ -172,7 +172,7 @@ function parsingMethod(protocol: ProtocolModel, operation: OperationModel, style
   const head = methodHead(`${name}_as`, args, "Parsed[Output]", [], style.def, ["output_type: OutputType[Output]"]);
   const doc = docString(
     `Like \`${name}\`, but returns the output as an object of \`output_type\`: a Pydantic model, a \`TypeAdapter\`, or anything with
-their methods. Raises OutputRejectedError if the output matches the schema of that type, and the type still rejects it.`,
+their methods. Raises OutputRejectedError if the output matches the schema of that type, and the type still rejects it.${deprecationOf(operation)}`,
     INNER,
   );
   const passed = [
@@ -193,7 +193,7 @@ function requestOf(protocol: ProtocolModel, operation: OperationModel, args: rea
   const given = (names: readonly string[]) => args.filter(({ wireName }) => names.includes(wireName));
   const members = bodyMembers(protocol, operation);
   const named = (place: "path" | "query" | "header") =>
-    operation.parameters.flatMap((one) => (one.in === place && !members.includes(one.name) ? [one.wireName] : []));
+    operation.parameters.flatMap((one) => (one.in === place && !members.includes(one.wireName) ? [one.wireName] : []));
   const lines = [pythonLiteral(operation.method), pythonLiteral(operation.path)];
   const part = (name: string, some: readonly Argument[]) => {
     if (some.length > 0) lines.push(`${name}=${gathered(some, DEEPER)}`);
@@ -217,7 +217,8 @@ function requestOf(protocol: ProtocolModel, operation: OperationModel, args: rea
 function givenTo(protocol: ProtocolModel, operation: OperationModel): Argument[] {
   const members = bodyMembers(protocol, operation);
   const parameters = ownParameters(operation)
-    .filter(({ name }) => !OWN.includes(name) && !members.includes(name))
+    // Concordance takes some values either as a parameter or in the body.
+    .filter(({ name }) => protocol.name !== "concordance" || !(OWN.includes(name) || members.includes(name)))
     .filter(({ wireName }) => operation.method !== "GET" || !READ_CONDITIONS.includes(wireName))
     .map(({ wireName, required, schema, doc }) => ({ wireName, schema, isRequired: required, doc: doc || (schema.description ?? "") }));
   if (operation.body === null) return parameters;
@@ -240,7 +241,7 @@ function isOfStream(operation: OperationModel, wireName: string): boolean {
 }
 
 function answerOf(operation: OperationModel): Answer {
-  const [first] = finalResponses(operation).filter(({ status }) => status < 300);
+  const first = finalResponses(operation).find(({ status, content }) => status < 300 && Object.keys(content).length > 0);
   const entries = Object.entries(first?.content ?? {}).filter(([mediaType]) => operation.method !== "GET" || mediaType !== EVENT_STREAM);
   const [entry] = entries;
   if (first === undefined || entry === undefined) return { kind: "nothing" };

@@ -56,8 +56,8 @@ export function docString(doc: string | undefined, indent = ""): string {
   const text = doc.trim().replaceAll('"""', "'''");
   const prefix = text.includes("\\") ? "r" : "";
   const lines = text.split("\n").map((line) => line.trimEnd());
-  // Separate a quote at the end of the text from the closing quotes.
-  const close = lines.length === 1 ? (text.endsWith('"') ? ' """' : '"""') : `\n${indent}"""`;
+  // Separate a quote or a backslash at the end of the text from the closing quotes.
+  const close = lines.length === 1 ? (/["\\]$/.test(text) ? ' """' : '"""') : `\n${indent}"""`;
   return `${indent}${prefix}"""${lines.map((line, index) => (index === 0 || line === "" ? line : `${indent}${line}`)).join("\n")}${close}\n`;
 }
 
@@ -69,13 +69,14 @@ export function snakeCase(name: string): string {
   const snake = name
     .replace(/([a-z0-9])([A-Z])/g, "$1_$2")
     .replace(/[^A-Za-z0-9]+/g, "_")
+    .replace(/^\d/, "_$&")
     .toLowerCase();
-  return KEYWORDS.has(snake) ? `${snake}_` : snake;
+  return KEYWORDS.has(snake) || snake === "self" ? `${snake}_` : snake;
 }
 
-/** Returns true if a text is a valid identifier. */
+/** Returns true if a text is a valid identifier that a class does not mangle. */
 export function isName(name: string): boolean {
-  return /^[A-Za-z_]\w*$/.test(name) && !KEYWORDS.has(name);
+  return /^(?!__)[A-Za-z_]\w*$/.test(name) && !KEYWORDS.has(name);
 }
 
 /** Returns a value as a Python literal. A JSON string is also a valid Python string. */

@@ -1,6 +1,7 @@
 import type { JsonSchema, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { referencedName } from "../../../../spec/protocol/src/schema-parts.ts";
 import { referencesOf } from "../../client-parts.ts";
+import { deprecationOf } from "../needed-permissions.ts";
 import { specFiles } from "../source-file.ts";
 import { docString, INDENT, importFrom, isName, listed, pythonLiteral, pythonModule } from "./source.ts";
 
@@ -63,11 +64,11 @@ const SCALARS: Readonly<Record<string, string>> = { string: "str", integer: "int
 
 /** Returns the names used by Python types: from `typing`, from `collections.abc`, and of the protocol's own types. */
 export function namesIn(types: Iterable<string>, protocol: ProtocolModel): { typing: string[]; abc: string[]; own: string[] } {
-  const words = new Set([...types].flatMap((type) => type.replace(/"[^"]*"/g, "").match(/\w+/g) ?? []));
+  const words = new Set([...types].flatMap((type) => type.replace(/"(\\.|[^"\\])*"/g, "").match(/\w+/g) ?? []));
   return {
     typing: [...words].filter((word) => ["Any", "Literal", "Optional", "Union"].includes(word)),
     abc: [...words].filter((word) => ["Mapping", "Sequence"].includes(word)),
-    own: [...words].filter((word) => word in protocol.$defs),
+    own: [...words].filter((word) => Object.hasOwn(protocol.$defs, word)),
   };
 }
 
@@ -95,7 +96,10 @@ function typedDict(name: string, schema: JsonSchema, spelling: Spelling): string
     return { member, type: isRequired ? type : `NotRequired[${type}]`, doc: property.description };
   });
   if (members.some(({ member }) => !isName(member))) {
-    const items = members.map(({ member, type }) => `${INDENT}${INDENT}${pythonLiteral(member)}: ${type},\n`);
+    const items = members.map(
+      ({ member, type, doc = "" }) =>
+        `${INDENT}${INDENT}${pythonLiteral(member)}: ${type},${deprecationOf({ doc }).replace("\n\n", "  # ")}\n`,
+    );
     return `${name} = TypedDict(\n${INDENT}${pythonLiteral(name)},\n${INDENT}{\n${items.join("")}${INDENT}},\n)\n${docString(schema.description)}`;
   }
   const doc = docString(schema.description, INDENT);

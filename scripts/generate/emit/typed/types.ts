@@ -1,4 +1,5 @@
 import type { JsonSchema, ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import { withoutDocs } from "../../../../spec/protocol/src/emit/serializer-code.ts";
 import { referencedName } from "../../../../spec/protocol/src/schema-parts.ts";
 
 /* Reduces JSON Schema to the types that languages with nominal types can declare. */
@@ -53,9 +54,25 @@ export interface EnumType {
 /** Types whose names mean something else in Go and Java. */
 const RENAMED: Readonly<Record<string, string>> = { Error: "ErrorEvent" };
 
+const SYMBOLS: Record<string, string> = { "+": "plus", "-": "minus", "#": "sharp", "<": "less", ">": "greater", "=": "equal", "!": "not" };
+
 /** Splits a name in any case into its words, in lower case. */
 export function wordsOf(name: string): string[] {
   return (name.match(/[A-Z][A-Z\d]*(?![a-z])|[A-Z]?[a-z\d]+/g) ?? []).map((word) => word.toLowerCase());
+}
+
+/** Returns the constants of an enum. Values with the same words, such as `c` and `c++`, get words for their other characters. */
+export function constantsOf({ values, doc }: EnumType): { value: string; name: string; doc: string }[] {
+  const alike = Map.groupBy(new Set(values), (value) => wordsOf(value).join());
+  const reasons = new Map(
+    [...doc.matchAll(/^Deprecated value `(.*?)`(: .*)/gm)].map(([, value, reason]) => [value, `Deprecated${reason}`]),
+  );
+  return [...alike.values()].flatMap((group) =>
+    group.map((value) => {
+      const spelled = value.replaceAll(/\W/gu, (symbol) => ` ${SYMBOLS[symbol] ?? `u${symbol.codePointAt(0)?.toString(16)}`} `);
+      return { value, name: group.length > 1 ? spelled : value, doc: reasons.get(value) ?? "" };
+    }),
+  );
 }
 
 export function upperFirst(name: string): string {
@@ -82,6 +99,11 @@ export class TypeTable {
   readonly objects = new Map<string, ObjectType>();
   readonly unions = new Map<string, UnionType>();
   readonly enums = new Map<string, EnumType>();
+  /** Names that different types need. */
+  readonly collisions = new Set<string>();
+  readonly #shapes = new Map<string, string>();
+  /** Named types that are being converted within the current object. */
+  #open = new Set<string>();
   readonly #defs: ProtocolModel["$defs"];
 
   constructor($defs: ProtocolModel["$defs"]) {
@@ -90,7 +112,11 @@ export class TypeTable {
 
   named(original: string): Type {
     const [schema = {}, name] = [this.#defs[original], RENAMED[original] ?? original];
+    // A type that contains itself without an object in between has no declaration to refer to.
+    if (this.#open.has(name)) return { kind: "mixed" };
+    this.#open.add(name);
     const type = this.typeOf(schema, name);
+    this.#open.delete(name);
     const values = valuesOf(schema);
     if (type.kind !== "string" || values.length === 0) return type;
     this.enums.set(name, { name, doc: schema.description ?? "", values });
@@ -116,7 +142,7 @@ export class TypeTable {
   fieldOf(owner: string, name: string, schema: JsonSchema, isRequired: boolean): Field {
     const type = this.typeOf(schema, owner + upperFirst(name));
     if (isRequired && typeof schema.const === "string") {
-      return { name, type, isRequired, doc: `Always \`${schema.const}\`.`, constant: schema.const };
+      return { name, type: { kind: "string" }, isRequired, doc: `Always \`${schema.const}\`.`, constant: schema.const };
     }
     const about = schema.description ?? this.#defs[referencedName(schema.$ref ?? "")]?.description ?? "";
     const values = valuesOf(schema.items ?? schema).map((value) => `\`${value}\``);
@@ -124,7 +150,14 @@ export class TypeTable {
       values.every((value) => about.includes(value)) ? "" : `Values: ${values.join(", ")}.`,
       schema.default === undefined ? "" : `Default: \`${JSON.stringify(schema.default)}\`.`,
     ];
-    return { name, type, isRequired, doc: `${about}${about.includes("\n") ? "\n\n" : " "}${notes.join(" ").trim()}`.trim() };
+    return { name, type, isRequired, doc: `${about}${/\n|^Deprecated: /.test(about) ? "\n\n" : " "}${notes.join(" ").trim()}`.trim() };
+  }
+
+  /** Reserves the name of a declaration for types of one shape. */
+  claim(name: string, schema: JsonSchema): void {
+    const shape = JSON.stringify(withoutDocs(schema));
+    if ((this.#shapes.get(name) ?? shape) !== shape) this.collisions.add(name);
+    this.#shapes.set(name, shape);
   }
 
   /** Returns the unions to which an object belongs. */
@@ -134,7 +167,7 @@ export class TypeTable {
 
   /** Returns the declaration of an example of an object or a union, and the fields that a program sets to build it. */
   instanceOf(typeName: string, example: unknown): { name: string; members: [Field, unknown][] } {
-    const values = example as Readonly<Record<string, unknown>>;
+    const values: Readonly<Record<string, unknown>> = Object.assign(Object.create(null), example);
     const matches = ({ field, value }: Variant) => (value === "" ? field in values : values[field] === value);
     const name = this.unions.get(typeName)?.variants.find(matches)?.name ?? typeName;
     const fields = this.objects.get(name)?.fields.filter((field) => field.constant === undefined && values[field.name] !== undefined);
@@ -143,11 +176,15 @@ export class TypeTable {
   }
 
   #object({ description: doc = "", properties = {}, required = [] }: JsonSchema, name: string): Type {
+    this.claim(name, { properties, required });
     if (!this.objects.has(name)) {
-      const fields: Field[] = [];
-      // Before its fields, which may refer to it.
+      const [entries, around] = [Object.entries(properties), this.#open];
+      // Declare it before the types of its fields, which may refer to it. A union among them needs only the names and the constants.
+      const fields = entries.map(([key, schema]) => this.fieldOf(name, key, { const: schema.const }, required.includes(key)));
       this.objects.set(name, { name, doc, fields });
-      for (const [key, schema] of Object.entries(properties)) fields.push(this.fieldOf(name, key, schema, required.includes(key)));
+      this.#open = new Set();
+      for (const [index, [key, schema]] of entries.entries()) fields[index] = this.fieldOf(name, key, schema, required.includes(key));
+      this.#open = around;
     }
     return { kind: "object", name };
   }
@@ -159,12 +196,18 @@ export class TypeTable {
     if (types.length === 1 && types[0] !== undefined) return { ...types[0], ...nullable };
     if (types.every(({ kind }) => kind === "string" || kind === "enum")) return { kind: "string", ...nullable };
     const objects = types.flatMap((type) => (type.kind === "object" && this.objects.get(type.name)) || []);
-    const variants = objects.flatMap((object) => variantOf(object, objects) ?? []);
+    const variants = [...new Set(objects)].flatMap((object) => variantOf(object, objects) ?? []);
     if (variants.length < types.length) return { kind: "mixed", ...nullable };
-    const isShared = (key: string) => objects.every(({ fields }) => fields.some((field) => field.name === key && field.isRequired));
+    const isShared = (key: string) => objects.every(({ fields }) => fields.some((field) => field.name === key && fitsGetter(field)));
+    this.claim(name, { anyOf: parts });
     this.unions.set(name, { name, doc, variants, shared: (["type", "seq"] as const).filter(isShared) });
     return { kind: "union", name, ...nullable };
   }
+}
+
+/** Whether the field `type` or `seq` has the type that it has in the variant `Unknown`. */
+function fitsGetter({ name, type, isRequired }: Field): boolean {
+  return isRequired && !type.isNullable && (name === "seq" ? ["integer"] : ["string", "enum"]).includes(type.kind);
 }
 
 /** Finds a required field that sets an object apart from the others of its union, by its constant or by its presence. */
@@ -172,7 +215,7 @@ function variantOf(object: ObjectType, all: readonly ObjectType[]): Variant | un
   const others = all.filter((other) => other !== object).flatMap(({ fields }) => fields);
   const telling = object.fields.filter(
     ({ name, constant, isRequired }) =>
-      isRequired && !others.some((other) => other.name === name && (constant === undefined || other.constant === constant)),
+      isRequired && !others.some((other) => other.name === name && (!constant || other.constant === constant)),
   );
   const field = telling.find(({ constant }) => constant !== undefined) ?? telling[0];
   return field && { name: object.name, field: field.name, value: field.constant ?? "" };

@@ -3,10 +3,19 @@ export function sourceCode(...sections: string[]): string {
   return `${sections.filter((section) => section !== "").join("\n\n")}\n`;
 }
 
+/** Separates the reason for a deprecation from the rest of a description. The reason is undefined if nothing is deprecated. */
+export function splitDeprecation(doc: string): { text: string; reason: string | undefined } {
+  const paragraph = /(?:^|\n\n)Deprecated: (.*)/;
+  const reason = paragraph.exec(doc)?.[1];
+  return { text: reason === undefined ? doc : doc.replace(paragraph, "").trim(), reason };
+}
+
 /** Returns a doc comment; empty if there is no text. */
 export function docComment(doc: string | undefined, indent = ""): string {
   if (doc === undefined || doc === "") return "";
-  const lines = doc.replaceAll("*/", "*\\/").split("\n");
+  const { text, reason } = splitDeprecation(doc);
+  const tagged = reason === undefined ? text : `${text}\n\n@deprecated ${reason}`.trimStart();
+  const lines = tagged.replaceAll("*/", "*\\/").split("\n");
   if (lines.length === 1) return `${indent}/** ${lines[0]} */\n`;
   return `${indent}/**\n${lines.map((line) => `${indent} * ${line}`.trimEnd()).join("\n")}\n${indent} */\n`;
 }

@@ -11,6 +11,11 @@ export function addKeywords(ajv: Ajv): void {
   addDefaultsKeyword(ajv);
   addFormatKeyword(ajv);
   ajv.addKeyword(jsonSizeKeyword((context) => _`${imported(context, "jsonBytes")}(${context.data}) > ${context.schemaCode}`));
+  // A parameter that is given once arrives as a text, not as a list.
+  ajv.addKeyword({
+    keyword: "x-repeated",
+    code: ({ gen, data, it }) => void gen.assign(data, _`${it.parentData}[${it.parentDataProperty}] = [${data}].flat()`),
+  });
   ajv.addKeyword({
     keyword: "x-numeral",
     schemaType: "string",

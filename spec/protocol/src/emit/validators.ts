@@ -1,6 +1,7 @@
 import { Ajv, type ValidateFunction } from "ajv";
 import type { JsonSchema, ProtocolModel } from "../model.ts";
 import { referencedName, referenceTo, someWithin } from "../schema-parts.ts";
+import { resolved } from "./discriminator.ts";
 import { directReferences, schemaReferences } from "./schema-references.ts";
 import { sourceCode } from "./source-code.ts";
 import { addKeywords, addStoreKeywords, HELPERS } from "./validator-keywords.ts";
@@ -102,17 +103,21 @@ export function schemasOf(protocol: Definitions, names: string[]): NamedSchemas 
 function fromText(protocol: Definitions, schema: JsonSchema, converter: ValidatorSchemas): object {
   const properties = Object.entries(schema.properties ?? {}).map(([name, property]): [string, object] => {
     const { default: fallback, ...rule } = property;
-    const type = typeOf(protocol, property);
-    if (type !== "integer" && type !== "number") return [name, converter.converted(property)];
+    const steps = textSteps(protocol, property);
+    if (steps.length === 0) return [name, converter.converted(property)];
     const given = fallback === undefined ? {} : { default: fallback };
-    return [name, { ...given, allOf: [{ "x-numeral": type }, converter.converted(rule)] }];
+    return [name, { ...given, allOf: [...steps, converter.converted(rule)] }];
   });
   return { ...converter.converted(schema), properties: Object.fromEntries(properties) };
 }
 
-function typeOf(protocol: Definitions, { $ref, type }: JsonSchema): JsonSchema["type"] {
-  const target = $ref === undefined ? undefined : protocol.$defs[referencedName($ref)];
-  return target === undefined ? type : typeOf(protocol, target);
+/** Returns the schemas that apply to the text of a parameter, before it is converted. */
+function textSteps(protocol: Definitions, schema: JsonSchema): object[] {
+  const { type, items, enum: values } = resolved(protocol, schema);
+  if (items !== undefined) return [{ "x-repeated": true }, ...textSteps(protocol, items).map((step) => ({ items: step }))];
+  if (type === "integer" || type === "number") return [{ "x-numeral": type }];
+  // An enum of fractions has no type.
+  return values?.every(Number.isFinite) ? [{ "x-numeral": "number" }, { type: "number" }] : [];
 }
 
 /** Returns true if a property has a name that every object inherits, such as `constructor`. */

@@ -7,7 +7,7 @@ import { reportDiagnostic } from "../lib.ts";
 import type { ProtocolModel } from "../model.ts";
 
 /** Names reserved by TypeScript, or for generated code. */
-const RESERVED_NAMES = new Set([
+export const RESERVED_NAMES: ReadonlySet<string> = new Set([
   ...["await", "break", "case", "catch", "class", "const", "continue", "debugger", "default", "delete", "do", "else", "enum", "export"],
   ...["extends", "false", "finally", "for", "function", "if", "implements", "import", "in", "instanceof", "interface", "let", "new"],
   ...["package", "private", "protected", "public", "return", "static", "super", "switch", "this", "throw", "true", "try", "typeof"],
