@@ -14,6 +14,8 @@ export interface Check {
   waits?: boolean;
   /** Replays a trace, which is quick. */
   isTrace?: boolean;
+  /** Programs from whose traffic the trace was recorded. */
+  recordedWith?: string;
   run(context: CheckContext): Promise<void>;
 }
 
@@ -31,6 +33,12 @@ export interface Outcome {
   expected?: unknown;
   received?: unknown;
   ms: number;
+}
+
+/** Returns the origin of a check, as reports name it. */
+export function kindOf({ isTrace, recordedWith }: Check): "recorded trace" | "written trace" | "code" {
+  if (!isTrace) return "code";
+  return recordedWith === undefined ? "written trace" : "recorded trace";
 }
 
 /** Returns the profile that a check belongs to. */

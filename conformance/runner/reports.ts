@@ -1,6 +1,6 @@
 import { CORE_PROFILE } from "../../spec/core/profile.ts";
 import type { Spec } from "../spec/spec.ts";
-import { profileOf } from "./check.ts";
+import { kindOf, profileOf } from "./check.ts";
 import type { ReportedOutcome } from "./expected-failures.ts";
 
 const MARKS = { passed: "✓", failed: "✗", missing: "-", broken: "!" } as const;
@@ -13,7 +13,7 @@ const NAMED_CHECKS = 3;
 export function outcomeText(spec: Spec, result: ReportedOutcome): string {
   const { check, status, isFailure, ms, note } = result;
   const mark = isFailure && status === "passed" ? "✗" : isFailure || status === "missing" ? MARKS[status] : status === "passed" ? "✓" : "~";
-  const head = `${mark} ${check.id} (${Math.round(ms)} ms)`;
+  const head = `${mark} ${check.id} (${Math.round(ms)} ms${check.isTrace ? `, ${kindOf(check)}` : ""})`;
   if (status === "passed") return note === undefined ? head : `${head}\n    ${note}`;
   return [head, ...details(spec, result).map(([name, text]) => `    ${name.padEnd(10)}${text}`)].join("\n");
 }
@@ -91,6 +91,8 @@ function truncatedJson(value: unknown): string {
 export function jsonReport(spec: Spec, results: readonly ReportedOutcome[]): string {
   const checks = results.map(({ check, status, isFailure, ms, rule, what, place, expected, received, note }) => ({
     check: check.id,
+    kind: kindOf(check),
+    recordedWith: check.recordedWith,
     covers: check.covers,
     status,
     skipped: status === "missing",
@@ -118,7 +120,15 @@ export function junitReport(spec: Spec, results: readonly ReportedOutcome[]): st
       const { failed, skipped } = countsOf(own);
       const time = own.reduce((sum, { ms }) => sum + ms, 0) / 1000;
       const head = `  <testsuite name="${escapeXml(profile)}" tests="${own.length}" failures="${failed}" skipped="${skipped}" time="${time.toFixed(3)}">`;
-      return [head, ...own.map((result) => junitTestCase(spec, result)), "  </testsuite>"].join("\n");
+      const kinds = own.map(({ check }) => `      <property name="${escapeXml(check.id)}" value="${kindOf(check)}"/>`);
+      return [
+        head,
+        "    <properties>",
+        ...kinds,
+        "    </properties>",
+        ...own.map((result) => junitTestCase(spec, result)),
+        "  </testsuite>",
+      ].join("\n");
     });
   return ['<?xml version="1.0" encoding="UTF-8"?>', "<testsuites>", ...suites, "</testsuites>", ""].join("\n");
 }

@@ -1,5 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { CORE_PROFILE } from "../../spec/core/profile.ts";
+import { createFolder } from "../target/repository-folder.ts";
 import { MissingPrerequisite } from "../target/target.ts";
 import { expand, limitOf, padded } from "../trace/expand.ts";
 import type { Json, JsonObject, ServiceName, Step, Trace } from "../trace/format.ts";
@@ -16,7 +17,7 @@ const EXPECTS_AUTHENTICATION = /"requiresAuth":true|"logout"/;
 
 /** Creates a check that replays a trace step by step. */
 export function traceCheck(trace: Trace): Check {
-  const { trace: about, covers, env, restarts, nodes, waits } = trace.header;
+  const { trace: about, covers, env, restarts, nodes, waits, recordedWith } = trace.header;
   const steps = JSON.stringify(trace.steps);
   return {
     id: trace.id,
@@ -32,6 +33,7 @@ export function traceCheck(trace: Trace): Check {
     },
     ...(waits ? { waits } : {}),
     isTrace: true,
+    ...(recordedWith ? { recordedWith } : {}),
     run: (context) => new Replay(trace, context).run(),
   };
 }
@@ -53,6 +55,8 @@ class Replay {
   }
 
   async run(): Promise<void> {
+    if (JSON.stringify(this.#trace.steps).includes("{repositoryFolder}"))
+      this.#variables.set("repositoryFolder", await createFolder(this.#scene));
     for (const { line, step } of this.#trace.steps) {
       try {
         await this.#step(step);

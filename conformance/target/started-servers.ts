@@ -16,7 +16,7 @@ export interface StartedServersOptions {
   cluster: Lazy<ConcordanceCluster>;
   issuer: Issuer;
   tenant: string;
-  /** Folder below which the shared gateway permits repositories. */
+  /** Folder below which the gateway permits repositories. */
   repositoryRoot: string;
   localAddress: string | undefined;
   /** @param isRestarted whether the check has left the gateway newly started, and has not handled the new process itself */

@@ -55,7 +55,7 @@ export class StartedTarget implements Target {
     this.#model = model;
     this.#folder = folder;
     this.#cluster = new Lazy(() => this.#startCluster(1));
-    this.#gateway = new Lazy(() => this.#startGateway({ REPOSITORY_ROOTS: `*=${repositoriesIn(folder)}` }, this.#cluster));
+    this.#gateway = new Lazy(() => this.#startGateway({}, this.#cluster));
   }
 
   static async start(options: StartedOptions): Promise<StartedTarget> {
@@ -109,7 +109,8 @@ export class StartedTarget implements Target {
     const store: Record<string, string> =
       this.#options.concordance === null ? {} : { CONCORDANCE_URL: (await cluster.get()).urls.join(","), CONCORDANCE_API_KEY: KEYS.full };
     const own = { DEV_MODE: "false", CREDIT_GRANTS: "tenant", AUTH_URL: this.#issuer.url, AGENTS_FILE: agentsIn(this.#folder) };
-    return GatewayServer.start(this.#options.gateway, { ...this.#options.env, ...own, ...store, ...env });
+    const REPOSITORY_ROOTS = `*=${repositoriesIn(this.#folder)}`;
+    return GatewayServer.start(this.#options.gateway, { ...this.#options.env, ...own, REPOSITORY_ROOTS, ...store, ...env });
   }
 
   async #startCluster(nodes: number, electionMs?: number): Promise<ConcordanceCluster> {
@@ -123,7 +124,7 @@ function agentsIn(folder: TemporaryFolder): string {
   return join(folder.path, "agents.json");
 }
 
-/** Path of the folder below which the tenants of the shared gateway may register repositories. */
+/** Path of the folder below which tenants may register repositories. */
 function repositoriesIn(folder: TemporaryFolder): string {
   return join(folder.path, "repositories");
 }

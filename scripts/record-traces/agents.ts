@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { DiminuendoClient } from "../../clients/typescript/src/index.ts";
-import type { AgentName } from "../verify-agents/rig/agents.ts";
+import type { Observed } from "../../conformance/record/relay/recording.ts";
 import type { Rig } from "../verify-agents/rig/rig.ts";
 import { withTypeScript } from "./clients.ts";
 import { type Conversation, packageName, withFields } from "./conversation.ts";
@@ -9,10 +9,22 @@ import { type Conversation, packageName, withFields } from "./conversation.ts";
 /** Updates with the work of a turn. Others, such as lists of commands, contain the vendor's texts. */
 const UPDATES = ["agent_message_chunk", "agent_thought_chunk", "tool_call", "tool_call_update", "usage_update"];
 
-/** Returns the conversations with a real agent. @param adapter its package */
-export function agentConversations(agent: AgentName, title: string, adapter: string): Conversation[] {
-  const programs = (client: string) =>
-    `${title} (${packageName(`scripts/verify-agents/programs/node_modules/${adapter}`)}) with a scripted model, and ${client}`;
+const PROGRAMS = {
+  claude: { title: "Claude Code", adapter: "claude-agent-acp" },
+  codex: { title: "Codex", adapter: "codex-acp" },
+};
+/** A real agent that can be recorded. */
+type AgentName = NonNullable<Conversation["agent"]>;
+
+/** Returns the name of an agent, with the version of its adapter. */
+export function agentTitle(agent: AgentName): string {
+  const { title, adapter } = PROGRAMS[agent];
+  return `${title} (${packageName(`scripts/verify-agents/programs/node_modules/@agentclientprotocol/${adapter}`)})`;
+}
+
+/** Returns the conversations of the TypeScript SDK with a real agent. */
+export function agentConversations(agent: AgentName): Conversation[] {
+  const { title } = PROGRAMS[agent];
   return [
     {
       id: `core-v1/recorded/${agent}`,
@@ -20,8 +32,8 @@ export function agentConversations(agent: AgentName, title: string, adapter: str
       covers: ["WS-TURN-2", "WS-TURN-11", "WS-JOIN-2"],
       agent,
       isPortable: true,
-      run: async (url, rig) => programs(await withTypeScript(url, agent, (text) => repeatedPrompt(rig, text))),
-      adapt: (observed) => withFields(observed, (name, value) => (name === "agentType" ? "echo" : value)),
+      run: (url, { rig }) => withTypeScript(url, agent, (text) => repeatedPrompt(rig, text)),
+      adapt: asEcho,
     },
     {
       id: `gateway-v1/recorded/${agent}`,
@@ -29,18 +41,34 @@ export function agentConversations(agent: AgentName, title: string, adapter: str
       covers: ["WS-ASK-1", "WS-AGENT-2", "WS-AGENT-3", "WS-STOP-TURN-1"],
       agent,
       isPortable: true,
-      run: async (url, rig) => programs(await askForPermissions(url, rig)),
-      adapt: (observed, rig) =>
-        withFields(observed, (name, value, { type }) => {
-          if (name === "agentType") return "scripted";
-          return name === "text" && type === "run_turn" ? playback(rig, String(value)) : value;
-        }),
+      run: (url, { rig }) => askForPermissions(url, rig),
+      adapt: asPlayback,
     },
   ];
 }
 
+/** Replaces a real agent that has repeated its prompts by the echo agent. */
+export function asEcho(observed: readonly Observed[], { agent }: Rig): Observed[] {
+  return withFields(observed, (name, value) => (name === "agentType" && value === agent ? "echo" : value)).map((one) =>
+    one.kind === "request" ? { ...one, path: one.path.replace(`agentType=${agent}`, "agentType=echo") } : one,
+  );
+}
+
+/** Replaces a real agent by the test agent, and each prompt by the messages with which the real one has answered. */
+export function asPlayback(observed: readonly Observed[], rig: Rig): Observed[] {
+  return withFields(observed, (name, value, { type = "run_turn" }) => {
+    if (name === "agentType") return "scripted";
+    return name === "text" && type === "run_turn" && String(value).includes("[script-") ? playback(rig, String(value)) : value;
+  });
+}
+
+/** Returns a prompt for which the agent asks to run a command. */
+export function commandPrompt({ model }: Rig, text = "Create a file", run = "git init -q new"): string {
+  return `${text} ${model.script([{ run, leavesSandbox: true }, { say: "Finished." }])}`;
+}
+
 /** Returns a prompt that the model repeats, including the marker of its script. */
-function repeatedPrompt({ model }: Rig, text: string): string {
+export function repeatedPrompt({ model }: Rig, text: string): string {
   const step = { say: "" };
   step.say = `${text} ${model.script([step])}`;
   return step.say;
@@ -75,7 +103,8 @@ function playback({ gateway }: Rig, prompt: string): string {
   const lines = readFileSync(join(gateway.dataDir, "../home/messages.log"), "utf8").trim().split("\n");
   const [request = "", ...rest] = lines.slice(lines.findIndex((line) => line.includes('"session/prompt"') && line.includes(prompt)));
   const promptId: unknown = JSON.parse(request.slice(2)).id;
-  const commands: string[] = [];
+  // Messages change no files, so the test agent itself performs a prompt such as `write a.txt one`.
+  const commands: string[] = [...(prompt.match(/^write \S+ \S+/) ?? [])];
   for (const line of rest.filter((one) => one.startsWith("<"))) {
     const text = line.slice(2).replaceAll(/[^"\s'`]*\/sessions\/[\w-]+\/workspace/g, "{folder}");
     const { id, method, params: { sessionId: _own, ...params } = {}, result } = JSON.parse(text);

@@ -1,21 +1,37 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Observed } from "../../conformance/record/relay/recording.ts";
-import type { JsonObject } from "../../conformance/trace/format.ts";
+import type { JsonObject, TraceHeader } from "../../conformance/trace/format.ts";
+import { objectMembers } from "../../conformance/trace/match.ts";
 import { ROOT } from "../build/bundles.ts";
-import type { AgentName } from "../verify-agents/rig/agents.ts";
 import type { Rig } from "../verify-agents/rig/rig.ts";
+import { type AwaitedResponse, filtered } from "./essentials.ts";
+
+/** Time limit of each wait of a client. */
+export const TIMEOUT_MS = 60_000;
+
+/** The surroundings of a conversation. */
+export interface Scene {
+  readonly rig: Rig;
+  /** Values that become the variables of the same names, which each replay sets. */
+  readonly names: { readonly tenant: string; readonly repositoryFolder: string };
+  token(identity: string): Promise<string>;
+}
 
 /** A conversation of real programs that becomes a trace. */
-export interface Conversation {
+export interface Conversation extends Pick<TraceHeader, "env" | "nodes"> {
   readonly id: string;
   readonly trace: string;
   readonly covers: readonly string[];
   /** Real agent that it needs. */
-  readonly agent?: AgentName;
-  readonly isPortable: boolean;
-  /** Talks to the recorder at `url`. Returns the names and versions of the programs. */
-  run(url: string, rig: Rig): Promise<string>;
+  readonly agent?: "claude" | "codex";
+  /** True if the client sends tokens. Without an agent, it then gets its own tenant on a gateway of the suite. */
+  readonly authenticates?: boolean;
+  readonly isPortable?: boolean;
+  /** Responses that a client of REST awaits. If present, the trace keeps only the essentials of all responses. */
+  readonly awaited?: readonly AwaitedResponse[];
+  /** Talks to the recorder at `url`. Returns the name and version of the client. */
+  run(url: string, scene: Scene): Promise<string>;
   /** Replaces what a replay cannot have, such as a real agent or a folder of this machine. */
   adapt?(observed: readonly Observed[], rig: Rig): Observed[];
 }
@@ -26,7 +42,7 @@ export function packageName(folder: string): string {
   return `${name} ${version}`;
 }
 
-/** Replaces fields of all frames, at any depth. `undefined` removes a field. */
+/** Replaces fields of all frames and JSON bodies, at any depth. `undefined` removes a field. */
 export function withFields(
   observed: readonly Observed[],
   replace: (name: string, value: unknown, parent: JsonObject) => unknown,
@@ -36,6 +52,22 @@ export function withFields(
   }
   return observed.map((one) => {
     if (one.kind === "sent") return { ...one, text: JSON.stringify(JSON.parse(one.text, reviver)) };
+    if (one.kind === "request") {
+      const body = one.body.startsWith("{") ? JSON.stringify(JSON.parse(one.body, reviver)) : one.body;
+      return { ...one, body, answer: JSON.parse(JSON.stringify(one.answer), reviver) };
+    }
     return one.kind === "received" ? { ...one, frame: JSON.parse(JSON.stringify(one.frame), reviver) } : one;
+  });
+}
+
+/** Keeps only the named fields in the content of the JSON-RPC frames that the client has received. */
+export function withReceivedFields(observed: readonly Observed[], names: readonly string[]): Observed[] {
+  return observed.map((one) => {
+    if (one.kind !== "received") return one;
+    const { params, result, error, ...frame } = objectMembers(one.frame);
+    for (const [part, value] of Object.entries({ params, result, error })) {
+      if (value !== undefined) frame[part] = filtered(value, (name) => names.includes(name)) ?? {};
+    }
+    return { ...one, frame };
   });
 }

@@ -1,16 +1,18 @@
 import { homedir } from "node:os";
+import type { Observed } from "../../conformance/record/relay/recording.ts";
 import { session } from "../../conformance/record/testing/conversations.ts";
-import { agentConversations } from "./agents.ts";
-import { withAcpx, withCli, withConsole, withPython, withTypeScript } from "./clients.ts";
-import { type Conversation, packageName, withFields } from "./conversation.ts";
+import { agentConversations, asEcho, asPlayback, commandPrompt, repeatedPrompt } from "./agents.ts";
+import { PYTHON_WITH_AGENT, withAcpx, withCli, withConsole, withDriver, withPython, withToken, withTypeScript } from "./clients.ts";
+import { CONCORDANCE_CONVERSATIONS } from "./concordance.ts";
+import { type Conversation, packageName, withFields, withReceivedFields } from "./conversation.ts";
+import { REST_FLOWS } from "./rest-flows.ts";
 
-/** The sources of all traces in the folders `recorded` of the conformance suite. */
+/** The sources of the recorded traces of the conformance suite. */
 export const CONVERSATIONS: readonly Conversation[] = [
   {
     id: "gateway-v1/recorded/coding-agent-session",
     trace: "A session of the demo agent, over /ws and over HTTP, which a second client watches.",
     covers: ["WS-FRAME-7", "WS-TURN-1", "WS-TURN-2"],
-    isPortable: false,
     run: (url) => session(url).then(() => `the test client of ${packageName("conformance")}`),
   },
   {
@@ -25,7 +27,7 @@ export const CONVERSATIONS: readonly Conversation[] = [
     trace: "A session runs a turn, and is read, renamed, archived twice, unarchived twice and deleted.",
     covers: ["WS-SESSION-1", "WS-SESSION-5", "WS-SESSION-6", "WS-SESSION-7", "WS-HISTORY-1"],
     isPortable: true,
-    run: withPython,
+    run: (url) => withPython(url),
   },
   {
     id: "core-v1/recorded/cli",
@@ -39,20 +41,78 @@ export const CONVERSATIONS: readonly Conversation[] = [
     trace: "The console runs a turn, is reloaded, and runs another one.",
     covers: ["WS-TURN-1", "WS-TURN-2", "WS-JOIN-1"],
     isPortable: true,
-    run: withConsole,
+    run: (url) => withConsole(url),
   },
   {
     id: "acp-v1/recorded/acpx",
     trace: "An ACP client prompts the demo agent, and gives it a permission.",
     covers: ["ACP-RPC-2", "ACP-PROMPT-1"],
-    isPortable: false,
-    run: withAcpx,
-    adapt: (observed) =>
-      withFields(observed, (name, value) => {
-        if (name === "folderId" || name === "inPlace") return undefined;
-        return typeof value === "string" ? value.replaceAll(homedir(), "/project") : value;
-      }),
+    run: (url) => withAcpx(url),
+    adapt: withoutFolder,
   },
-  ...agentConversations("claude", "Claude Code", "@agentclientprotocol/claude-agent-acp"),
-  ...agentConversations("codex", "Codex", "@agentclientprotocol/codex-acp"),
+  {
+    id: "acp-v1/recorded/acpx-claude",
+    trace: "An ACP client prompts Claude Code, which repeats the prompt.",
+    covers: ["ACP-RPC-2", "ACP-PROMPT-1"],
+    agent: "claude",
+    run: (url, { rig }) => withAcpx(url, rig.agent, repeatedPrompt(rig, "Hello from an editor")),
+    adapt(observed, rig) {
+      // The kinds of updates, and their order, differ between agents.
+      const calls = observed.filter((one) => !JSON.stringify(one).includes('"method":"session/update"'));
+      return withReceivedFields(withoutFolder(asEcho(calls, rig)), ["protocolVersion", "sessionId", "stopReason"]);
+    },
+  },
+  {
+    id: "gateway-v1/recorded/console-claude",
+    trace: "The console runs a turn of Claude Code, is reloaded, and runs another one.",
+    covers: ["WS-TURN-1", "WS-TURN-2", "WS-JOIN-1"],
+    agent: "claude",
+    isPortable: true,
+    run: (url, { rig }) => withConsole(url, rig.agent, (text) => repeatedPrompt(rig, text)),
+    adapt: asEcho,
+  },
+  {
+    id: "gateway-v1/recorded/python-claude",
+    trace: "Claude Code writes a file, whose versions the client reads. The next turn is steered and stopped.",
+    covers: ["WS-REPLY-1", "WS-STEER-1", "WS-STOP-TURN-1"],
+    agent: "claude",
+    isPortable: true,
+    run: (url, { rig }) =>
+      withPython(url, PYTHON_WITH_AGENT, commandPrompt(rig, "write notes.txt one", "printf one > notes.txt"), commandPrompt(rig)),
+    adapt: asPlayback,
+  },
+  {
+    id: "gateway-v1/recorded/token",
+    trace: "A client authenticates with a message, and checks its connection.",
+    covers: ["WS-AUTH-1", "WS-PING-1"],
+    authenticates: true,
+    isPortable: true,
+    run: async (url, { token }) => withToken(url, await token("owner")),
+  },
+  ...agentConversations("claude"),
+  ...agentConversations("codex"),
+  ...CONCORDANCE_CONVERSATIONS,
+  ...REST_FLOWS,
+  serviceConversation("Go", "claude"),
+  serviceConversation("Java", "codex"),
 ];
+
+function serviceConversation(language: "Go" | "Java", agent: "claude" | "codex"): Conversation {
+  return {
+    id: `rest-v4/recorded/${language.toLowerCase()}`,
+    trace: "A service runs a turn, renames its session, and reads its events.",
+    covers: ["REST-FLOW-1"],
+    agent,
+    awaited: [],
+    run: (url, { rig }) => withDriver(url, language, { agentType: agent, text: repeatedPrompt(rig, `Hello from ${language}`) }),
+    adapt: asEcho,
+  };
+}
+
+/** Removes the folder in which an ACP client has worked. */
+function withoutFolder(observed: readonly Observed[]): Observed[] {
+  return withFields(observed, (name, value) => {
+    if (name === "folderId" || name === "inPlace") return undefined;
+    return typeof value === "string" ? value.replaceAll(homedir(), "/project") : value;
+  });
+}

@@ -136,3 +136,10 @@ enum FixedFieldRules {
    */
   `REST-PATCH-1`,
 }
+
+/** Sequences of requests. */
+@requirements("rest-v4")
+enum RestFlowRules {
+  /** The main flow of each resource succeeds: later requests accept the IDs of earlier responses, and reads return what was written. */
+  `REST-FLOW-1`,
+}

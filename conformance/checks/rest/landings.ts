@@ -2,9 +2,10 @@ import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import type { Check } from "../../runner/check.ts";
 import { verifyMatch } from "../../runner/connection.ts";
+import { createFolder } from "../../target/repository-folder.ts";
 import type { JsonObject } from "../../trace/format.ts";
 import { join, runTurn, TURN_MS, waitForTurnEnd } from "../gateway/session-steps.ts";
-import { create, createFolder } from "./repositories.ts";
+import { create } from "./repositories.ts";
 
 const HOLD = "REST-LANDING-2";
 const STOP = "REST-LANDING-3";

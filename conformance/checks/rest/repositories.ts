@@ -1,12 +1,8 @@
-import { execFile } from "node:child_process";
-import { mkdir, mkdtemp, realpath, writeFile } from "node:fs/promises";
-import { devNull } from "node:os";
-import { promisify } from "node:util";
+import { writeFile } from "node:fs/promises";
 import type { Check } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { verifyMatch } from "../../runner/connection.ts";
-import { LACKS } from "../../target/running/offer.ts";
-import { MissingPrerequisite } from "../../target/target.ts";
+import { createFolder } from "../../target/repository-folder.ts";
 import type { JsonObject } from "../../trace/format.ts";
 import { createSession, join, runTurn, TURN_MS, waitForTurnEnd } from "../gateway/session-steps.ts";
 
@@ -70,15 +66,6 @@ export const REPOSITORY_CHECKS: readonly Check[] = [
   },
 ];
 
-/** Creates a repository that the shared gateway permits, and returns its path. It is removed with the target. @throws MissingPrerequisite */
-export async function createFolder({ servers }: CheckContext): Promise<string> {
-  const root = servers.names["repositoryRoot"];
-  if (root === undefined) throw new MissingPrerequisite(LACKS.ownServer);
-  const path = await realpath(await mkdtemp(`${root}/`));
-  await createRepository(path);
-  return path;
-}
-
 /** Returns the ID of the fork. */
 async function forkWithSource(context: CheckContext, repositoryId: string): Promise<string> {
   const connection = await context.connect();
@@ -113,18 +100,4 @@ export async function create(context: CheckContext, path: string, body: JsonObje
   const answer = await context.request({ method: "POST", path: `/api/v1/${path}`, body });
   verifyMatch({ id: { $is: "uuid" } }, answer.body, rule);
   return String((answer.body as JsonObject)["id"]);
-}
-
-/** Commits a file and a test that it passes. @throws MissingPrerequisite */
-async function createRepository(cwd: string): Promise<void> {
-  await mkdir(`${cwd}/tests`);
-  await writeFile(`${cwd}/value`, "one");
-  await writeFile(`${cwd}/tests/value.sh`, "grep -q one value");
-  const env = { PATH: process.env["PATH"], GIT_CONFIG_SYSTEM: devNull };
-  const identity = ["-c", "user.name=Conformance", "-c", "user.email=conformance@example.com"];
-  for (const command of [["init"], ["add", "."], ["commit", "-m", "Add a value"]]) {
-    await promisify(execFile)("git", [...identity, ...command], { cwd, env }).catch((error: NodeJS.ErrnoException) => {
-      throw error.code === "ENOENT" ? new MissingPrerequisite("The program git.") : error;
-    });
-  }
 }

@@ -29,6 +29,9 @@ export const REST_MUTANTS: readonly Mutant[] = [
     / \/api\/v1\/sessions\/[^/]+$/,
     (body) => changed(body, { status: undefined }),
   ),
+  onRequest({ name: "other-name-stored", rule: "REST-FLOW-1", about: "Renames an API key to another name." }, (request) =>
+    replacedInBody(request, /"Nightly"/, '"Monthly"'),
+  ),
   onRequest({ name: "integers-rounded", rule: "REST-INTEGERS-1", about: "Rounds 64-bit integers." }, (request) =>
     replacedInBody(request, /(?<="messageId":\d{17})\d\d/, "00"),
   ),

@@ -11,7 +11,8 @@ const CLIENT_ACTIONS = ["opened", "refused", "sent", "sentBinary"];
 export const BEARER_PREFIX = "bearer.";
 
 /** Request headers that affect the response. */
-const RECORDED_HEADERS = /^(accept|content-type|idempotency-key|if-match|if-none-match|last-event-id|range|x-request-id|acp-.*|x-csrf-.*)$/;
+const RECORDED_HEADERS =
+  /^(accept|content-type|idempotency-key|if-match|if-none-match|last-event-id|range|tus-resumable|upload-.*|x-request-id|acp-.*|x-csrf-.*)$/;
 const DEFAULT_HEADER_VALUES: Readonly<Record<string, RegExp>> = {
   accept: /^\*\/\*$|^application\/json/,
   "content-type": /^application\/json/,

@@ -38,7 +38,12 @@ const OUTLASTING = ["acp-v1/http/idle"];
 const SIGNS_OF_DRAIN =
   /\b(server_shutdown|SHUTTING_DOWN|GATEWAY_RESTARTED|1001|503|inactive|connection (was )?(closed|stopped)|did not answer|hang up|ECONNRESET)\b/;
 /** Steps that need a process of an earlier request. It ends when its session moves (docs/guides/terminals.md), and REST shows no sign. */
-const NEED_PROCESS = ["rest-v2/processes/life.ndjson:4", "rest-v2/processes/life.ndjson:5"];
+const NEED_PROCESS = [
+  "rest-v2/processes/life.ndjson:4",
+  "rest-v2/processes/life.ndjson:5",
+  "rest-v4/recorded/agents.ndjson:19",
+  "rest-v4/recorded/agents.ndjson:20",
+];
 
 /** Runs checks of the conformance suite with each connection to another of three gateways, or to the front of three workers. */
 export async function runOnCluster(run: ClusterRun): Promise<ReportedOutcome[]> {
