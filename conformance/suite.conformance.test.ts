@@ -50,7 +50,7 @@ test(
     const traced = traceability(spec, await run);
     const borne = new Set(expected.map(({ rule }) => rule));
     expect(uncovered(traced).filter((id) => !borne.has(id))).toEqual([]);
-    expect(withoutLines(await read("./traceability.json")), "Write it again: npm run conformance:all").toEqual(withoutLines(traced));
+    expect(withoutLines(await read("./traceability.json")), "Write it again: npm run spec:check").toEqual(withoutLines(traced));
   },
   RUN_MS,
 );

@@ -1,27 +1,26 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { isDeepStrictEqual } from "node:util";
 import { expect, test } from "vitest";
+import { onlyChanged } from "../scripts/test/only-changed.ts";
 import { testAll } from "../scripts/test/test-all.ts";
 import { exampleFolder } from "./example-loader.ts";
+import { fieldsOfFullExample, SCOPE_IDS } from "./test/complete-examples.ts";
 import { derivedExamples, isTooLarge } from "./test/derived-examples.ts";
 import { type Example, parsed } from "./test/example-files.ts";
 import { modelValidator, officialValidator, type Validator } from "./test/reference-validators.ts";
 import { brokenRules, rulesOf } from "./test/rules.ts";
 import { everywhere, SPECS, type Spec } from "./test/specs.ts";
 
-const WIRE = everywhere(({ wire }) => wire);
-const SENT = everywhere(({ sent }) => sent);
-const STANDALONE = everywhere(({ standalone }) => standalone.keys());
-const WITH_FIELDS = WIRE.filter(([, spec, type]) => spec.definition(type).properties !== undefined);
+const casesOf = (types: (spec: Spec) => Iterable<string>) => onlyChanged(everywhere(types), ([, , type]) => type);
+const WIRE = casesOf(({ wire }) => wire);
+const SENT = casesOf(({ sent }) => sent);
+const STANDALONE = casesOf(({ standalone }) => standalone.keys());
+const WITH_FIELDS = everywhere(({ wire }) => wire).filter(([, spec, type]) => spec.definition(type).properties !== undefined);
 const EXAMPLES = SPECS.flatMap(({ name: protocol, examples }) => examples.map((example) => ({ protocol, ...example })));
 const FOLDER = exampleFolder("gateway");
 const FILES = globSync("**/*.*", { cwd: FOLDER });
 /** Maximum characters of an example. Larger limits are tested from code. */
 const MAX_EXAMPLE_LENGTH = 8192;
-
-/** Each names a scope of configuration, and stands with that scope only. */
-const SCOPE_IDS = ["sessionId", "projectId", "deviceId"];
 
 /** Names of the examples that a validator accepts or rejects wrongly. */
 function wronglyValidated(validator: Validator, examples: Example[]): string[] {
@@ -69,28 +68,11 @@ test("no two examples of a type are the same value under two names", () => {
 });
 
 testAll("a minimal example has the required fields only, a full one every field", WITH_FIELDS, ([, spec, type]) => {
-  const { properties = {}, required = [], not } = spec.definition(type);
+  const { required = [] } = spec.definition(type);
   const full = spec.exampleObject(type, "valid-full");
-  // Of fields that exclude each other the full example has the first, of the ids of scopes that of its own scope.
-  const [, ...excluded] = not?.required ?? [];
-  const others = "scope" in properties ? SCOPE_IDS.filter((name) => name !== `${String(full["scope"])}Id`) : [];
-  const fields = Object.keys(properties).filter((name) => !excluded.includes(name) && !others.includes(name));
   expect(Object.keys(spec.exampleObject(type, "valid-minimal")).sort(), `Edit valid-minimal in ${type}.json`).toEqual([...required].sort());
-  const missing = fields.filter((name) => !(name in full));
-  const shownElsewhere = missing.length === 0 || spec.sent.includes(type) ? [] : spreadFields(spec, type);
-  const expected = fields.filter((name) => name in full || !shownElsewhere.includes(name));
-  expect(Object.keys(full).sort(), `Edit valid-full in ${type}.json`).toEqual(expected.sort());
+  expect(Object.keys(full).sort(), `Edit valid-full in ${type}.json`).toEqual(fieldsOfFullExample(spec, type, full).sort());
 });
-
-/** The fields that a type has from smaller types, such as those of `Webhook` in `WebhookWithSecret`. */
-function spreadFields(spec: Spec, type: string): string[] {
-  const own = spec.definition(type).properties ?? {};
-  return spec.wire.flatMap((other) => {
-    const fields = Object.entries(spec.definition(other).properties ?? {});
-    const isSpread = fields.length < Object.keys(own).length && fields.every(([name, schema]) => isDeepStrictEqual(own[name], schema));
-    return isSpread ? fields.map(([name]) => name) : [];
-  });
-}
 
 test("a valid example of configuration has the id of its scope, and no other, at any depth", () => {
   const places = EXAMPLES.filter(({ protocol, valid }) => protocol === "gateway" && valid).flatMap((example) => targetsIn(parsed(example)));

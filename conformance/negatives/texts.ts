@@ -45,7 +45,10 @@ function isWithin(schema: JsonSchema, text: string): boolean {
 /** Returns a valid text for a schema. @throws Error if none is known */
 export function textFor(schema: JsonSchema): string {
   const found = schema.enum?.[0] ?? FORMS.find((text) => hasForm(schema, text) && isWithin(schema, text));
-  if (typeof found !== "string") throw new Error(`No sample text matches the pattern ${schema.pattern}: add one to FORMS.`);
+  if (typeof found !== "string")
+    throw new Error(
+      `No sample text matches the pattern ${schema.pattern}: add the field to valid-full, or for a parameter a text to FORMS.`,
+    );
   return found;
 }
 
@@ -77,6 +80,10 @@ export function textsOfBytes({ "x-max-bytes": _bound, ...schema }: JsonSchema, s
 /** Returns texts that satisfy the length limits but not the pattern. */
 export function textsOfWrongForm(schema: JsonSchema): string[] {
   if (schema.pattern === undefined) return [];
-  const { pattern } = schema;
-  return NASTY.filter((text) => isWithin(schema, text) && !new RegExp(pattern).test(text) && !new RegExp(pattern, "u").test(text));
+  const { pattern, minLength = 0 } = schema;
+  const isWrong = (text: string) => isWithin(schema, text) && !new RegExp(pattern).test(text) && !new RegExp(pattern, "u").test(text);
+  if (NASTY.some(isWrong)) return NASTY.filter(isWrong);
+  // The length is fixed, or the pattern excludes only a few characters.
+  const repeated = Array.from({ length: 128 }, (_, code) => String.fromCharCode(code).repeat(Math.max(1, minLength)));
+  return repeated.filter(isWrong).slice(-2);
 }

@@ -71,17 +71,26 @@ function breakingTexts(schema: JsonSchema): Trial[] {
   const trials = (kind: Kind, values: readonly unknown[]) => values.map((value): Trial => ({ kind, value }));
   const allowed = "const" in schema ? [schema.const] : schema.enum;
   const bytes = schema["x-max-bytes"];
-  const first = allowed?.[0];
   return [
     ...trials("too-short", minLength === undefined || minLength === 0 ? [] : ["a".repeat(minLength - 1)]),
-    ...trials("too-long", maxLength === undefined ? [] : textsOfLength(schema, maxLength + 1)),
+    ...trials("too-long", maxLength === undefined ? [] : tooLongTexts(schema, maxLength)),
     ...trials("too-many-bytes", bytes === undefined ? [] : textsOfBytes(schema, bytes + 1)),
     ...trials("wrong-form", textsOfWrongForm(schema)),
-    ...trials(
-      "not-in-enum",
-      typeof first === "string" ? ["nonsense", otherCase(first), ` ${first}`, ""].filter((text) => text !== first) : [],
-    ),
+    ...trials("not-in-enum", valuesOutside(allowed ?? [])),
   ];
+}
+
+/** Prefers texts that match the pattern, which then violate nothing but the limit. */
+function tooLongTexts(schema: JsonSchema, maxLength: number): string[] {
+  const matching = textsOfLength(schema, maxLength + 1);
+  return matching.length > 0 ? matching : ["a".repeat(maxLength + 1)];
+}
+
+function valuesOutside(allowed: readonly unknown[]): unknown[] {
+  const [first] = allowed;
+  if (typeof first === "number") return [Math.max(...allowed.filter((one) => typeof one === "number")) + 1];
+  const others = typeof first === "string" ? ["nonsense", otherCase(first), ` ${first}`, ""] : [!first];
+  return allowed.length === 0 ? [] : others.filter((one) => !allowed.includes(one));
 }
 
 function otherCase(text: string): string {

@@ -5,6 +5,7 @@ import { ACP_METHOD_NEEDS, CONFIG_SCOPE_NEEDS } from "../../generated/gateway/ac
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { PERMISSIONS_OF, ROLES } from "../../generated/gateway/permissions.ts";
 import type { Identity, Permission, ProblemDetails } from "../../generated/gateway/types.ts";
+import { onlyChanged } from "../../scripts/test/only-changed.ts";
 import { EXAMPLES, parsed } from "../../spec/test/example-files.ts";
 import { GATEWAY, refName, resolved } from "../../spec/test/gateway-model.ts";
 import type { Claims } from "../core/request/membership.ts";
@@ -234,7 +235,7 @@ const CONFIG_METHODS: readonly Ask[] = GATEWAY.methods.flatMap(({ name, params, 
   })),
 );
 
-const ALL = [...ENDPOINTS, ...MESSAGES, ...ACP_METHODS, ...CONFIG_METHODS];
+const ALL = onlyChanged([...ENDPOINTS, ...MESSAGES, ...ACP_METHODS, ...CONFIG_METHODS], ({ name }) => name);
 
 /** Creates a session over REST, which has no limit of messages. */
 async function newSession(gateway: TestGateway): Promise<string> {

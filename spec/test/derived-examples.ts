@@ -47,8 +47,8 @@ function ofAllFields(spec: Spec, type: string): Variant[] {
   const root = spec.definition(type);
   const { places, exclusions } = new ValueFields(spec.protocol, root, spec.exampleObject(type, "valid-full"));
   return [
-    ...replacements("", root, null, (value) => value),
-    ...places.flatMap(({ pointer, schemas, item, put }) => schemas.flatMap((schema) => replacements(pointer, schema, item, put))),
+    ...replacements("", [root], null, (value) => value),
+    ...places.flatMap(({ pointer, schemas, item, put }) => replacements(pointer, schemas, item, put)),
     ...places.filter(({ isRequired }) => isRequired).map(({ pointer, without }) => ({ name: `${pointer} missing`, value: without() })),
     ...exclusions.map(({ pointer, value }) => ({ name: `${pointer} not-together`, value })),
   ];
@@ -63,16 +63,19 @@ function ofPresentFields(spec: Spec, type: string): Variant[] {
       const { [name]: _missing, ...others } = value as Record<string, unknown>;
       return { name: `${pointer}/${name} missing`, value: placed(place, others) };
     });
-    return [...missing, ...replacements(pointer, schema, Array.isArray(value) ? value[0] : null, (one) => placed(place, one))];
+    return [...missing, ...replacements(pointer, [schema], Array.isArray(value) ? value[0] : null, (one) => placed(place, one))];
   });
 }
 
-/** Puts one wrong value of each kind into a field. */
-function replacements(pointer: string, schema: JsonSchema, item: unknown, put: (value: unknown) => unknown): Variant[] {
-  const small = Object.entries(schema).filter(([keyword, limit]) => !isTooLarge(keyword, limit));
-  const trials = [...ofWrongType([schema], false), ...breaking(Object.fromEntries(small), item)];
-  const byKind = new Map(trials.map(({ kind, value }) => [kind, value]));
-  return [...byKind].map(([kind, value]) => ({ name: `${pointer} ${kind}`, value: put(value) }));
+/** Puts one wrong value of each kind into a field. @param schemas several for a union */
+function replacements(pointer: string, schemas: readonly JsonSchema[], item: unknown, put: (value: unknown) => unknown): Variant[] {
+  const small = schemas.map((schema) =>
+    Object.fromEntries(Object.entries(schema).filter(([keyword, limit]) => !isTooLarge(keyword, limit))),
+  );
+  return [ofWrongType(schemas, false), ...small.map((schema) => breaking(schema, item))].flatMap((trials) => {
+    const byKind = new Map(trials.map(({ kind, value }) => [kind, value]));
+    return [...byKind].map(([kind, value]) => ({ name: `${pointer} ${kind}`, value: put(value) }));
+  });
 }
 
 /** Whether a limit is too large for an example to exceed it. */
