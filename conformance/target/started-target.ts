@@ -55,7 +55,8 @@ export class StartedTarget implements Target {
     this.#model = model;
     this.#folder = folder;
     this.#cluster = new Lazy(() => this.#startCluster(1));
-    this.#gateway = new Lazy(() => this.#startGateway({}, this.#cluster));
+    // The check of all fields sends more requests in a minute than the default limit permits.
+    this.#gateway = new Lazy(() => this.#startGateway({ RATE_LIMIT_WRITE: "100000" }, this.#cluster));
   }
 
   static async start(options: StartedOptions): Promise<StartedTarget> {
