@@ -78,8 +78,10 @@ export function checkCollisions(document: ProtocolDocument, generated: ReadonlyM
 /** Returns each name that a rule finds, after its scopes. */
 function namesIn(code: string, [pattern, ...inner]: Rule): string[][] {
   if (pattern === undefined) return [[]];
-  return [...code.matchAll(pattern)].flatMap(({ groups: { scope, name, body = "" } = {} }) =>
-    namesIn(body, inner).map((rest) => [scope, name, ...rest].filter((part) => part !== undefined)),
+  return [...code.matchAll(pattern)].flatMap(({ groups }) =>
+    namesIn(groups?.["body"] ?? "", inner).map((rest) =>
+      [groups?.["scope"], groups?.["name"], ...rest].filter((part) => part !== undefined),
+    ),
   );
 }
 

@@ -92,7 +92,7 @@ function parameterModel(
 ): ParameterModel[] {
   // The kind of the body determines its content type.
   if (parameter.type === "cookie" || parameter.name.toLowerCase() === "content-type") return [];
-  // In `parameter.explode`, the default cannot be told from a choice.
+  // `parameter.explode` does not distinguish the default from an explicit `false`.
   const options = parameter.param.decorators.find(({ definition }) => definition?.name === "@query")?.args[0]?.jsValue;
   const { explode } = (options ?? {}) as { explode?: boolean };
   return [
