@@ -21,6 +21,8 @@ export interface AwaitedResponse {
 const OPAQUE = /^[\w.~-]{8,}$/;
 const MIN_SECRET_LENGTH = 16;
 const ACCEPTED = 202;
+/** A landing or a comparison can exceed the default timeout of a step on a busy machine. */
+const POLL_LIMIT_MS = 60_000;
 const TURN_EVENTS: readonly unknown[] = ["turn_started", "turn_complete"];
 
 /** Reduces the responses, and keeps only the last request of each poll. */
@@ -66,7 +68,7 @@ export function essentialStep(protocol: ProtocolModel, { receive, ...step }: Jso
     if (name === "$is" && value === "uuid") return "text";
     return Array.isArray(value) ? { $has: [...new Map(value.map((item) => [JSON.stringify(item), item])).values()] } : value;
   });
-  return { ...step, answer: relaxed, ...(polls && { eventually: true }) };
+  return { ...step, answer: relaxed, ...(polls && { eventually: true, within: POLL_LIMIT_MS }) };
 }
 
 /** Keeps the scalar fields that pass a test, at any depth. Returns undefined if none does. */
