@@ -241,4 +241,8 @@ test("the whole ID that an agent has for a session finds it, for those who see t
   expect((await search(logged, { relax: "true" }, "acme~bob")).total).toBe(0);
   expect([(await search("facade")).total, await suggest("faca")]).toEqual([0, []]);
   expect((await search("talk", { type: "session" })).items).toMatchObject([{ snippet: [] }]);
+
+  await storeSession(new MemoryFile(new Layout(gateway.dataDir), sessionId), { acpSessionId: "next" }, expect.fail as () => void);
+  await client.runTurn(sessionId, "Again");
+  for (const id of ["next", own]) expect((await search(id)).items[0]).toMatchObject({ type: "session", sessionId });
 });

@@ -76,8 +76,11 @@ export class SessionIndexer {
     if (!hasRoom) return "waiting";
     const shared = { ...BLANK, subject: source, audience: sessionAudience(readers), agentType: row.agentType, projectId: row.projectId };
     const stored = await readStoredSession(new MemoryFile(layout, sessionId));
-    const agentIds = new Set([fieldsOf(row.metadata["importedFrom"])["id"], stored?.acpSessionId, ...copiesOf(stored).ids]);
-    const text = [...agentIds].filter((id) => typeof id === "string").join("\n");
+    const present = [fieldsOf(row.metadata["importedFrom"])["id"], stored?.acpSessionId, ...copiesOf(stored).ids];
+    // After a rewind, only the index has the earlier IDs.
+    const [indexed] = await index<{ text: string }>(`SELECT text ${OF_SOURCE} AND seq = 0`, source);
+    const agentIds = new Set([...present, ...(indexed?.text.split("\n") ?? [])]);
+    const text = [...agentIds].filter((id) => typeof id === "string" && id !== "").join("\n");
     await documents.replace(source, [{ ...shared, type: "session", time: row.createdAt, userId: row.createdBy, title: row.name, text }]);
     await documents.add(
       source,
