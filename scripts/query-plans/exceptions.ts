@@ -61,6 +61,10 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
     statements: ["server/sessions/history/pending-work.ts"],
   },
   {
+    reason: "Runs once when turns return from the agent's terminal, and reads backwards to the newest checkpoint.",
+    statements: ["server/sessions/processes/terminal-visit.ts: type = 'checkpoint.created'"],
+  },
+  {
     reason: "Runs only for a repeated request, and reads the events since its first answer, which is at most a day old.",
     statements: ["server/sessions/runtime/session-workspace.ts: type = 'files_lost'"],
   },

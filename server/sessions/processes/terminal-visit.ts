@@ -43,7 +43,7 @@ export type ReadVisit = (visit: TerminalVisit, userId: string) => Promise<{ even
 /** Maximum size of the messages for a new session of the agent. They have to fit into one argument. */
 const CONTEXT_BYTES = 48 * 1024;
 const TURN_EVENTS =
-  "SELECT type FROM events WHERE seq > ? AND type IN ('turn_started', 'turn_complete', 'turn_stopped') ORDER BY seq DESC LIMIT 1";
+  "SELECT type FROM events WHERE seq BETWEEN ? AND ? AND type IN ('turn_started', 'turn_complete', 'turn_stopped') ORDER BY seq DESC LIMIT 1";
 const CHECKPOINT = "SELECT json FROM events WHERE seq <= ? AND type = 'checkpoint.created' ORDER BY seq DESC LIMIT 1";
 
 /** Records the start of a visit, and returns its conversation. @throws GatewayError INVALID_STATE */
@@ -89,9 +89,9 @@ export async function endVisit(storage: Storage, session: SessionRuntime, read: 
   const { events, ids } = await read(visit, record.createdBy);
   // An empty log has no database yet.
   const query: Query = log.lastSeq === 0 ? async () => [] : await upToDateQuery(storage, record.id);
-  const [logged] = await query<{ type: string }>(TURN_EVENTS, [visit.seq]);
+  const [logged] = await query<{ type: string }>(TURN_EVENTS, [visit.seq + 1, log.lastSeq]);
   const end = events.pop();
-  if (logged === undefined) {
+  if (logged === undefined && end !== undefined) {
     const [before] = await query<{ json: string }>(CHECKPOINT, [visit.seq]);
     session.append(
       events.flatMap((event) => (event.type === "turn_started" && before ? [event, beforeTurn(before.json, event.turnId)] : event)),
