@@ -1875,6 +1875,8 @@ type Session struct {
 	IsPersonal *bool `json:"isPersonal,omitzero"`
 	// True while changes to its files are only on one disk; absent otherwise. See `files_unstored`. Lists of sessions may omit it.
 	HasUnstoredFiles *bool `json:"hasUnstoredFiles,omitzero"`
+	// True while its agent is open in a terminal; absent otherwise. It then accepts no turns.
+	IsInTerminal *bool `json:"isInTerminal,omitzero"`
 	// Failure of the latest turn, until the next one starts or the session is rewound; absent otherwise. It outlasts restarts of the gateway.
 	// A fork or an import begins without one.
 	Failure *FailedTurn `json:"failure,omitzero"`
@@ -2499,6 +2501,9 @@ type TurnStarted struct {
 	Continues *string `json:"continues,omitzero"`
 	// Start of the pause for which the turn has waited, in Unix milliseconds. Absent if there was none.
 	PausedSince *int64 `json:"pausedSince,omitzero"`
+	// Number of turns directly before this one from the same run of the agent's terminal interface. Absent if there are none. The files
+	// between such turns are unknown, so a rewind removes all of them, and a fork copies all of them.
+	EarlierTerminalTurns *int64 `json:"earlierTerminalTurns,omitzero"`
 	// True if the turn was withdrawn from the queue. `turn_stopped` follows at once, and clients SHOULD show neither.
 	Withdrawn *bool `json:"withdrawn,omitzero"`
 }
@@ -4542,7 +4547,8 @@ type SessionsExportParams struct {
 
 // Fork: Request body for forking a session.
 type Fork struct {
-	// Sequence number of the last event to copy. By default, the whole log is copied.
+	// Sequence number of the last event to copy. By default, the whole log is copied. Among several turns from one run of the agent's
+	// terminal interface, the copy continues to the end of the last one.
 	Seq *int64 `json:"seq,omitzero"`
 	// Name of the new session. By default that of the original session.
 	Name *string `json:"name,omitzero"`
@@ -5368,6 +5374,8 @@ type RewindPreview struct {
 	DeliveredCommits []string `json:"deliveredCommits" zero:"[]"`
 	// Branch that would be checked out. Present if it is another one than now.
 	Branch *string `json:"branch,omitzero"`
+	// Number of turns before the given one that would be rewound too. Absent if there are none. See `turn_started`.
+	EarlierTerminalTurns *int64 `json:"earlierTerminalTurns,omitzero"`
 }
 
 // AffectedFiles: Files that a rewind affects in one way.

@@ -10,6 +10,7 @@ const until = (resumesAt: string) => ({ pause: { reason: "usageLimit", resumesAt
 
 test.each<[Partial<Session>, Partial<SessionActivity>, string]>([
   [{}, {}, "idle: "],
+  [{ failure, isInTerminal: true }, {}, "background: open in a terminal"],
   [{ failure }, {}, "failed: Failed"],
   [{ status: "error" }, {}, "failed: Failed"],
   [{ failure, reviewState: "testing" }, {}, "reviewing: in review"],

@@ -23669,16 +23669,39 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.withdrawn !== undefined){
+if(data.earlierTerminalTurns !== undefined){
+let data18 = data.earlierTerminalTurns;
 const _errs45 = errors;
-if(typeof data.withdrawn !== "boolean"){
-validate_type_TurnStarted.errors = [{instancePath:instancePath+"/withdrawn",schemaPath:"#/properties/withdrawn/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+const _errs46 = errors;
+if(!(((typeof data18 == "number") && (!(data18 % 1) && !isNaN(data18))) && (isFinite(data18)))){
+validate_type_TurnStarted.errors = [{instancePath:instancePath+"/earlierTerminalTurns",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
+}
+if(errors === _errs46){
+if((typeof data18 == "number") && (isFinite(data18))){
+if(data18 < 0 || isNaN(data18)){
+validate_type_TurnStarted.errors = [{instancePath:instancePath+"/earlierTerminalTurns",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
 }
 var valid0 = _errs45 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.withdrawn !== undefined){
+const _errs48 = errors;
+if(typeof data.withdrawn !== "boolean"){
+validate_type_TurnStarted.errors = [{instancePath:instancePath+"/withdrawn",schemaPath:"#/properties/withdrawn/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs48 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }

@@ -745,6 +745,7 @@ export function serializeSession(value: Session): string {
   if (value.pullRequest !== undefined) json += ",\"pullRequest\":" + serializeSessionPullRequest(value.pullRequest);
   if (value.isPersonal !== undefined) json += ",\"isPersonal\":" + value.isPersonal;
   if (value.hasUnstoredFiles !== undefined) json += ",\"hasUnstoredFiles\":" + value.hasUnstoredFiles;
+  if (value.isInTerminal !== undefined) json += ",\"isInTerminal\":" + value.isInTerminal;
   if (value.failure !== undefined) json += ",\"failure\":" + serializeFailedTurn(value.failure);
   if (value.reviewState !== undefined) json += ",\"reviewState\":\"" + value.reviewState + "\"";
   if (value.landing !== undefined) json += ",\"landing\":" + serializeLandingStatus(value.landing);
@@ -854,6 +855,7 @@ export function serializeSessionFolder(value: SessionFolder): string {
 export function serializeRewindPreview(value: RewindPreview): string {
   let json = "{\"deleted\":" + serializeAffectedFiles(value.deleted) + ",\"restored\":" + serializeAffectedFiles(value.restored) + ",\"left\":" + serializeAffectedFiles(value.left) + ",\"commits\":" + `[${value.commits.map(serializeCommitSummary).join(",")}]` + ",\"deliveredCommits\":" + (JSON.stringify(value.deliveredCommits) ?? "null");
   if (value.branch !== undefined) json += ",\"branch\":" + JSON.stringify(value.branch);
+  if (value.earlierTerminalTurns !== undefined) json += ",\"earlierTerminalTurns\":" + jsonNumber(value.earlierTerminalTurns);
   return json + "}";
 }
 
@@ -3049,6 +3051,7 @@ function logTurnStarted(value: LogBody<TurnStarted>, head: string): string {
   if (value.frontEnd !== undefined) json += ",\"frontEnd\":" + serializeFrontEndPrompt(value.frontEnd);
   if (value.continues !== undefined) json += ",\"continues\":\"" + value.continues + "\"";
   if (value.pausedSince !== undefined) json += ",\"pausedSince\":" + jsonNumber(value.pausedSince);
+  if (value.earlierTerminalTurns !== undefined) json += ",\"earlierTerminalTurns\":" + jsonNumber(value.earlierTerminalTurns);
   if (value.withdrawn !== undefined) json += ",\"withdrawn\":" + value.withdrawn;
   return json + "}";
 }

@@ -4125,7 +4125,10 @@ export interface FolderPage {
 
 /** Request body for forking a session. */
 export interface Fork {
-  /** Sequence number of the last event to copy. By default, the whole log is copied. */
+  /**
+   * Sequence number of the last event to copy. By default, the whole log is copied. Among several turns from one run of the agent's
+   * terminal interface, the copy continues to the end of the last one.
+   */
   seq?: number;
   /** Name of the new session. By default that of the original session. */
   name?: SessionName;
@@ -8954,6 +8957,8 @@ export interface RewindPreview {
   deliveredCommits: GitObjectId[];
   /** Branch that would be checked out. Present if it is another one than now. */
   branch?: string;
+  /** Number of turns before the given one that would be rewound too. Absent if there are none. See `turn_started`. */
+  earlierTerminalTurns?: Count;
 }
 
 /**
@@ -9747,6 +9752,8 @@ export interface Session {
   isPersonal?: boolean;
   /** True while changes to its files are only on one disk; absent otherwise. See `files_unstored`. Lists of sessions may omit it. */
   hasUnstoredFiles?: boolean;
+  /** True while its agent is open in a terminal; absent otherwise. It then accepts no turns. */
+  isInTerminal?: boolean;
   /**
    * Failure of the latest turn, until the next one starts or the session is rewound; absent otherwise. It outlasts restarts of the gateway.
    * A fork or an import begins without one.
@@ -11784,6 +11791,11 @@ export interface TurnStarted {
   continues?: TurnId;
   /** Start of the pause for which the turn has waited, in Unix milliseconds. Absent if there was none. */
   pausedSince?: UnixMillis;
+  /**
+   * Number of turns directly before this one from the same run of the agent's terminal interface. Absent if there are none. The files
+   * between such turns are unknown, so a rewind removes all of them, and a fork copies all of them.
+   */
+  earlierTerminalTurns?: Count;
   /** True if the turn was withdrawn from the queue. `turn_stopped` follows at once, and clients SHOULD show neither. */
   withdrawn?: boolean;
 }

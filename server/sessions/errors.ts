@@ -58,7 +58,7 @@ export function sessionChanging(code: "TURN_IN_PROGRESS" | "INVALID_STATE"): Gat
 }
 
 /** Returns the error for a request that has to wait until the session's agent has left its terminal. */
-export function sessionInTerminal(code: "TURN_IN_PROGRESS" | "INVALID_STATE"): GatewayError {
+export function sessionInTerminal(code: "TURN_IN_PROGRESS" | "INVALID_STATE" | "NO_ACTIVE_TURN"): GatewayError {
   return new GatewayError(code, "The session's agent is open in a terminal. Exit it there, or close it in the console's tab Terminal.");
 }
 

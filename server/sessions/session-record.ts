@@ -53,6 +53,8 @@ export interface SessionRecord {
   readonly isProjectDenied?: boolean;
   /** Whether the warning of `files_unstored` applies. Only the log stores it. */
   hasUnstoredFiles?: boolean;
+  /** Whether the agent is open in a terminal. Not stored. */
+  isInTerminal?: boolean;
   /** The repository that the session began with; null if there is none. */
   source: CloneSource | null;
   changes: ChangeTotals | null;
@@ -157,6 +159,7 @@ export function toSession(record: SessionRecord): Session {
     ...(record.inPlaceFolder === null ? {} : { inPlace: true }),
     ...(record.credentialScope === "personal" ? { isPersonal: true } : {}),
     ...(record.hasUnstoredFiles ? { hasUnstoredFiles: true } : {}),
+    ...(record.isInTerminal ? { isInTerminal: true } : {}),
   };
 }
 

@@ -33,7 +33,7 @@ const CHANGEABLE: Columns<Required<SessionChange>> = {
 const SOURCE = json<CloneSource | null>("source");
 const REPOSITORY = json<CloneSource | null>("repository");
 
-const RECORD: Columns<Omit<SessionRecord, "isProjectDenied" | "hasUnstoredFiles">> = {
+const RECORD: Columns<Omit<SessionRecord, "isProjectDenied" | "hasUnstoredFiles" | "isInTerminal">> = {
   ...CHANGEABLE,
   id: "id",
   agentType: "agent_type",
@@ -75,7 +75,7 @@ const RECORD: Columns<Omit<SessionRecord, "isProjectDenied" | "hasUnstoredFiles"
   cost: group({ amount: "cost_amount", currency: "cost_currency" }),
 };
 
-const COLUMNS: Columns<Omit<StoredSession, "isProjectDenied" | "hasUnstoredFiles">> = {
+const COLUMNS: Columns<Omit<StoredSession, "isProjectDenied" | "hasUnstoredFiles" | "isInTerminal">> = {
   ...RECORD,
   isCopying: flag("is_copying"),
   copiedSeq: "copied_seq",

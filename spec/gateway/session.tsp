@@ -283,6 +283,9 @@ model Session {
   /** True while changes to its files are only on one disk; absent otherwise. See `files_unstored`. Lists of sessions may omit it. */
   hasUnstoredFiles?: boolean;
 
+  /** True while its agent is open in a terminal; absent otherwise. It then accepts no turns. */
+  isInTerminal?: boolean;
+
   /**
    * Failure of the latest turn, until the next one starts or the session is rewound; absent otherwise. It outlasts restarts of the gateway.
    * A fork or an import begins without one.

@@ -56,6 +56,12 @@ model TurnStarted {
   /** Start of the pause for which the turn has waited, in Unix milliseconds. Absent if there was none. */
   pausedSince?: UnixMillis;
 
+  /**
+   * Number of turns directly before this one from the same run of the agent's terminal interface. Absent if there are none. The files
+   * between such turns are unknown, so a rewind removes all of them, and a fork copies all of them.
+   */
+  earlierTerminalTurns?: Count;
+
   /** True if the turn was withdrawn from the queue. `turn_stopped` follows at once, and clients SHOULD show neither. */
   withdrawn?: boolean;
 }

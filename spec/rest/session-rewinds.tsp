@@ -32,6 +32,9 @@ model RewindPreview {
 
   /** Branch that would be checked out. Present if it is another one than now. */
   branch?: string;
+
+  /** Number of turns before the given one that would be rewound too. Absent if there are none. See `turn_started`. */
+  earlierTerminalTurns?: Count;
 }
 
 @route("/api/v1/sessions/{sessionId}/rewind")

@@ -173,7 +173,10 @@ model AnswerReceipt {
 
 /** Request body for forking a session. */
 model Fork {
-  /** Sequence number of the last event to copy. By default, the whole log is copied. */
+  /**
+   * Sequence number of the last event to copy. By default, the whole log is copied. Among several turns from one run of the agent's
+   * terminal interface, the copy continues to the end of the last one.
+   */
   @minValue(1)
   seq?: safeint;
 

@@ -1,11 +1,13 @@
 import type { AffectedFiles, DiminuendoClient, RewindPreview } from "#sdk";
+import { counted } from "../../shared/counted.ts";
 import { oneLine, type Style } from "../style.ts";
 
 const LINE_LENGTH = 200;
 const SHORT_HASH = 10;
 
 /** Formats what a rewind would do. Pure. */
-export function rewindPreview({ deleted, restored, left, commits, deliveredCommits, branch }: RewindPreview, style: Style): string {
+export function rewindPreview(preview: RewindPreview, style: Style): string {
+  const { deleted, restored, left, commits, deliveredCommits, branch, earlierTerminalTurns: earlier } = preview;
   const section = (heading: string, lines: readonly string[]) => (lines.length === 0 ? [] : [heading, ...lines.map((line) => `  ${line}`)]);
   const files = ({ count, paths }: AffectedFiles) => [
     ...paths.map((path) => oneLine(path, LINE_LENGTH)),
@@ -16,6 +18,7 @@ export function rewindPreview({ deleted, restored, left, commits, deliveredCommi
     return `${commit.slice(0, SHORT_HASH)} ${oneLine(subject, LINE_LENGTH)}${note}`;
   });
   const lines = [
+    ...(earlier ? [style("yellow", `Also rewinds ${counted(earlier, "earlier turn")} from the same terminal.`)] : []),
     ...section(style("red", "Deletes:"), files(deleted)),
     ...section("Restores:", files(restored)),
     ...section(style("yellow", "Leaves unchanged, because the earlier content is unknown or not stored:"), files(left)),

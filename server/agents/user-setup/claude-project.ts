@@ -19,6 +19,8 @@ import { importsIn, readInstructions, withHome } from "./instruction-imports.ts"
 import { mainFolderOf, type Project, type ProjectPlaces } from "./project.ts";
 
 const STATE_FILE = ".claude.json";
+/** File in a session's folder that exists once the user has trusted the workspace in the terminal of Claude Code. */
+export const TRUST_MARK = ".claude/trust-accepted";
 const PLUGINS_FILE = ".claude/plugins/installed_plugins.json";
 /** Fields of a project in the state file that hold decisions of the user. */
 const DECISIONS = [
@@ -38,11 +40,12 @@ export async function provideClaudeProject(project: Project, places: ProjectPlac
   if (home === undefined && (folder ?? workspace) === workspace) return {};
   const state = await places.read(STATE_FILE);
   const decided = folder === undefined ? {} : fieldsAt(state, "projects", mainFolderOf(folder));
+  const answered = existsSync(join(project.sessionFolder, TRUST_MARK)) && { hasTrustDialogAccepted: true };
   const ofProject = ["settings.json", "settings.local.json"].map((name) => readFields(workspace, `.claude/${name}`));
   const settings = await Promise.all([places.read(".claude/settings.json"), ...ofProject]);
   await changeFile(project, places, STATE_FILE, (before) => {
     const servers = places.ofAgent(STATE_FILE).folder === home ? state["mcpServers"] : before["mcpServers"];
-    return withDecisions(project, omitUndefined({ ...before, mcpServers: servers }), decided);
+    return withDecisions(project, omitUndefined({ ...before, mcpServers: servers }), { ...decided, ...answered });
   });
   const notices = await managedUrlNotices(project);
   if (folder === undefined) return { notices };
@@ -50,6 +53,12 @@ export async function provideClaudeProject(project: Project, places: ProjectPlac
   const excluded = settings.flatMap(({ claudeMdExcludes }) => [claudeMdExcludes ?? []].flat().map(String));
   await copyInstructions(project, folder, decided["hasClaudeMdExternalIncludesApproved"] === true, excluded);
   return { ...(await provideMemory(project, places, folder, settings)), notices };
+}
+
+/** Whether a state file records trust in a workspace. */
+export async function hasTrust({ folder, path, workspace }: Record<"folder" | "path" | "workspace", string>): Promise<boolean> {
+  const state = await readFields(folder, path).catch(() => ({}));
+  return fieldsAt(state, "projects", mainFolderOf(workspace))["hasTrustDialogAccepted"] === true;
 }
 
 /** Managed variables override those that lead to the key proxy, and the agent has only a placeholder of its key. */

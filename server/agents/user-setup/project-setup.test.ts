@@ -2,8 +2,10 @@ import { existsSync } from "node:fs";
 import { mkdir, readFile, realpath, symlink, utimes, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { writeHomeFile } from "../home/home-files.ts";
 import { filesBelow } from "../home/home-sources.ts";
 import { folderWith } from "../home/testing/folder-with.ts";
+import { hasTrust, TRUST_MARK } from "./claude-project.ts";
 import { mainFolderOf, type Project } from "./project.ts";
 import { provideProjectSetup } from "./project-setup.ts";
 
@@ -45,6 +47,14 @@ test("the user's state gets an entry for the clone, and loses those of deleted s
   const projects = { [folder]: { ...DECIDED, lastCost: 1 }, [workspace]: DECIDED };
   expect(JSON.parse(await readFile(join(userHome, "dotfiles/state"), "utf8"))).toEqual({ ...STATE, projects });
   expect([JSON.stringify(sessionMeta), existsSync(lock)]).toEqual([expect.stringContaining('-code-shop/memory"'), false]);
+});
+
+test.each([true, false])("trust in a private home stays only if the user has answered: %s", async (isAnswered) => {
+  const { home, workspace, sessionFolder, provide } = await machineWith({}, true);
+  await writeFile(join(home, ".claude.json"), JSON.stringify({ projects: { [workspace]: { hasTrustDialogAccepted: true } } }));
+  if (isAnswered) await writeHomeFile(sessionFolder, TRUST_MARK, "");
+  await provide("claude");
+  expect(await hasTrust({ folder: home, path: ".claude.json", workspace })).toBe(isAnswered);
 });
 
 test("a plugin of the folder is installed once for the clone, also by concurrent starts", async () => {

@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
-import { readFile, writeFile } from "node:fs/promises";
+import { readFile, realpath, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { GatewayProcess } from "../../test/fixtures/gateway-process.ts";
@@ -21,6 +21,7 @@ test("a session is locked while its agent is in a terminal, and gets its turns o
     const request = { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(body) };
     return (await (await fetch(`${gateway.url}/api/v1/${path}`, request)).json()) as { id: string };
   };
+  const get = async (path: string) => (await fetch(`${gateway.url}/api/v1/${path}`)).json();
   let client = await TestClient.connect(gateway.url);
   const sessionId = await client.createSession("own", {
     source: { repositoryId: (await post("repositories", { kind: "folder", location })).id },
@@ -42,6 +43,7 @@ test("a session is locked while its agent is in a terminal, and gets its turns o
   };
   await client.join(sessionId);
   const first = await say("apple");
+  await client.next("session_updated", ({ session }) => session.isInTerminal === true);
   expect(first.text).not.toContain("sk-made-up-key");
 
   await restart("SIGKILL");
@@ -49,13 +51,19 @@ test("a session is locked while its agent is in a terminal, and gets its turns o
   expect(await client.refusal({ type: "set_mode", sessionId, modeId: "plan" })).toBe("INVALID_STATE");
   expect(await client.refusal({ type: "archive_session", sessionId })).toBe("TURN_IN_PROGRESS");
   expect(await client.refusal({ type: "rewind_session", sessionId, turnId: sessionId })).toBe("TURN_IN_PROGRESS");
+  expect(await get("sessions")).toMatchObject({ items: [{ isInTerminal: true }] });
+  expect(JSON.stringify(await post(`sessions/${sessionId}/stop`, {}))).toContain("open in a terminal");
   expect((await say("banana")).target).toEqual(first.target);
+  // The user accepts the question whether they trust the folder.
+  const trust = { projects: { [await realpath(join(folder, "workspace"))]: { hasTrustDialogAccepted: true } } };
+  await writeFile(join(home, ".claude.json"), JSON.stringify(trust));
   const unfinished = await readFile(join(folder, "agent.json"));
   await fetch(`${gateway.url}/api/v1/sessions/${sessionId}/processes/${first.target.processId}`, { method: "DELETE" });
   // As if the gateway were killed before its last step.
   await writeFile(join(folder, "agent.json"), unfinished);
   await restart("SIGKILL");
   expect((await say("cherry")).text).toContain("banana");
+  expect(JSON.parse(await readFile(join(home, ".claude.json"), "utf8"))).toMatchObject(trust);
 
   await restart("SIGTERM");
   const { turnId } = await client.next("turn_complete", ({ finalText }) => finalText === "cherry");
@@ -67,5 +75,18 @@ test("a session is locked while its agent is in a terminal, and gets its turns o
   expect(client.eventsOf(sessionId)).toContainEqual(expect.objectContaining({ type: "context.restored", how: "retold", messages: 6 }));
   await client.request({ type: "rewind_session", sessionId, turnId }, "ack");
   expect(["banana", "cherry"].map((name) => existsSync(join(folder, "workspace", name)))).toEqual([true, false]);
+  expect(await get(`sessions/${sessionId}`)).not.toHaveProperty("isInTerminal");
+
+  // The turns from one terminal stay together.
+  const [apple, banana] = client.eventsOf(sessionId).filter((event) => event.type === "turn_complete");
+  const stateOf = async (id: string) => ({
+    said: (await client.request({ type: "get_history", sessionId: id }, "history")).messages.length,
+    files: ["apple", "banana", "cherry"].filter((name) => existsSync(join(dataDir, "sessions", id, "workspace", name))),
+  });
+  const fork = await post(`sessions/${sessionId}/fork`, { seq: apple?.seq });
+  expect(await stateOf(fork.id)).toEqual({ said: 4, files: ["apple", "banana"] });
+  expect(await get(`sessions/${sessionId}/rewind?turnId=${banana?.turnId}`)).toMatchObject({ earlierTerminalTurns: 1 });
+  await client.request({ type: "rewind_session", sessionId, turnId: banana?.turnId ?? "" }, "ack");
+  expect(await stateOf(sessionId)).toEqual({ said: 0, files: [] });
   await gateway.end("SIGTERM");
 });

@@ -2,6 +2,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { memberWithout, outcomeOf, pass, stub } from "../../core/request/testing/access-checks.ts";
 import { CredentialScopeGuard } from "../credential-scope.ts";
+import { newRecord } from "../session-record.ts";
 import { AgentTerminals } from "./agent-terminals.ts";
 import { ProcessesService } from "./processes-service.ts";
 
@@ -13,21 +14,20 @@ function setUp({ ownTenant = "acme" as string | null, address = "127.0.0.1", ent
   const catalogues = { of: async () => ({ entries: new Map([["own", { runtime: "acp", command: "codex-acp", ...entry }]]) }) };
   const start = (process: object, _size: object, { admit }: { admit: () => Promise<void> }) => admit().then(() => items.push(process));
   const own = {
-    id: "session",
-    agentType: "own",
-    createdBy: "bob",
+    ...newRecord("session", { agentType: "own", createdBy: "bob", name: "Task", projectId: null, metadata: {}, cwd: null }, 0),
     credentialScope: "personal",
-    restrictions: null,
-    landing: null,
     ...record,
   };
   const session = {
     ...{ record: own, scope: new CredentialScopeGuard(stub(own), pass), state: { awaited: null, pause: null, ...state } },
-    ...{ inTerminal: null, deletion: null, warn: vi.fn() },
+    ...{ inTerminal: null, deletion: null, log: { tenantId: "acme" }, warn: vi.fn() },
     betweenTurns: (_withoutAgent: boolean, change: () => Promise<void>) => change(),
     besideTurns: () => Promise.reject(new Error("The disk is full.")),
   };
-  const agents = new AgentTerminals(stub({ ownTenant, hosts, service, catalogues, starter: { start }, logger: { warn: vi.fn() } }));
+  const broadcaster = { announceEverywhere: pass };
+  const agents = new AgentTerminals(
+    stub({ ownTenant, hosts, service, catalogues, broadcaster, starter: { start }, logger: { warn: vi.fn() } }),
+  );
   const request = stub({ session, membership: memberWithout(), actor: { address }, ...call });
   const open = () => outcomeOf(() => agents.open(stub({ id: "process" }), stub({}), request));
   return { open, items, link, service, session, request };
@@ -69,9 +69,10 @@ test("a silent terminal without a client ends, and unlocks its session also if t
   expect(link.call).not.toHaveBeenCalled();
   vi.advanceTimersByTime(LIMITS.agentTerminalIdle);
   expect(link.call).toHaveBeenCalledWith("session", "remove", "process");
+  expect(session.record.isInTerminal).toBe(true);
   items.pop();
   service.receive(stub({ type: "processes", sessionId: "session", items }));
   await session.inTerminal;
-  expect(session.inTerminal).toBeNull();
+  expect([session.inTerminal, session.record.isInTerminal]).toEqual([null, false]);
   expect(session.warn).toHaveBeenCalledOnce();
 });

@@ -1,18 +1,24 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { serializeSessionUpdated } from "../../../generated/gateway/serializers.ts";
 import type { SessionProcess } from "../../../generated/gateway/types.ts";
+import { textFrame } from "../../../packages/event-log/text-frame.ts";
 import { knownAgentOf } from "../../agents/known-agents.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { turnInProgress } from "../errors.ts";
 import type { ProcessOrder } from "../hosting/session-terminals.ts";
+import { audienceOf } from "../log/broadcaster.ts";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { SessionCall } from "../session-call.ts";
 import type { SessionParts } from "../session-parts.ts";
+import { toSession } from "../session-record.ts";
 import type { ProcessStarter } from "./process-starter.ts";
 import { type ProcessesService, requireLocalCreator } from "./processes-service.ts";
 import { beginVisit, endVisit, openVisit, type ReadVisit } from "./terminal-visit.ts";
 
-interface AgentTerminalsOptions extends Pick<ModuleContext, "storage" | "logger">, Pick<SessionParts, "hosts" | "catalogues"> {
+interface AgentTerminalsOptions
+  extends Pick<ModuleContext, "storage" | "logger">,
+    Pick<SessionParts, "hosts" | "catalogues" | "broadcaster"> {
   readonly starter: ProcessStarter;
   readonly service: ProcessesService;
   readonly readVisit: ReadVisit;
@@ -85,6 +91,7 @@ export class AgentTerminals {
   /** Never rejects. */
   async #takeBack(session: SessionRuntime): Promise<void> {
     const { storage, readVisit, logger } = this.#options;
+    this.#announce(session, true);
     await this.#untilExit(session);
     if (this.isStopped) return;
     try {
@@ -94,6 +101,14 @@ export class AgentTerminals {
       session.warn("The session lacks what was said in the terminal, because the agent's log could not be read.");
     }
     session.inTerminal = null;
+    this.#announce(session, false);
+  }
+
+  #announce({ record, log, deletion }: SessionRuntime, isInTerminal: boolean): void {
+    if (deletion !== null) return;
+    record.isInTerminal = isInTerminal;
+    const frame = textFrame(serializeSessionUpdated({ session: toSession(record) }));
+    void this.#options.broadcaster.announceEverywhere(frame, audienceOf(log.tenantId, record));
   }
 
   /** Ends the process if it is silent and has no client, so that a killed client does not leave the session locked. */

@@ -5,11 +5,13 @@ import type { DurableEventBody } from "../../../generated/gateway/serializers.ts
 import type { CheckpointCreated } from "../../../generated/gateway/types.ts";
 import { copiesOf, readStoredSession } from "../../agents/acp/session/agent-memory.ts";
 import { formatConversation } from "../../agents/acp/session/conversation-text.ts";
+import { writeHomeFile } from "../../agents/home/home-files.ts";
 import { operatorFile } from "../../agents/home/home-plan.ts";
 import { filesBelow } from "../../agents/home/home-sources.ts";
 import type { KnownAgent } from "../../agents/known-agents.ts";
 import { operatorEnvironment } from "../../agents/sandbox/keys/key-plan.ts";
 import type { TerminalConversation } from "../../agents/terminals/agent-terminal.ts";
+import { hasTrust, TRUST_MARK } from "../../agents/user-setup/claude-project.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { parsedRecord } from "../../core/util/json.ts";
@@ -35,6 +37,8 @@ export interface TerminalVisit {
   readonly id: string | undefined;
   /** Workspace whose other conversations also belong to the session. Null for a user's own folder. */
   readonly folder: string | null;
+  /** Place of the user's answer, if Claude Code asks for trust. It runs no tool before that, so the model cannot have written it. */
+  readonly trust: Parameters<typeof hasTrust>[0] | null;
 }
 
 /** Returns the turns of a visit, and the IDs of the agent's sessions that have them. */
@@ -66,7 +70,11 @@ export async function beginVisit(
   if (id === undefined && folder === null) throw new GatewayError("INVALID_STATE", "The agent has no conversation yet. Run a turn first.");
   await session.workspace.beforeTerminal(processId);
   await log.whenPersisted();
-  const visit: TerminalVisit = { processId, since: Date.now(), seq: log.lastSeq, logs: { root, path: relative(root, path) }, id, folder };
+  const state = home.setup.project === "claude" && operatorFile(home, ".claude.json", env, homedir());
+  const answer = state && { ...state, workspace: await realpath(workspace) };
+  const trust = answer && !(await hasTrust(answer)) ? answer : null;
+  const logs = { root, path: relative(root, path) };
+  const visit: TerminalVisit = { processId, since: Date.now(), seq: log.lastSeq, logs, id, folder, trust };
   // Without a revision, a fork gets only the conversation that its own log has.
   await memory.write(JSON.stringify({ ...stored, revision: undefined, visit }));
   if (id !== undefined) return { id };
@@ -87,10 +95,13 @@ export async function endVisit(storage: Storage, session: SessionRuntime, read: 
   const visit = await openVisit(storage, record.id);
   if (visit === undefined) return;
   const { events, ids } = await read(visit, record.createdBy);
+  if (visit.trust && (await hasTrust(visit.trust))) await writeHomeFile(storage.layout.session(record.id), TRUST_MARK, "");
   // An empty log has no database yet.
   const query: Query = log.lastSeq === 0 ? async () => [] : await upToDateQuery(storage, record.id);
   const [logged] = await query<{ type: string }>(TURN_EVENTS, [visit.seq + 1, log.lastSeq]);
   const end = events.pop();
+  const starts = events.filter((event) => event.type === "turn_started");
+  for (const [index, start] of starts.entries()) if (index > 0) start.earlierTerminalTurns = index;
   if (logged === undefined && end !== undefined) {
     const [before] = await query<{ json: string }>(CHECKPOINT, [visit.seq]);
     session.append(
@@ -98,7 +109,7 @@ export async function endVisit(storage: Storage, session: SessionRuntime, read: 
     );
   }
   if (logged === undefined || logged.type === "turn_started") {
-    await workspace.afterTerminal(visit.processId, events.findLast((event) => event.type === "turn_started")?.turnId);
+    await workspace.afterTerminal(visit.processId, starts.at(-1)?.turnId);
     if (end !== undefined) session.append([end]);
   }
   await log.whenPersisted();

@@ -29,6 +29,8 @@ export interface TurnStart {
   readonly seq: number;
   /** Unix milliseconds. */
   readonly ts: number;
+  /** Number of turns by which the rewind begins before the requested one. */
+  readonly earlierTerminalTurns?: number;
 }
 
 /** An event that shows which state the repository had at the start of a turn. */
@@ -40,8 +42,11 @@ export interface CheckpointMark {
 }
 
 const START = `
-  SELECT seq, json ->> '$.turnId' AS turnId, json ->> '$.ts' AS ts FROM ${CONVERSATION}
-  WHERE type = 'turn_started' AND json ->> '$.turnId' = ? ORDER BY seq DESC LIMIT 1`;
+  WITH asked AS (SELECT seq, json ->> '$.earlierTerminalTurns' AS earlier FROM ${CONVERSATION}
+    WHERE type = 'turn_started' AND json ->> '$.turnId' = ? ORDER BY seq DESC LIMIT 1)
+  SELECT seq, json ->> '$.turnId' AS turnId, json ->> '$.ts' AS ts, coalesce((SELECT earlier FROM asked), 0) AS earlierTerminalTurns
+  FROM ${CONVERSATION}
+  WHERE seq <= (SELECT seq FROM asked) AND type = 'turn_started' AND json ->> '$.earlierTerminalTurns' IS NULL ORDER BY seq DESC LIMIT 1`;
 
 /**
  * The state of a file at an event is that after the last change up to the event, or the baseline of the first change after it. Of the rows
@@ -108,7 +113,7 @@ export async function isRewoundAfter(query: Query, seq: number): Promise<boolean
   return (await query("SELECT seq FROM events WHERE seq > ? AND type = 'session_rewound' LIMIT 1", [seq])).length > 0;
 }
 
-/** Returns the start of a turn of the conversation; null if there is no such turn. */
+/** Returns the start of a turn of the conversation, or of the first one from the same terminal; null if there is no such turn. */
 export async function startOfTurn(query: Query, turnId: string): Promise<TurnStart | null> {
   const [row] = await query<TurnStart>(START, [turnId]);
   return row ?? null;

@@ -58,7 +58,9 @@ export class RewindService {
     const pushed = base && { mirror: base.mirror, branch: record.source?.branch };
     try {
       const plan = await this.#plan(call, query, start);
-      return { ...(await affectedFiles(plan)), ...(await affectedCommits(plan.repository, await deliveredCommits(query), pushed)) };
+      const commits = await affectedCommits(plan.repository, await deliveredCommits(query), pushed);
+      const { earlierTerminalTurns = 0 } = start;
+      return { ...(await affectedFiles(plan)), ...commits, ...(earlierTerminalTurns > 0 && { earlierTerminalTurns }) };
     } catch (error) {
       throw conflictIfGit(error);
     }

@@ -5,6 +5,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { noResponse, type ResponseFor } from "../../core/storage/stored-response.ts";
 import type { TurnHosts } from "../agent/turn-hosts.ts";
 import type { Approval, Approvers, StandingApprovals } from "../approvers.ts";
+import { sessionInTerminal } from "../errors.ts";
 import type { SessionLog } from "../log/session-log.ts";
 import type { SessionRecord } from "../session-record.ts";
 import { type OpenRequest, SYSTEM_USER, userOfTurn } from "../state/session-state.ts";
@@ -158,7 +159,8 @@ export class TurnControl {
   }
 
   #controllableTurn(): string {
-    const { loop } = this.#options;
+    const { loop, record } = this.#options;
+    if (record.isInTerminal) throw sessionInTerminal("NO_ACTIVE_TURN");
     const rejection = controlRejection(loop.state);
     if (rejection !== null || loop.state.active === null) throw new GatewayError("NO_ACTIVE_TURN", "No turn is running in this session.");
     return loop.state.active.turn.turnId;

@@ -274,6 +274,11 @@ function Dock({ opened, view, isArchived, isForeign, agentType }: DockProps): JS
       {activity?.pause && view !== null && <PauseBanner session={activity.session} pause={activity.pause} queue={view.queue} />}
       {view !== null && <QueueList sessionId={sessionId} queue={view.queue} />}
       {isOpenLanding(activity?.session.landing) && <p class="note">A prompt ends the landing of this session.</p>}
+      {activity?.session.isInTerminal && (
+        <p class="note">
+          The agent is <Link to={{ page: "terminal", sessionId }}>open in a terminal</Link>. Exit it there to continue here.
+        </p>
+      )}
       {isArchived ? (
         <ArchivedNote sessionId={sessionId} />
       ) : !may("session:write") ? (

@@ -56,9 +56,10 @@ export function RewindDialog({ session, view, turn, onClose }: RewindDialogProps
 
 /** @param isInPlace whether the restored files may have edits of the person, who then has to see them */
 function Effects({ preview, isInPlace }: { preview: RewindPreview; isInPlace: boolean }): JSX.Element {
-  const { deleted, restored, left, commits, deliveredCommits, branch } = preview;
+  const { deleted, restored, left, commits, deliveredCommits, branch, earlierTerminalTurns: earlier } = preview;
   return (
     <>
+      {earlier && <p class="warning">This also rewinds {counted(earlier, "earlier turn")} from the same terminal.</p>}
       <Files title={`${counted(deleted.count, "file")} will be deleted`} files={deleted} isOpen />
       {commits.length > 0 && (
         <details open>

@@ -26,6 +26,14 @@ const FIRST_CHECKPOINT = `
 
 const LATER_LOSS = "SELECT json FROM events WHERE seq > ? AND type = 'files_lost' AND json ->> '$.afterSeq' < ? ORDER BY seq LIMIT 1";
 
+/** The end of the last turn before the next independent one, if it is one of several from a terminal. */
+const TERMINAL_END = `
+  WITH starts AS NOT MATERIALIZED (SELECT seq, json ->> '$.earlierTerminalTurns' AS earlier FROM events WHERE type = 'turn_started'),
+    next AS (SELECT seq FROM starts WHERE seq > ? AND earlier IS NULL ORDER BY seq LIMIT 1),
+    last AS (SELECT * FROM starts WHERE seq < coalesce((SELECT seq FROM next), ?) ORDER BY seq DESC LIMIT 1)
+  SELECT seq FROM events
+  WHERE seq > (SELECT seq FROM last WHERE earlier > 0) AND type IN ('turn_complete', 'turn_stopped', 'turn_error') ORDER BY seq LIMIT 1`;
+
 type FileEvent = FileChanged | FileRestored | FileSaved;
 
 /** The checkpoint that a workspace had last, and the paths that it does not describe. */
@@ -84,6 +92,13 @@ export async function firstCheckpoint(storage: Storage, sessionId: string): Prom
   const query = await upToDateQuery(storage, sessionId);
   const [row] = await query<{ id: string | null; moment: string | null }>(FIRST_CHECKPOINT, []);
   return row?.moment === "after_turn" ? undefined : (row?.id ?? undefined);
+}
+
+/** Moves an event among the turns from one terminal to their end, because only the last one has the files. */
+export async function afterTerminalTurns(storage: Storage, sessionId: string, seq: number): Promise<number> {
+  const query = await upToDateQuery(storage, sessionId);
+  const [end] = await query<{ seq: number }>(TERMINAL_END, [seq, Number.MAX_SAFE_INTEGER]);
+  return Math.max(seq, end?.seq ?? 0);
 }
 
 /** Whether a session had another agent at an event: in an earlier conversation, or in the original of a fork. */

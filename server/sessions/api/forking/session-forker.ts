@@ -39,7 +39,7 @@ import type { SessionsService, SessionsServiceOptions } from "../sessions-servic
 import type { AttemptAccess } from "../sharing/attempt-access.ts";
 import { inheritedAccess } from "../sharing/attempt-access.ts";
 import { ForkedFiles } from "./forked-files.ts";
-import { ForkedLog, firstCheckpoint, inheritedLoss, isOfFormerAgent } from "./forked-log.ts";
+import { afterTerminalTurns, ForkedLog, firstCheckpoint, inheritedLoss, isOfFormerAgent } from "./forked-log.ts";
 import { forkCheckpoint, forkEarlierRepository, forkedSource, forkRepository } from "./forked-repository.ts";
 
 export interface SessionForkerOptions
@@ -125,7 +125,8 @@ export class SessionForker {
     const { filesOnly, seq = filesOnly && 0, name, settings, source: wanted, agentType = source.record.agentType } = request;
     // Files may have changed since the last turn.
     const present = seq === undefined && !source.isBusy ? await this.#takeCheckpoint(tenantId, source) : null;
-    const untilSeq = seq ?? source.log.committedSeq;
+    const asked = seq ?? source.log.committedSeq;
+    const untilSeq = seq && seq < source.log.committedSeq ? await afterTerminalTurns(this.#options.storage, source.record.id, seq) : asked;
     if (untilSeq > source.log.committedSeq)
       throw invalidField("/seq", `must not exceed ${source.log.committedSeq}, the last event of the session`);
     const {

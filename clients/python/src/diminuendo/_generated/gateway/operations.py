@@ -1559,7 +1559,8 @@ class SessionsOperations:
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
           different request, or if the first request is still being processed.
-        - seq: Sequence number of the last event to copy. By default, the whole log is copied.
+        - seq: Sequence number of the last event to copy. By default, the whole log is copied. Among several turns from one run of the agent's
+          terminal interface, the copy continues to the end of the last one.
         - name: Name of the new session. By default that of the original session.
         - agent_type: Agent type of the new session. By default that of the original session.
         - settings: Mode, model and other options of the agent, as in `NewSession`. Those of the original session also apply if the agent is the same.

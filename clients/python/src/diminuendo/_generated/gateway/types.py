@@ -742,6 +742,8 @@ class Session(TypedDict):
     """
     hasUnstoredFiles: NotRequired[bool]
     """True while changes to its files are only on one disk; absent otherwise. See `files_unstored`. Lists of sessions may omit it."""
+    isInTerminal: NotRequired[bool]
+    """True while its agent is open in a terminal; absent otherwise. It then accepts no turns."""
     failure: NotRequired[FailedTurn]
     """Failure of the latest turn, until the next one starts or the session is rewound; absent otherwise. It outlasts restarts of the gateway.
     A fork or an import begins without one.
@@ -1218,6 +1220,10 @@ class TurnStarted(TypedDict):
     """The turn whose work this one continues after a pause. The gateway has then written or repeated the prompt."""
     pausedSince: NotRequired[UnixMillis]
     """Start of the pause for which the turn has waited, in Unix milliseconds. Absent if there was none."""
+    earlierTerminalTurns: NotRequired[Count]
+    """Number of turns directly before this one from the same run of the agent's terminal interface. Absent if there are none. The files
+    between such turns are unknown, so a rewind removes all of them, and a fork copies all of them.
+    """
     withdrawn: NotRequired[bool]
     """True if the turn was withdrawn from the queue. `turn_stopped` follows at once, and clients SHOULD show neither."""
 
@@ -6134,7 +6140,9 @@ class Fork(TypedDict):
     """Request body for forking a session."""
 
     seq: NotRequired[int]
-    """Sequence number of the last event to copy. By default, the whole log is copied."""
+    """Sequence number of the last event to copy. By default, the whole log is copied. Among several turns from one run of the agent's
+    terminal interface, the copy continues to the end of the last one.
+    """
     name: NotRequired[SessionName]
     """Name of the new session. By default that of the original session."""
     agentType: NotRequired[AgentType]
@@ -9434,6 +9442,8 @@ class RewindPreview(TypedDict):
     """Commits of `commits` that were pushed or delivered. They stay where they went."""
     branch: NotRequired[str]
     """Branch that would be checked out. Present if it is another one than now."""
+    earlierTerminalTurns: NotRequired[Count]
+    """Number of turns before the given one that would be rewound too. Absent if there are none. See `turn_started`."""
 
 
 class RewindSession(TypedDict):

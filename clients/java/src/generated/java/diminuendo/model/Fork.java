@@ -6,7 +6,8 @@ import java.util.List;
 
 /**
  * Request body for forking a session.
- * @param seq Sequence number of the last event to copy. By default, the whole log is copied. Optional.
+ * @param seq Sequence number of the last event to copy. By default, the whole log is copied. Among several turns from one run of the agent's
+ * terminal interface, the copy continues to the end of the last one. Optional.
  * @param name Name of the new session. By default that of the original session. Optional.
  * @param agentType Agent type of the new session. By default that of the original session. Optional.
  * @param settings Mode, model and other options of the agent, as in {@code NewSession}. Those of the original session also apply if the agent is the same. Optional.
@@ -33,7 +34,10 @@ public record Fork(
 
     private Builder() {}
 
-    /** Sequence number of the last event to copy. By default, the whole log is copied. Optional. */
+    /**
+     * Sequence number of the last event to copy. By default, the whole log is copied. Among several turns from one run of the agent's
+     * terminal interface, the copy continues to the end of the last one. Optional.
+     */
     public Builder seq(long value) { this.seq = value; return this; }
     /** Name of the new session. By default that of the original session. Optional. */
     public Builder name(String value) { this.name = value; return this; }

@@ -12,6 +12,7 @@ import java.util.List;
  * @param commits Commits that would no longer be checked out, newest first, at most {@code rewindPreviewCommits}.
  * @param deliveredCommits Commits of {@code commits} that were pushed or delivered. They stay where they went.
  * @param branch Branch that would be checked out. Present if it is another one than now. Optional.
+ * @param earlierTerminalTurns Number of turns before the given one that would be rewound too. Absent if there are none. See {@code turn_started}. Optional.
  */
 public record RewindPreview(
     AffectedFiles deleted,
@@ -19,7 +20,8 @@ public record RewindPreview(
     AffectedFiles left,
     List<CommitSummary> commits,
     List<String> deliveredCommits,
-    String branch) {
+    String branch,
+    Long earlierTerminalTurns) {
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {
@@ -29,6 +31,7 @@ public record RewindPreview(
     private List<CommitSummary> commits;
     private List<String> deliveredCommits;
     private String branch;
+    private Long earlierTerminalTurns;
 
     private Builder() {}
 
@@ -44,7 +47,9 @@ public record RewindPreview(
     public Builder deliveredCommits(List<String> value) { this.deliveredCommits = value; return this; }
     /** Branch that would be checked out. Present if it is another one than now. Optional. */
     public Builder branch(String value) { this.branch = value; return this; }
+    /** Number of turns before the given one that would be rewound too. Absent if there are none. See {@code turn_started}. Optional. */
+    public Builder earlierTerminalTurns(long value) { this.earlierTerminalTurns = value; return this; }
 
-    public RewindPreview build() { return new RewindPreview(deleted, restored, left, commits, deliveredCommits, branch); }
+    public RewindPreview build() { return new RewindPreview(deleted, restored, left, commits, deliveredCommits, branch, earlierTerminalTurns); }
   }
 }

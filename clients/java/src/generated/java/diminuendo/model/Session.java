@@ -41,6 +41,7 @@ import java.util.Map;
  * @param isPersonal True once the session has used a personal key or sign-in of its creator; absent before. Requests that direct its agent then fail with
  * {@code FORBIDDEN} for other members, API keys and automations. They can still read, stop, fork, archive and delete it. Optional.
  * @param hasUnstoredFiles True while changes to its files are only on one disk; absent otherwise. See {@code files_unstored}. Lists of sessions may omit it. Optional.
+ * @param isInTerminal True while its agent is open in a terminal; absent otherwise. It then accepts no turns. Optional.
  * @param failure Failure of the latest turn, until the next one starts or the session is rewound; absent otherwise. It outlasts restarts of the gateway.
  * A fork or an import begins without one. Optional.
  * @param reviewState State of the review that is running for the session. Absent if none is running. See {@link ReviewState}. Optional.
@@ -73,6 +74,7 @@ public record Session(
     SessionPullRequest pullRequest,
     Boolean isPersonal,
     Boolean hasUnstoredFiles,
+    Boolean isInTerminal,
     FailedTurn failure,
     String reviewState,
     LandingStatus landing) {
@@ -105,6 +107,7 @@ public record Session(
     private SessionPullRequest pullRequest;
     private Boolean isPersonal;
     private Boolean hasUnstoredFiles;
+    private Boolean isInTerminal;
     private FailedTurn failure;
     private String reviewState;
     private LandingStatus landing;
@@ -179,6 +182,8 @@ public record Session(
     public Builder isPersonal(boolean value) { this.isPersonal = value; return this; }
     /** True while changes to its files are only on one disk; absent otherwise. See {@code files_unstored}. Lists of sessions may omit it. Optional. */
     public Builder hasUnstoredFiles(boolean value) { this.hasUnstoredFiles = value; return this; }
+    /** True while its agent is open in a terminal; absent otherwise. It then accepts no turns. Optional. */
+    public Builder isInTerminal(boolean value) { this.isInTerminal = value; return this; }
     /**
      * Failure of the latest turn, until the next one starts or the session is rewound; absent otherwise. It outlasts restarts of the gateway.
      * A fork or an import begins without one. Optional.
@@ -189,6 +194,6 @@ public record Session(
     /** The latest landing of the session. Absent if it has none. Optional. */
     public Builder landing(LandingStatus value) { this.landing = value; return this; }
 
-    public Session build() { return new Session(id, name, agentType, status, projectId, metadata, instructions, restrictions, archived, createdAt, updatedAt, lastSeq, createdBy, visibility, members, attemptOf, excludesCreator, usage, cwd, inPlace, repository, source, changes, pullRequest, isPersonal, hasUnstoredFiles, failure, reviewState, landing); }
+    public Session build() { return new Session(id, name, agentType, status, projectId, metadata, instructions, restrictions, archived, createdAt, updatedAt, lastSeq, createdBy, visibility, members, attemptOf, excludesCreator, usage, cwd, inPlace, repository, source, changes, pullRequest, isPersonal, hasUnstoredFiles, isInTerminal, failure, reviewState, landing); }
   }
 }

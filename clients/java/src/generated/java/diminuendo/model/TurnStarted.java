@@ -21,6 +21,8 @@ import java.util.List;
  * @param frontEnd Present if the prompt comes from an AG-UI front end. Optional.
  * @param continues The turn whose work this one continues after a pause. The gateway has then written or repeated the prompt. Optional.
  * @param pausedSince Start of the pause for which the turn has waited, in Unix milliseconds. Absent if there was none. Optional.
+ * @param earlierTerminalTurns Number of turns directly before this one from the same run of the agent's terminal interface. Absent if there are none. The files
+ * between such turns are unknown, so a rewind removes all of them, and a fork copies all of them. Optional.
  * @param withdrawn True if the turn was withdrawn from the queue. {@code turn_stopped} follows at once, and clients SHOULD show neither. Optional.
  */
 public record TurnStarted(
@@ -37,6 +39,7 @@ public record TurnStarted(
     FrontEndPrompt frontEnd,
     String continues,
     Long pausedSince,
+    Long earlierTerminalTurns,
     Boolean withdrawn) implements DurableEvent, SessionStreamEvent {
   /** Always {@code turn_started}. */
   @JsonProperty("type") public String type() { return "turn_started"; }
@@ -57,6 +60,7 @@ public record TurnStarted(
     private FrontEndPrompt frontEnd;
     private String continues;
     private Long pausedSince;
+    private Long earlierTerminalTurns;
     private Boolean withdrawn;
 
     private Builder() {}
@@ -90,9 +94,14 @@ public record TurnStarted(
     public Builder continues(String value) { this.continues = value; return this; }
     /** Start of the pause for which the turn has waited, in Unix milliseconds. Absent if there was none. Optional. */
     public Builder pausedSince(long value) { this.pausedSince = value; return this; }
+    /**
+     * Number of turns directly before this one from the same run of the agent's terminal interface. Absent if there are none. The files
+     * between such turns are unknown, so a rewind removes all of them, and a fork copies all of them. Optional.
+     */
+    public Builder earlierTerminalTurns(long value) { this.earlierTerminalTurns = value; return this; }
     /** True if the turn was withdrawn from the queue. {@code turn_stopped} follows at once, and clients SHOULD show neither. Optional. */
     public Builder withdrawn(boolean value) { this.withdrawn = value; return this; }
 
-    public TurnStarted build() { return new TurnStarted(sessionId, seq, ts, turnId, clientTurnId, text, userId, startedBy, writtenBy, attachments, frontEnd, continues, pausedSince, withdrawn); }
+    public TurnStarted build() { return new TurnStarted(sessionId, seq, ts, turnId, clientTurnId, text, userId, startedBy, writtenBy, attachments, frontEnd, continues, pausedSince, earlierTerminalTurns, withdrawn); }
   }
 }
