@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
 import type { Reply } from "../../agents/model/testing/model-endpoint.ts";
 import { startEndpoint } from "../../agents/model/testing/start-endpoint.ts";
+import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
 
@@ -26,6 +27,18 @@ test("a session without a name is named after its first prompt, once", async () 
   });
   expect(changed.status).toBe(200);
   expect(client.heard.map(({ type }) => type)).not.toContain("error");
+});
+
+test("the connection that prompts sees the name while the agent is silent", async () => {
+  const agents = new ScriptedAgents();
+  const client = await (await useGateway({ catalogue: agents.catalogue })).connect();
+  const sessionId = await client.createSession("scripted");
+  await client.request({ type: "watch_sessions" }, "ack");
+  await client.request({ type: "run_turn", sessionId, text: "Fix the login" }, "ack");
+  const turn = await agents.next();
+  await client.next("session_activity", ({ session }) => session.name === "Fix the login");
+  expect(client.heard.map(({ type }) => type)).not.toContain("session_updated");
+  turn.complete();
 });
 
 test("a name that somebody gave stays, even if it is the default one", async () => {

@@ -218,16 +218,15 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
   }
 
   /**
-   * Names a session after its first prompt, unless it has a name. Does not change its version, which counts the changes of users. The name
-   * is part of the next `session_activity`. Never rejects.
+   * Names a session after its first prompt, unless it has a name. Does not change its version, which counts the changes of users. The
+   * connection that has prompted gets the name only by `session_activity`. Never rejects.
    */
   async nameAfter(prompt: string, session: SessionRuntime, tenantId: string): Promise<void> {
     const name = session.naming.nameFrom(prompt);
     if (name === null) return;
     const answer = session.nextAnswer();
     if (!(await this.#setName(name, session, tenantId, [...session.naming.excludedClients]))) return;
-    // The next report of a waiting turn may be hours away.
-    if (session.slot.isBlocked) this.#options.activity.changed(tenantId, session);
+    this.#options.activity.changed(tenantId, session);
     void this.#improveName(prompt, answer, session, tenantId);
   }
 
