@@ -48,12 +48,14 @@ test("behind a TLS proxy, a paired phone answers a question, reads a diff and la
   await page.getByRole("dialog").getByRole("button", { name: "Land", exact: true }).click();
   await page.locator(".landing-bar").getByText("Landed", { exact: true }).waitFor();
   expect(await git(folder, "show", "main:notes.txt")).toContain("Shipping is free");
+  await page.getByRole("link", { name: "Changes", exact: true }).waitFor();
+  await page.goto(`${url}/s/${changed}/files/notes.txt`);
+  await page.getByRole("button", { name: "Actions for this file" }).waitFor();
+  expect((await page.locator(".file-bar").boundingBox())?.height).toBeLessThan(60);
   expect(complaints).toEqual([]);
 
   await desk.keyboard.press("Escape");
   await desk.getByRole("button", { name: /^Revoke Chrome/ }).click();
   await desk.getByText("No device is paired.").waitFor();
-  await page.locator(".banner").getByText("Reconnecting").waitFor();
-  await page.reload();
   await page.getByRole("heading", { name: "This device is not paired" }).waitFor();
 });

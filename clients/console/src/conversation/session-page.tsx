@@ -17,6 +17,7 @@ import { client, may } from "../gateway/client.ts";
 import { isForeign, mayChange } from "../gateway/may-change.ts";
 import { type OpenSession, openSession } from "../gateway/open-session.ts";
 import { connected } from "../gateway/reconnection.ts";
+import { branchReading } from "../gateway/repositories.ts";
 import { rewinding } from "../gateway/rewinding.ts";
 import { runAgain } from "../gateway/run-again.ts";
 import { sessions } from "../gateway/sessions.ts";
@@ -87,8 +88,10 @@ export function SessionPage({ route }: { route: SessionRoute }): JSX.Element {
   useRecovery(opened.earlierProblem.value !== null, () => void opened.loadEarlier());
   const view = opened.view.value;
   const versioned = useMemo(() => (view === null ? 0 : fileChanges(view, false).length), [view?.files]);
-  const changes = session?.changes?.files ?? versioned;
-  const pane = usePane(route, changes > 0 || (session !== undefined && hasRepository(session) && hasEdits(view?.activeTurn?.items ?? [])));
+  const recorded = session?.changes?.files ?? versioned;
+  const read = branchReading.value;
+  const changes = read?.sessionId === sessionId && read.checkpoint === view?.checkpoint?.checkpoint ? read.files : recorded;
+  const pane = usePane(route, recorded > 0 || (session !== undefined && hasRepository(session) && hasEdits(view?.activeTurn?.items ?? [])));
   useLayoutEffect(() => {
     if (pane.isOpen && session?.changes?.files) preloadReview(sessionId);
   }, [session?.id]);

@@ -35,6 +35,8 @@ client.on("authenticated", (event) => {
 });
 
 client.on("state", (change) => {
+  // Devices are paired only over HTTPS.
+  if (change.state === "waiting" && identity.value !== null && ROOT.protocol === "https:") void reloadIfRevoked();
   if (change.state === "open") {
     clearTimeout(patience);
     patience = undefined;
@@ -52,6 +54,12 @@ client.on("state", (change) => {
     }, TIMEOUT_MS);
   }
 });
+
+/** Replaces the page of a revoked device by the gateway's explanation. Browsers hide the status of a rejected WebSocket. */
+async function reloadIfRevoked(): Promise<void> {
+  const response = await fetch(ROOT, { cache: "no-store" }).catch(() => null);
+  if (response?.status === 403) location.reload();
+}
 
 function closed({ error }: StateChange): void {
   clearTimeout(patience);

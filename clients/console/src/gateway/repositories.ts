@@ -10,6 +10,9 @@ export const chosenRepository = signal<RepositoryReference | null>(null);
 /** The project that the next new task belongs to; null for none. */
 export const chosenProject = signal<Pick<Project, "id" | "name" | "agentType" | "settings"> | null>(null);
 
+/** The last reading of a session's branch. `Session.changes` stays as it was when only the base moves, as after a landing. */
+export const branchReading = signal<{ sessionId: string; checkpoint: string | null; files: number } | null>(null);
+
 /** Does nothing for people who may not know of connections. */
 export async function loadGithub(): Promise<void> {
   if (!may("config:read")) return;

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { ChangedFilePage, Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
+import { branchReading } from "../gateway/repositories.ts";
 import { rest } from "../gateway/rest.ts";
 import { useReloads, useWindowFocus } from "../page/reloading.ts";
 import type { Loaded } from "../ui/use-loaded.ts";
@@ -57,7 +58,9 @@ export function readBranch(sessionId: string, fetch = false): Promise<ChangedFil
     const request = { fetch, isSent: false };
     const changes = new Promise((resolve) => setTimeout(resolve)).then(async () => {
       request.isSent = true;
-      return (await rest.sessionChanges.list({ ...queryOf(sessionId, "branch"), fetch: request.fetch })).body;
+      const { body } = await rest.sessionChanges.list({ ...queryOf(sessionId, "branch"), fetch: request.fetch });
+      branchReading.value = { sessionId, checkpoint: body.checkpoint, files: body.totals.files };
+      return body;
     });
     latest = { sessionId, at: performance.now(), request, changes };
   }
