@@ -42,3 +42,27 @@ test("a session shows the work of a sub-agent, a notice, an exceeded limit, the 
   expect(await page.locator("summary:focus").innerText()).toMatch(/^Read login\.ts\s+1 line$/);
   expect(await findingsInBothThemes(page)).toEqual([]);
 });
+
+test("a question is shown once, and an answer from elsewhere returns the focus to the text field", async () => {
+  const agents = new ScriptedAgents();
+  const gateway = await startTestGateway({ catalogue: agents.catalogue });
+  const client = await gateway.connect();
+  const sessionId = await client.createSession("scripted");
+  await client.join(sessionId);
+  await client.request({ type: "run_turn", sessionId, text: "Ask" }, "ack");
+  const { output, complete } = await agents.next();
+  const { page } = await openConsole(await useBrowser(), `${gateway.url}/s/${sessionId}`);
+  await page.getByText("Working …").waitFor();
+  output.emit({ type: "tool_call_start", toolCallId: "ask", toolName: "AskUserQuestion", title: "Which one?", kind: "other" });
+  void output.ask({ question: "Which one?" });
+  const { requestId } = await client.next("question_requested");
+  await page.locator(".request:focus-within").waitFor();
+  expect(await page.locator(".turn").innerText()).not.toMatch(/Which one|Working/);
+  await client.request({ type: "answer_question", sessionId, requestId, dismissed: true }, "ack");
+  await page.locator(".composer textarea:focus").waitFor();
+  complete();
+
+  await page.getByRole("searchbox", { name: "Find a session" }).fill("aardvark");
+  await page.keyboard.press("Enter");
+  await page.waitForURL(/search\?q=aardvark/);
+});

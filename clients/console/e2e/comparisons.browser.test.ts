@@ -38,7 +38,7 @@ test("a developer sees without a diff which of three attempts missed an edge cas
 
   await page.getByLabel("Agent", { exact: true }).selectOption("careful");
   // Somebody who is alone and has real agents sees no demonstrations, rooms or privacy controls.
-  await page.getByRole("button", { name: "Review the latest commit" }).waitFor();
+  await page.getByRole("button", { name: "Explain how this repository is organized" }).waitFor();
   await page.getByRole("button", { name: /^Options/ }).click();
   const unneeded = page
     .getByRole("option", { name: "Echo" })

@@ -93,7 +93,7 @@ test("text that tries to be HTML stays text, and a link that is a script is none
   await startTask(page, prompt);
   const answer = page.locator(".turn .prose").last();
   await answer.getByText("bold").waitFor();
-  await page.getByText("Done ·").waitFor();
+  await page.locator(".turn-end", { hasText: "Done" }).waitFor();
   expect(await answer.textContent()).toContain("<img src=x onerror=alert(1)> run bold <script>alert(1)</script>");
   expect(await answer.locator("img, script, a").count()).toBe(0);
   expect(complaints).toEqual([]);
@@ -109,7 +109,7 @@ test("an archived session is found by its name and in the list, and continues wh
   const { page, complaints } = await openedOn(browser, DESK);
   await page.getByLabel("Agent").selectOption("echo");
   await startTask(page, "Put the lighthouse away");
-  await page.getByText("Done ·").waitFor();
+  await page.locator(".turn-end", { hasText: "Done" }).waitFor();
   await page.getByRole("button", { name: "More actions" }).click();
   await page.getByRole("button", { name: "Archive", exact: true }).click();
   await page.getByText("This session is archived.").waitFor();
@@ -138,11 +138,11 @@ test("a session whose log was replaced says so at its end, where people read", a
     socket.onMessage((message) => server.send(isFirst ? message : String(message).replace(/"epoch":"[^"]+"/, `"epoch":"${OTHER_EPOCH}"`)));
   });
   await page.reload();
-  await page.getByText("Done ·").waitFor();
+  await page.locator(".turn-end", { hasText: "Done" }).waitFor();
   await connections[0]?.close({ code: 1012 });
   const reason = page.getByText("The log of this session was replaced");
   await reason.waitFor();
-  await page.getByText("Done ·").waitFor();
+  await page.locator(".turn-end", { hasText: "Done" }).waitFor();
   await reason.getByRole("button", { name: "Close" }).click();
   await reason.waitFor({ state: "detached" });
 });

@@ -37,7 +37,7 @@ test("input is neither sent early nor lost, and the reader keeps their place", a
 
   await field.fill("text 900 100000");
   await keyboard.press("Enter");
-  await page.getByText(/^Done ·/).waitFor();
+  await page.locator(".turn-end", { hasText: "Done" }).waitFor();
   await expect.poll(fromEnd).toBeLessThan(2);
 
   // The place outlasts another page, and another width.

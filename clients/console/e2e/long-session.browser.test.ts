@@ -104,7 +104,7 @@ test("a text of 2,000 words a second stays at its end, and is whole when it is d
   await page.getByLabel("Agent", { exact: true }).selectOption("fast");
   await page.getByRole("textbox", { name: "Describe a task" }).fill("text 6000 2000");
   await page.keyboard.press("Enter");
-  await page.getByText(/^Done ·/).waitFor();
+  await page.locator(".turn-end", { hasText: "Done" }).waitFor();
   const log = page.getByRole("log");
   await expect.poll(() => log.evaluate((element) => element.scrollHeight - element.scrollTop - element.clientHeight)).toBeLessThan(2);
   // The text repeats after 27 words; each repetition has one block of code.
@@ -119,7 +119,7 @@ test("a turn of thousands of steps keeps its end on the page, and people get the
   await page.getByLabel("Agent", { exact: true }).selectOption("fast");
   await page.getByRole("textbox", { name: "Describe a task" }).fill("tools 1000 1");
   await page.keyboard.press("Enter");
-  await page.getByText(/^Done ·/).waitFor();
+  await page.locator(".turn-end", { hasText: "Done" }).waitFor();
   const fresh = await openConsole(browser, page.url());
   for (const { page: shown } of [{ page }, fresh]) {
     await shown.getByText("Read 1000 files so far.").waitFor();
@@ -145,7 +145,7 @@ test("of a long output, the page has the end, and saves the whole", async () => 
   await page.getByLabel("Agent", { exact: true }).selectOption("fast");
   await page.getByRole("textbox", { name: "Describe a task" }).fill("print 100000");
   await page.keyboard.press("Enter");
-  await page.getByText(/^Done ·/).waitFor();
+  await page.locator(".turn-end", { hasText: "Done" }).waitFor();
   await page.locator(".call > summary").click();
   const terminal = page.locator(".terminal");
   expect(await terminal.locator("pre").innerText()).toMatch(/^98001\n.*\n100000$/s);

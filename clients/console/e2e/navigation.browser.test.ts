@@ -31,7 +31,7 @@ test("the choices of a task are remembered, and its session is listed by reposit
   await page.getByRole("textbox").fill("/hello Ada");
   expect((await prepared).request().postDataJSON()).toMatchObject({ source: { ref: "next" }, settings: { modeId: "auto" } });
   await page.getByRole("textbox").press("Enter");
-  await page.getByText("Done ·").waitFor();
+  await page.locator(".turn-end", { hasText: "Done" }).waitFor();
   // Only the first visit and opening the modes have asked for the agent's settings.
   expect(questions).toBe(2);
 

@@ -88,7 +88,7 @@ test("a newcomer connects a provider, runs a task, sees its preview, comments on
   await page.route(/\/changes\?/, (route) => arrival.promise.then(() => route.continue()));
   await button("Send").click();
   await preview.getByText("Welcome at /").waitFor();
-  await page.getByText("Done ·").nth(1).waitFor();
+  await page.locator(".turn-end", { hasText: "Done" }).nth(1).waitFor();
   expect(JSON.stringify(endpoint.requests.map(({ body }) => body))).toMatch(/`main\.js:1`\\n> document[^\n]{1,100}Say welcome\./);
   expect(await page.locator(".prompt blockquote").textContent()).toMatch(/^main\.js:1 document.*Hello/);
   expect(await button("Merge into my folder").isDisabled()).toBe(true);

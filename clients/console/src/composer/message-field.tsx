@@ -4,6 +4,7 @@ import { useId, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { AgentCommand } from "#sdk";
 import { connection } from "../gateway/client.ts";
 import { isSubmitKey } from "../page/keyboard.ts";
+import { isWide } from "../page/layout.ts";
 import type { FindFiles } from "./find-files.ts";
 import { mentionAt, mentionOf, splitAtMentions } from "./mentions.ts";
 
@@ -138,7 +139,7 @@ export function MessageField({ draft, placeholder, commands, findFiles, autoFocu
           rows={1}
           dir="auto"
           value={value}
-          placeholder={placeholder}
+          placeholder={isWide.value && findFiles !== undefined ? `${placeholder} (/ commands, @ files)` : placeholder}
           aria-label={placeholder}
           aria-controls={found.length > 0 ? listId : undefined}
           aria-activedescendant={found.length > 0 ? `${listId}-${active}` : undefined}

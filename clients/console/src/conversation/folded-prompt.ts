@@ -17,3 +17,8 @@ export function foldedPrompt(prompt: string): { excerpt: string; lines: number }
   const excerpt = shown.join("\n").slice(0, SHOWN_LINES * (ROW_LENGTH + 1));
   return { excerpt: excerpt.replace(/\p{Cs}$/u, "").trimEnd(), lines: lines.length };
 }
+
+/** Splits a prompt at its code blocks, whose contents have the odd indexes. Folding may have cut off the last fence. Pure. */
+export function splitAtFences(prompt: string): string[] {
+  return prompt.split(/(?:^|\n\n?)(`{3,})(?:\n|\u00a0)(.*?)(?:\n\1(?!`)|$)/s).filter((_, index) => index % 3 !== 1);
+}

@@ -8,7 +8,7 @@ import { displayName, nameInSentence } from "../gateway/names.ts";
 import { clockTime, counted } from "../page/format.ts";
 import { partsOfPrompt } from "../review/comments/comment-prompt.ts";
 import { Button } from "../ui/button.tsx";
-import { foldedPrompt } from "./folded-prompt.ts";
+import { foldedPrompt, splitAtFences } from "./folded-prompt.ts";
 
 /** A prompt with its author and files. A long one is folded. */
 export function Prompt({ start }: { start: TurnStarted }): JSX.Element {
@@ -37,7 +37,7 @@ export function Prompt({ start }: { start: TurnStarted }): JSX.Element {
                 <code class="soft">{visibleText(about.place)}</code> <code>{visibleText(about.quote)}</code>
               </blockquote>
             )}
-            <p dir="auto">{visibleText(words)}</p>
+            {writtenBy === "gateway" ? splitAtFences(words).map(drawPart) : <p dir="auto">{visibleText(words)}</p>}
           </Fragment>
         ))}
         {folded !== null && (
@@ -55,5 +55,14 @@ export function Prompt({ start }: { start: TurnStarted }): JSX.Element {
       </div>
       <time>{clockTime(ts)}</time>
     </div>
+  );
+}
+
+function drawPart(text: string, index: number): JSX.Element {
+  if (index % 2 === 0) return <p dir="auto">{visibleText(text.trim())}</p>;
+  return (
+    <pre class="commented-line">
+      <code>{visibleText(text)}</code>
+    </pre>
   );
 }

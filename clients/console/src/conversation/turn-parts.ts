@@ -52,6 +52,9 @@ export function turnParts(items: readonly TurnItem[]): TurnPart[] {
     permissions.set(tool, item.answer?.type === "approval_resolved" ? item.answer : "waiting");
   }
   const parents = new Set(items.map(parentToolCallId));
+  const questions = new Set(
+    items.flatMap((item) => (item.type === "request" && item.request?.type === "question_requested" ? item.request.question : [])),
+  );
   const outermost: TurnPart[] = [];
   const nested = new Map<string, TurnPart[]>();
   const addCall = (tool: ToolItem, parts: TurnPart[]) => {
@@ -65,6 +68,8 @@ export function turnParts(items: readonly TurnItem[]): TurnPart[] {
     const parentId = parentToolCallId(item);
     const parts = parentId === undefined ? outermost : (nested.get(parentId) ?? addCall(earlierCall(parentId), outermost));
     if (item.type === "tool") {
+      // Claude Code also reports a question as a tool call.
+      if (item.kind === "other" && questions.has(item.title ?? "") && !permissions.has(item.id)) continue;
       // Codex also writes its plan as a message.
       const last = parts.at(-1);
       if (last?.kind === "item" && last.item.type === "text" && last.item.text.trim() === planOf(item)?.trim()) parts.pop();
@@ -150,6 +155,13 @@ export function runTitle(calls: readonly Pick<CallSummary, "kind" | "title" | "d
 export function hasEdits(items: readonly TurnItem[]): boolean {
   const blocks = items.flatMap((item) => (item.type === "tool" && item.status === "completed" && item.content) || []);
   return blocks.some((block) => block.type === "diff" && !block.path.startsWith("/"));
+}
+
+/** Whether an open request or an unfinished thought shows what a running turn is doing. Pure. */
+export function showsActivity(items: readonly TurnItem[]): boolean {
+  const last = items.at(-1);
+  const isThinking = last?.type === "thought" && last.endedAt === undefined;
+  return isThinking || items.some((item) => item.type === "request" && item.answer === undefined);
 }
 
 function parentToolCallId(item: TurnItem): string | undefined {

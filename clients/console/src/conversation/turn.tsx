@@ -32,7 +32,7 @@ import { Prompt } from "./prompt.tsx";
 import { Run } from "./run.tsx";
 import type { CallScope } from "./tool.tsx";
 import { TurnActions, TurnFiles } from "./turn-actions.tsx";
-import { isQuiet, type TurnBlock, type TurnPart, turnBlocks, turnParts } from "./turn-parts.ts";
+import { isQuiet, showsActivity, type TurnBlock, type TurnPart, turnBlocks, turnParts } from "./turn-parts.ts";
 
 const TrustOffer = lazy(async () => (await import("../repositories/trust.tsx")).TrustOffer, true);
 
@@ -41,6 +41,9 @@ const NEEDS_KEY = /\b(?:key|credential|sign)/;
 
 /** Longer remarks of an agent are folded into one line. */
 const MAX_NOTICE_LENGTH = 200;
+
+/** Shorter durations are not shown. Turns from a terminal are recorded at once, so theirs mean nothing. */
+const MIN_DURATION_MS = 100;
 
 interface TurnProps {
   readonly turn: TurnView;
@@ -89,10 +92,10 @@ function WholeTurn({ turn, cwd, onRepeat, onRewind }: TurnProps): JSX.Element {
         </Button>
       )}
       {drawAll(parts.slice(first), scope, end === undefined)}
-      {end === undefined && parts.length === 0 && starting !== undefined && (
+      {end === undefined && retry === undefined && !showsActivity(turn.items) && (
         <p class="note">
           <Dot state="working" />
-          {startText(starting)}
+          {parts.length === 0 && starting !== undefined ? startText(starting) : "Working …"}
         </p>
       )}
       {end === undefined && retry !== undefined && <RetryNote retry={retry} />}
@@ -152,8 +155,8 @@ function Answered({ question, answer }: { question: QuestionRequested; answer: Q
       <Icon name="question" />
       <span>
         {visibleText(question.question)} <strong>{dismissed ? "No answer" : visibleText(answerText(answers, question))}</strong>
+        {userId !== GATEWAY_USER_ID && ` · answered by ${nameInSentence(userId)}`}
       </span>
-      {userId !== GATEWAY_USER_ID && <span>answered by {nameInSentence(userId)}</span>}
     </p>
   );
 }
@@ -162,7 +165,7 @@ function Answered({ question, answer }: { question: QuestionRequested; answer: Q
 function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
   const { start, startedAt = start?.ts, end, items } = turn;
   if (end === undefined) return null;
-  const took = startedAt === undefined ? null : duration(end.ts - startedAt);
+  const took = startedAt === undefined || end.ts - startedAt < MIN_DURATION_MS ? null : duration(end.ts - startedAt);
   const written = textOf({ items });
   const reason = endingOf(end);
   if (reason === null) {

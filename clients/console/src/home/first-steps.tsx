@@ -13,7 +13,7 @@ const MODEL_TASKS = [
   "Write tests for a function that I paste",
 ];
 
-const REPOSITORY_TASKS = ["Explain how this repository is organized", "Run the tests, and fix what fails", "Review the latest commit"];
+const REPOSITORY_TASKS = ["Explain how this repository is organized"];
 
 /** Tasks for a first try, and the agent that takes them. */
 export function FirstSteps({ agent, draft }: { agent: Agent | undefined; draft: string }): JSX.Element | null {

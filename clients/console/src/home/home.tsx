@@ -151,7 +151,7 @@ function NewTask(): JSX.Element {
   const summary = [
     project?.name,
     isPrivate && "Private",
-    chosen && settingsSummary(chosen, offer, settingsOf(chosen)),
+    chosen && (settingsSummary(chosen, offer, settingsOf(chosen)) || (offer === undefined && "Model and mode")),
     mcpCount > 0 && counted(mcpCount, "MCP server"),
   ]
     .filter(Boolean)

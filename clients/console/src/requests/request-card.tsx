@@ -35,8 +35,11 @@ export function RequestCard({ request }: { request: PendingRequest }): JSX.Eleme
     const isTyping = isInField ? activeElement.value !== "" : activeElement instanceof HTMLInputElement;
     if (isTyping || activeElement?.matches(".xterm *, [contenteditable]")) return;
     wasInField.current = isInField;
+    card.current?.focus({ preventScroll: true });
+  }, [request.requestId]);
+  // The cleanup of `useEffect` would run after `keepFocus` has chosen another control.
+  useLayoutEffect(() => {
     const { current } = card;
-    current?.focus({ preventScroll: true });
     return () => leave(current, wasInField.current);
   }, [request.requestId]);
   useLayoutEffect(() => {

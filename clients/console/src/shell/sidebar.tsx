@@ -82,6 +82,8 @@ export function SearchField({ search, onSearch }: { search: string; onSearch: (s
         aria-label="Find a session"
         onInput={({ currentTarget }) => onSearch(currentTarget.value)}
         onKeyDown={(event) => {
+          if (event.key === "Enter" && !event.isComposing && search.trim() !== "")
+            open({ page: "search", query: `?${new URLSearchParams({ q: search })}` });
           if (event.key !== "Escape") return;
           // Elsewhere the key stops the agent.
           event.preventDefault();

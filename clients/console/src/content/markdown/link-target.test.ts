@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { fileNamed, linkTarget, splitAtPaths } from "./link-target.ts";
+import { fileNamed, linkTarget, mayBePath, splitAtPaths } from "./link-target.ts";
 
 const WORKSPACE = "/srv/data/sessions/11111111-1111-4111-8111-111111111111/workspace";
 
@@ -51,4 +51,8 @@ test("paths are found among words and punctuation, and an ambiguous name means n
   expect(parts.filter((_, index) => index % 2 === 1)).toEqual(["src/a.test.ts:3-5", ".env", "bin/run", "ä.c"]);
   const paths = ["x/a.js", "a.js", "x/b.js", "x/c.js", "y/c.js", "odd.js"];
   expect(["a.js", "b.js", "c.js", "d.js"].map((name) => fileNamed(name, paths))).toEqual(["a.js", "x/b.js", undefined, undefined]);
+});
+
+test("a path in a code span may contain spaces", () => {
+  expect(["design notes.md", "my docs/a.md:3", "npm test", "a = b.c"].map(mayBePath)).toEqual([true, true, false, false]);
 });

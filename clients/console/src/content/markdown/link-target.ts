@@ -48,6 +48,12 @@ export function splitAtPaths(text: string): string[] {
   return text.split(/(?<![^\s("'])([\p{L}\w./@[\]+-]{0,200}[./][a-z][\w-]{0,40}(?::\d+(?:[:-]\d+)?)?)(?=[.,:;!?)"']{0,3}(?:\s|$))/iu);
 }
 
+/** Whether a whole code span may be a path, which can contain spaces. Pure. */
+export function mayBePath(code: string): boolean {
+  const word = code.replaceAll(" ", "+");
+  return splitAtPaths(word)[1] === word;
+}
+
 /** Returns the file that a name means: the one with that path, or else the only one whose path ends with it. Pure. */
 export function fileNamed(name: string, paths: readonly string[]): string | undefined {
   const found = paths.includes(name) ? [name] : paths.filter((path) => path.endsWith(`/${name}`));

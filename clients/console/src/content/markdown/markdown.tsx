@@ -13,7 +13,7 @@ import { CodeBlock } from "../code-block.tsx";
 import { Diagram } from "./diagram.tsx";
 import { withoutEntities } from "./entities.ts";
 import { Formula } from "./formula.tsx";
-import { splitAtPaths } from "./link-target.ts";
+import { mayBePath, splitAtPaths } from "./link-target.ts";
 import { type Blocks, footnotesOf, readMarkdown } from "./markdown-blocks.ts";
 import type { AlertToken, FootnoteToken, FormulaToken } from "./markdown-lexer.ts";
 import { jump, MarkdownImage, MarkdownLink, type Origin, OriginContext, PathLink } from "./markdown-link.tsx";
@@ -186,7 +186,7 @@ function inline(tokens: readonly Token[] = []): ComponentChildren {
         const { text } = token as Tokens.Codespan;
         const element = <code>{text}</code>;
         if (POSITION.test(text) || LOCAL_URL.test(text)) return <MarkdownLink address={text}>{element}</MarkdownLink>;
-        return splitAtPaths(text)[1] === text ? <PathLink address={text}>{element}</PathLink> : element;
+        return mayBePath(text) ? <PathLink address={text}>{element}</PathLink> : element;
       }
       case "formula":
         return formula(token as FormulaToken);
