@@ -346,3 +346,12 @@ function lives(output: RecordingOutput): Map<string, string> {
   }
   return found;
 }
+
+test("the output of a command that arrives as two messages is kept once, and other repetitions stay", () => {
+  const chunk = (messageId: string, value = "# Context\n1") => ({ sessionUpdate: "agent_message_chunk", messageId, content: text(value) });
+  const count = (...updates: object[]) => JSON.stringify(map(...updates)).match(/Context/g)?.length;
+  expect(count(chunk("a"), chunk("b"))).toBe(1);
+  expect(count(chunk("a"), chunk("a"))).toBe(2);
+  expect(count(chunk("a"), call(), chunk("b"))).toBe(2);
+  expect(count(chunk("a", "Context"), chunk("b", "Context"))).toBe(2);
+});

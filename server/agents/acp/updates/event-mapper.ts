@@ -36,6 +36,8 @@ export interface EventMapperOptions {
 export class EventMapper {
   readonly #options: EventMapperOptions;
   readonly #toolCalls: ToolCalls;
+  /** The first chunk of the turn's text; null once other text or a tool call has followed. */
+  #onlyChunk: Fields | null | undefined;
 
   constructor(options: EventMapperOptions) {
     const { root, output, now, unfinished = new Map(), terminals } = options;
@@ -50,7 +52,7 @@ export class EventMapper {
     const parent = parentCallId(update);
     switch (update["sessionUpdate"]) {
       case "agent_message_chunk":
-        if (parent === undefined) output.text(blockText(update["content"]), this.#detailOf(update));
+        if (parent === undefined) this.#text(update);
         else this.#subagentText(parent, "message", update);
         break;
       case "agent_thought_chunk":
@@ -59,6 +61,7 @@ export class EventMapper {
         break;
       case "tool_call":
       case "tool_call_update":
+        this.#onlyChunk = null;
         this.#toolCalls.update(update);
         if (parent === undefined && (update["status"] === "completed" || update["status"] === "failed")) usage.toolEnded();
         break;
@@ -78,6 +81,14 @@ export class EventMapper {
   toolCall(fields: Fields): Omit<AgentPermission, "options"> | undefined {
     this.#toolCalls.update(fields, true);
     return this.#toolCalls.describe(fields);
+  }
+
+  /** Claude Code's adapter sends the whole output of a command such as `/context` as two messages. The second one is dropped. */
+  #text(update: Fields): void {
+    const [first, text] = [this.#onlyChunk, blockText(update["content"])];
+    this.#onlyChunk = first === undefined ? update : null;
+    const isCopy = first && first["messageId"] !== update["messageId"] && blockText(first["content"]).trim() === text.trim();
+    if (!isCopy || !text.trim().includes("\n")) this.#options.output.text(text, this.#detailOf(update));
   }
 
   #subagentText(parentToolCallId: string, kind: "message" | "thought", { content }: Fields): void {
