@@ -36,7 +36,7 @@ export function parseArguments<const Own extends Options>(args: readonly string[
   try {
     return parseArgs({ args: [...args], options, allowPositionals });
   } catch (error) {
-    throw new UsageError((error as Error).message);
+    throw new UsageError((error as Error).message.replace(/ To specify a positional argument .*/s, ""));
   }
 }
 

@@ -37,6 +37,9 @@ export function readCommandLine(
   const { values, positionals: given } = parseArguments(words, options, known.length > 0);
   if (values["help"] === true) return null;
   const isShort = given.length < known.filter(({ isOptional }) => !isOptional).length;
+  if (!isInteractive && hasDefaultSession(known) && given.length === 0) {
+    throw new UsageError(`${known[0]?.name} is missing. It is required when input or output is piped or redirected.`);
+  }
   const omitsSession = isInteractive && hasDefaultSession(known) && isShort && !isIdPrefix(given[0] ?? "");
   for (const [index, argument] of known.slice(omitsSession ? 1 : 0).entries()) checkArgument(argument, given[index]);
   const positionals = omitsSession ? ["", ...given] : given;

@@ -1,11 +1,12 @@
 import { realpathSync } from "node:fs";
-import { beforeEach, expect, test, vi } from "vitest";
+import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import type { RestClient } from "#sdk";
+import { createRepository, git } from "../../server/test/fixtures/git-repository.ts";
 import { readCommandLine } from "./command-line.ts";
 import { COMMANDS } from "./commands.ts";
 import { isConfirmed, isInteractive } from "./confirmation.ts";
 import { UsageError } from "./errors.ts";
-import { withCurrentSource } from "./options/repository-options.ts";
+import { findRepository, readSource, withCurrentSource } from "./options/repository-options.ts";
 import { withSessionIds } from "./session-arguments.ts";
 import { latestSession } from "./session-reference.ts";
 
@@ -94,9 +95,31 @@ test("a terminal uses the registered repository, unless the options name another
 
 test("the folder of a script selects nothing", async () => {
   vi.mocked(isInteractive).mockReturnValue(false);
-  await expect(resolve("sessions show")).rejects.toThrow("SESSION is missing");
+  await expect(resolve("sessions show")).rejects.toThrow(/SESSION is missing.*redirected/);
   await expect(resolve("files list src")).rejects.toThrow("No session is named");
   expect(await latestSession(rest)).toBe(idOf(0));
   expect(await withCurrentSource(rest, {})).toEqual({});
   expect(printed()).toMatch(/^The agent starts in an empty folder.*--source \.\n$/);
+});
+
+test("a worktree stands for its repository at its own branch, and an unregistered repository is reported", async () => {
+  location = realpathSync(await createRepository({ "a.txt": "a" }));
+  await git(location, "worktree", "add", "-b", "fix#1", "../linked");
+  const before = process.cwd();
+  onTestFinished(() => process.chdir(before));
+  process.chdir(`${location}/../linked`);
+  const start = async (values = {}) => readSource(rest, await withCurrentSource(rest, values));
+  expect(await start()).toEqual({ source: { repositoryId: "here", ref: "fix#1" } });
+  expect(await resolve("sessions changes")).toEqual([idOf(3)]);
+  await expect(findRepository(rest, ".")).rejects.toThrow("not a registered");
+  await expect(start({ uncommitted: true })).rejects.toThrow("only the commits of a branch");
+  await git(process.cwd(), "switch", "--detach");
+  await expect(start()).rejects.toThrow("only the commits of a branch");
+  location = "/other";
+  expect(await start()).toEqual({});
+  expect(printed()).toContain("without this git repository");
+});
+
+test("an unknown option is named without the advice of the parser", async () => {
+  await expect(resolve("devices remove --yes x")).rejects.toThrow(/^Unknown option '--yes'\.$/);
 });

@@ -1,3 +1,4 @@
+import { spawnSync } from "node:child_process";
 import { realpath } from "node:fs/promises";
 import type { Repository, RepositoryReference, RestClient, SourceReference } from "#sdk";
 import { upstreamText } from "../../shared/upstream-text.ts";
@@ -5,6 +6,11 @@ import { isInteractive } from "../confirmation.ts";
 import { CommandError, UsageError } from "../errors.ts";
 import { workingTreeOf } from "../gateway/local-gateway.ts";
 import { harmless } from "../style.ts";
+
+/** A registered repository. `worktreeBranch` is set if it was found by another of its worktrees, and is empty for a detached HEAD. */
+type FoundRepository = Repository & { readonly worktreeBranch?: string };
+
+const REGISTER = "Register this folder with: diminuendo repositories add .";
 
 /** Values of `SOURCE_OPTIONS`. */
 export interface SourceValues {
@@ -33,7 +39,10 @@ export async function readSource(rest: RestClient, values: SourceValues): Promis
     const [found, other] = await matchingRepositories(all, text.slice(0, at));
     if (found === undefined) continue;
     if (other !== undefined) throw new UsageError(`--source: several repositories are named ${text.slice(0, at)}. Give the ID.`);
-    const ref = text.slice(at + 1);
+    const ref = text.slice(at + 1) || (pullRequest === undefined && found.worktreeBranch) || "";
+    if (found.worktreeBranch !== undefined && (uncommitted || (ref === "" && pullRequest === undefined))) {
+      throw new UsageError(`A worktree that is not registered provides only the commits of a branch.\n${REGISTER}`);
+    }
     const start = { ...(ref !== "" && { ref }), ...(pullRequest !== undefined && { pullRequest }) };
     return { source: { repositoryId: found.id, ...start, ...(uncommitted && { includeUncommitted: true }) } };
   }
@@ -59,12 +68,14 @@ export async function readTaskSource(rest: RestClient, values: SourceValues): Pr
 export async function findRepository(rest: RestClient, text: string): Promise<string> {
   const [found, other] = await matchingRepositories(await Array.fromAsync(rest.repositories.list()), text);
   if (other !== undefined) throw new UsageError(`Several repositories are named ${text}. Give the ID.`);
-  if (found === undefined) throw new CommandError(`${text} is not a registered repository. List them with: diminuendo repositories list`);
+  // Removing a worktree by its path must not remove the repository.
+  if (found === undefined || found.worktreeBranch !== undefined)
+    throw new CommandError(`${text} is not a registered repository. List them with: diminuendo repositories list`);
   return found.id;
 }
 
 /** Returns the registered repository that contains the current folder; null if there is none, or the caller cannot list them. */
-export async function currentRepository(rest: RestClient): Promise<Repository | null> {
+export async function currentRepository(rest: RestClient): Promise<FoundRepository | null> {
   const all = await Array.fromAsync(rest.repositories.list()).catch((error) =>
     [403, 404].includes(error.status) ? [] : Promise.reject(error),
   );
@@ -78,18 +89,24 @@ export async function withCurrentSource<Values extends SourceValues & { readonly
 ): Promise<Values> {
   if ((values.source ?? values.repository ?? values.project) !== undefined) return values;
   const current = await currentRepository(rest).catch((error) => (isInteractive() ? Promise.reject(error) : null));
+  if (current === null && isInteractive() && workingTreeOf(process.cwd()) !== null) {
+    process.stderr.write(`The agent starts in an empty folder, without this git repository.\n${REGISTER}\n`);
+  }
   if (current === null) return values;
   const name = harmless(current.name);
   if (!isInteractive()) {
     process.stderr.write(`The agent starts in an empty folder. To give it the repository ${name}, add: --source .\n`);
     return values;
   }
+  if (current.worktreeBranch)
+    process.stderr.write(`Working on a copy of ${name}, at the last commit of ${harmless(current.worktreeBranch)}.\n`);
+  if (current.worktreeBranch !== undefined) return { ...values, source: "." };
   const omits = !values.uncommitted && (await rest.repositories.read({ repositoryId: current.id })).body.uncommittedFiles;
   process.stderr.write(`Working on a copy of ${name}.${omits ? " --uncommitted would add your uncommitted files." : ""}\n`);
   return { ...values, source: current.id };
 }
 
-async function matchingRepositories(all: readonly Repository[], text: string): Promise<Repository[]> {
+async function matchingRepositories(all: readonly Repository[], text: string): Promise<FoundRepository[]> {
   const found = all.filter(({ id, name, location }) => [name, location].includes(text) || id === text.toLowerCase());
   if (found.length > 0) return found;
   const folder = await realpath(text).catch(() => null);
@@ -97,7 +114,16 @@ async function matchingRepositories(all: readonly Repository[], text: string): P
   // A mistyped name must not select the repository around it only because a subfolder has that name.
   const top = /^\.\.?$|[/\\]/.test(text) ? workingTreeOf(folder) : null;
   const exact = all.filter(({ location }) => location === folder);
-  return exact.length > 0 ? exact : all.filter(({ location }) => location === top);
+  const around = exact.length > 0 ? exact : all.filter(({ location }) => location === top);
+  return around.length > 0 || top === null ? around : repositoryOfWorktree(all, top);
+}
+
+/** Finds the first registered one among the worktrees of a folder's repository; none if git fails. */
+function repositoryOfWorktree(all: readonly Repository[], cwd: string): FoundRepository[] {
+  const git = (...args: string[]) => spawnSync("git", args, { cwd, encoding: "utf8" }).stdout ?? "";
+  const records = git("worktree", "list", "--porcelain", "-z").split("\0");
+  const [found] = records.flatMap((record) => all.filter(({ location }) => record === `worktree ${location}`));
+  return found === undefined ? [] : [{ ...found, worktreeBranch: git("branch", "--show-current").trim() }];
 }
 
 /** Reads the value of `--repository`. @throws UsageError */
