@@ -20,6 +20,7 @@ import { readMcpConfig } from "./options/mcp-config.ts";
 import { readTaskSource, withCurrentSource } from "./options/repository-options.ts";
 import { styleOf } from "./output.ts";
 import { findSession, latestSession } from "./session-reference.ts";
+import { wrapLines } from "./style.ts";
 
 const EXIT_FAILURE = 1;
 const EXIT_USAGE = 2;
@@ -113,7 +114,7 @@ async function talk(
   const interrupt = () => conversation.interrupt();
   process.on("SIGINT", interrupt);
   process.once("exit", () => terminal.close());
-  terminal.print(`${formatHeading(session.snapshot.session, url, identity, style)}\n`);
+  terminal.print(`${wrapLines(formatHeading(session.snapshot.session, url, identity, style), terminal.width)}\n`);
   conversation.start({ isJoined: sessionId !== null || continues });
   const succeeded = await conversation.over;
   terminal.close();

@@ -13,7 +13,7 @@ const OVERVIEW_COLUMNS = 80;
 const COMMON_COMMANDS = [
   ["chat", "talk to an agent about this repository"],
   ["run", "give an agent one task; with --detach, do not wait"],
-  ["sessions list", "see what runs and what asks; also: wait, answer, stop"],
+  ["sessions list", "see what runs or asks; also: wait, answer, stop, continue"],
   ["sessions changes", "read the changes of your newest session; also: test"],
   ["review", "let another agent review them"],
   ["sessions ship", "commit them, and open a pull request"],

@@ -47,12 +47,26 @@ export function utcMinute(instant: string): string {
   return utcSecond(instant).slice(0, 16);
 }
 
+/** Formats an ISO time like `utcMinute`, in the local time zone. */
+export function localMinute(instant: string): string {
+  return new Date(instant).toLocaleString("sv", { dateStyle: "short", timeStyle: "short" });
+}
+
+/** Wraps each line of prose, and keeps its indentation. @param width columns of the terminal; without any, the text is unchanged */
+export function wrapLines(text: string, width = 0): string {
+  if (width === 0) return text;
+  return text.replace(
+    /^( *(?:• |\d+[.)] )?)(.+)/gm,
+    (_, lead: string, rest: string) => lead + wrap(rest, width - lead.length).join(`\n${" ".repeat(lead.length)}`),
+  );
+}
+
 /** Breaks a text into lines of limited length. Words are not divided. */
 export function wrap(text: string, width: number): string[] {
   const lines: string[] = [];
   for (const word of text.split(" ")) {
     const last = lines.at(-1);
-    if (last === undefined || last.length + 1 + word.length > width) lines.push(word);
+    if (last === undefined || stripVTControlCharacters(`${last} ${word}`).length > width) lines.push(word);
     else lines[lines.length - 1] = `${last} ${word}`;
   }
   return lines;

@@ -22,7 +22,7 @@ import { type Question, questionOf } from "../format/question.ts";
 import { lastTurnOf, rewindPreview } from "../format/rewind-preview.ts";
 import type { ActivityReader } from "../format/session-status.ts";
 import { shortId } from "../session-reference.ts";
-import { harmless, oneLine, type Style } from "../style.ts";
+import { harmless, oneLine, type Style, wrapLines } from "../style.ts";
 import { HELP, type InputLine, readLine } from "./input-line.ts";
 import { agentText, INITIAL_STATE, type Rendered, type RenderOptions, type RenderState, render, line as wholeLines } from "./render.ts";
 
@@ -32,6 +32,7 @@ const HELP_LENGTH = 60;
 /** The terminal as used by a conversation. */
 export interface Screen {
   readonly interactive: boolean;
+  readonly width?: number | undefined;
   print(text: string): void;
   ask(label: string | null): void;
   /** Adds text to the line that is being typed. */
@@ -188,6 +189,7 @@ export class Conversation {
     return {
       style: this.#style,
       isInteractive: this.#screen.interactive,
+      width: this.#screen.width,
       cwd: this.#session.snapshot.session.cwd,
       isTyped: (clientTurnId) => this.#screen.interactive && clientTurnId !== undefined && this.#typed.has(clientTurnId),
     };
@@ -296,9 +298,11 @@ export class Conversation {
         this.#printLine(this.#style("yellow", meaning.problem));
         break;
       case "help":
-        this.#printLine(HELP);
+        this.#printLine(wrapLines(HELP, this.#screen.width));
         for (const { name, description } of (this.#screen.interactive && this.#renderState.view.commands) || [])
-          this.#printLine(`/${oneLine(name, HELP_LENGTH).padEnd(14)} ${this.#style("dim", oneLine(description, HELP_LENGTH))}`);
+          this.#printLine(
+            `/${oneLine(name, HELP_LENGTH).padEnd(14)} ${this.#style("dim", oneLine(description, Math.max(10, (this.#screen.width || 80) - Math.max(14, name.length) - 2)))}`,
+          );
         break;
       case "quit":
         this.#finish();
@@ -359,7 +363,7 @@ export class Conversation {
       this.#client.getHistory({ sessionId: session.id, limit: HISTORY_LENGTH }),
       this.#readActivity(),
     ]);
-    const formatText = this.#screen.interactive ? (text: string) => formatMarkdown(text, this.#style) : harmless;
+    const formatText = this.#screen.interactive ? (text: string) => formatMarkdown(text, this.#style, this.#screen.width) : harmless;
     this.#printLine(formatHistory(messages, this.#style, session.cwd, formatText));
     const { pause, background } = activityOf(session);
     if (background !== undefined) this.#printLine(this.#style("cyan", harmless(backgroundText(background))));

@@ -484,3 +484,15 @@ test.each([false, true])("a person sees an edit once, after the text before it; 
   const edit = asks ? `? Edit a.js\n  a.js\n${diff}${end}` : end + diff;
   expect(printed(events, plain, [], true)).toBe(`I edit\n${edit}  modified b.js, version 1, 4 bytes\n`);
 });
+
+test("a person sees a read in one line, no usual sign-in, and no ID for a new conversation", () => {
+  const events = [
+    { type: "turn_started", text: "", userId: "ann", clientTurnId: "c" },
+    { type: "settings.updated", account: { signedIn: true } },
+    { type: "tool_call_start", toolCallId: "r", toolName: "read", kind: "read", title: "Read a.js" },
+    { type: "tool_call", toolCallId: "r", toolName: "read", locations: [{ path: "a.js" }] },
+    { type: "tool_result", toolCallId: "r" },
+    { type: "conversation.started", agentType: "echo", userId: "ann" },
+  ];
+  expect(printed(events, plain, ["c"], true)).toBe("✓ Read a.js · done\nNew conversation with echo.\n");
+});

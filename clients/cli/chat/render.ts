@@ -3,8 +3,11 @@ import { advance, EMPTY_VIEW, type SessionView } from "#sdk/view";
 import { accountText } from "../../shared/account-text.ts";
 import { formatEvent, subagentMargin } from "../format/format-event.ts";
 import { EMPTY_STREAM, type MarkdownStream, streamMarkdown } from "../format/markdown.ts";
-import { harmless, type Style } from "../style.ts";
+import { harmless, type Style, wrapLines } from "../style.ts";
 import { printedPart, unprintedEnd } from "./terminal-output.ts";
+
+/** Events that are wrapped. Others may show code or commands, which a line break would change. */
+const PROSE = /^(turn_|question_|conversation\.)/;
 
 /** State of the output that affects how the next event is printed. */
 export interface RenderState {
@@ -28,6 +31,8 @@ export interface RenderOptions {
   readonly style: Style;
   /** Whether a person reads the output, who gets rendered Markdown and each edit once. */
   readonly isInteractive?: boolean;
+  /** Columns at which prose is wrapped. */
+  readonly width?: number | undefined;
   /** Whether a turn was typed in this terminal, so that its text is already visible. */
   readonly isTyped: (clientTurnId: string | undefined) => boolean;
   /** The user's own folder, if the session works in it. */
@@ -47,9 +52,9 @@ export function render(before: RenderState, event: SessionItem, options: RenderO
 }
 
 /** Formats a piece of the agent's message. Pure. @param flushes whether other output follows, so that nothing may be held back */
-export function agentText(state: RenderState, piece: string, { style, isInteractive }: RenderOptions, flushes = false): Rendered {
+export function agentText(state: RenderState, piece: string, { style, isInteractive, width }: RenderOptions, flushes = false): Rendered {
   if (!isInteractive) return flow(state, "text", harmless(piece), (text) => text);
-  const { text, stream } = streamMarkdown(state.markdown, piece, style, flushes);
+  const { text, stream } = streamMarkdown(state.markdown, piece, style, flushes, width);
   return flow({ ...state, markdown: stream }, "text", text, () => text);
 }
 
@@ -80,6 +85,7 @@ function renderEvent(before: RenderState, event: SessionItem, options: RenderOpt
       return { ...status, text: printed.text + status.text };
     }
     case "settings.updated": {
+      if (isInteractive && event.account?.signedIn && before.view.settings?.account === undefined) return { text: "", state };
       const [known, text] = [before.view.settings?.account, event.account].map((account) => account && accountText(account));
       return text === undefined || text === known ? { text: "", state } : line(state, style("dim", `  Agent: ${harmless(text)}`));
     }
@@ -90,7 +96,7 @@ function renderEvent(before: RenderState, event: SessionItem, options: RenderOpt
       return line(state, `${style("bold", `> ${harmless(event.text)}`)}${style("dim", `  ${harmless(event.userId)}`)}`);
     default: {
       const formatted = formatEvent(event, before.view, style, cwd, isInteractive);
-      return formatted === "" ? { text: "", state } : line(state, formatted);
+      return formatted === "" ? { text: "", state } : line(state, PROSE.test(event.type) ? wrapLines(formatted, options.width) : formatted);
     }
   }
 }

@@ -11,7 +11,7 @@ const HISTORY_KEYS = /^(up|down|ctrl [np])$/;
 export type Input = Readable & { isTTY?: boolean; setRawMode?: (isRaw: boolean) => unknown };
 
 /** Stream for printed text. */
-export type Output = Writable & { isTTY?: boolean };
+export type Output = Writable & { isTTY?: boolean; columns?: number };
 
 /** Receives the user's input. */
 export interface TerminalOwner {
@@ -65,6 +65,10 @@ export class Terminal {
       // Readline pauses its input after Ctrl-Z.
       this.#readline.on("SIGCONT", () => this.#readline.resume());
     }
+  }
+
+  get width(): number | undefined {
+    return this.interactive ? this.#output.columns : undefined;
   }
 
   /** Prints text. */

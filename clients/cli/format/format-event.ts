@@ -39,25 +39,25 @@ const NOTICE_COLORS = { info: "dim", warning: "yellow", error: "red" } as const;
  *
  * @param view the session before the event
  * @param cwd the user's own folder, if the session works in it
- * @param showsEditsOnce whether to omit what other events show of an edit
+ * @param isBrief whether to omit what other events show of a read or an edit, and who has started a conversation
  */
 export function formatEvent(
   event: SessionItem,
   view: Pick<SessionView, "activeTurn" | "context">,
   style: Style,
   cwd?: string,
-  showsEditsOnce = false,
+  isBrief = false,
 ): string {
-  if (showsEditsOnce && repeatsEdit(event, view.activeTurn)) return "";
-  const lines = eventLines(event, view, style, cwd, showsEditsOnce);
+  if (isBrief && repeatsCall(event, view.activeTurn)) return "";
+  const lines = eventLines(event, view, style, cwd, isBrief);
   const parentId = parentToolCallId(event, view.activeTurn);
   return parentId === undefined || lines === "" ? lines : lines.replace(/^/gm, () => subagentMargin(parentId, view.activeTurn, style));
 }
 
-/** Whether an event only names an edit that the end of its tool call shows. */
-function repeatsEdit(event: SessionItem, turn: TurnView | null): boolean {
-  if (event.type === "tool_call_start") return event.kind === "edit";
-  if (event.type === "tool_call") return toolIn(turn, event.toolCallId)?.kind === "edit";
+/** Whether an event only names a read or an edit that the end of its tool call shows. */
+function repeatsCall(event: SessionItem, turn: TurnView | null): boolean {
+  if (event.type === "tool_call_start") return event.kind === "edit" || event.kind === "read";
+  if (event.type === "tool_call") return ["edit", "read"].includes(toolIn(turn, event.toolCallId)?.kind ?? "");
   if (event.type !== "file_changed" || event.change === "deleted") return false;
   return (turn?.items ?? []).some((item) => item.type === "tool" && item.status !== "failed" && hasDiff(item.content ?? [], event.path));
 }
@@ -97,7 +97,7 @@ function eventLines(
   { activeTurn: turn, context }: Pick<SessionView, "activeTurn" | "context">,
   style: Style,
   cwd: string | undefined,
-  showsEditsOnce: boolean,
+  isBrief: boolean,
 ): string {
   const titled = (title: string) => oneLine(readableTitle(title, [], { cwd }), TITLE_LENGTH);
   switch (event.type) {
@@ -114,7 +114,7 @@ function eventLines(
         .join("\n");
     case "tool_result":
     case "tool_error":
-      return endLines(event, turn, style, cwd, showsEditsOnce).join("\n");
+      return endLines(event, turn, style, cwd, isBrief).join("\n");
     case "terminal.complete":
       return style("dim", `    └ ${event.signal === undefined ? `exit ${event.exitCode ?? "unknown"}` : harmless(event.signal)}`);
     case "plan.updated":
@@ -127,8 +127,8 @@ function eventLines(
       return style("yellow", `  ${event.count} changed files have no new version (${oneLine(event.reason, TITLE_LENGTH)})`);
     case "conversation.started": {
       const [agent, user] = [harmless(event.agentType), harmless(event.userId)];
-      const text = event.takesOver ? `${agent} takes over the paused work, as chosen by` : `New conversation with ${agent}, started by`;
-      const title = style("yellow", `${text} ${user}.`);
+      const text = event.takesOver ? `${agent} takes over the paused work` : `New conversation with ${agent}`;
+      const title = style("yellow", isBrief ? `${text}.` : `${text}, ${event.takesOver ? "as chosen" : "started"} by ${user}.`);
       return event.summary === undefined ? title : `${title}\n${style("dim", harmless(event.summary))}`;
     }
     case "session_rewound":
@@ -303,13 +303,7 @@ function contextLine({ how, messages, leftOut = 0, reason }: ContextRestored, st
 }
 
 /** Returns the line of a tool call that has ended, with its result, and what people need of its output. */
-function endLines(
-  event: ToolResult | ToolError,
-  turn: TurnView | null,
-  style: Style,
-  cwd: string | undefined,
-  showsEditsOnce: boolean,
-): string[] {
+function endLines(event: ToolResult | ToolError, turn: TurnView | null, style: Style, cwd: string | undefined, isBrief: boolean): string[] {
   const { toolCallId: id } = event;
   const known = toolIn(turn, id) ?? { type: "tool", key: id, id, terminals: [] };
   const tool: ToolItem =
@@ -336,8 +330,8 @@ function endLines(
       ? (item.request.content ?? [])
       : [],
   );
-  const unseen = diffs.filter(({ path }) => !showsEditsOnce || !hasDiff(asked, path));
-  const isNamed = (path: string) => showsEditsOnce && diffs.length === 1 && title.includes(path);
+  const unseen = diffs.filter(({ path }) => !isBrief || !hasDiff(asked, path));
+  const isNamed = (path: string) => isBrief && diffs.length === 1 && title.includes(path);
   return [
     `${mark} ${oneLine(title, TITLE_LENGTH)}${style("dim", facts.map((fact) => ` · ${fact}`).join(""))}`,
     ...(isShown ? lines.map((line) => `  ${line.length > OUTPUT_LENGTH ? oneLine(line, OUTPUT_LENGTH) : line}`) : []),

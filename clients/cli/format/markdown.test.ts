@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { plain, type Style } from "../style.ts";
+import { coloured, harmless, plain, type Style } from "../style.ts";
 import { EMPTY_STREAM, formatMarkdown, streamMarkdown } from "./markdown.ts";
 
 const tagged: Style = (look, text) => `<${look} ${text}>`;
@@ -62,4 +62,14 @@ test("the division into pieces does not matter", () => {
 test("no control character passes, also if it is divided or encoded", () => {
   const pieces = ["a\x1b", "[2J\x9b\r &#27; `&#27;` [&#x1b;](&#27;) \x1b]0;x\x07\n```\n\x1b[2J"];
   expect(streamed(pieces, plain)).not.toMatch(/(?!\n)\p{Cc}/u);
+});
+
+test.each([1, 3, 100])("prose is wrapped between words, and code is not, in pieces of %i characters", (size) => {
+  const code = "```\nnpm run a long command\n```\n";
+  let [stream, printed] = [EMPTY_STREAM, ""];
+  for (const [piece] of `The design rejects all **of** it\n- one two three\n${code}`.matchAll(new RegExp(`.{1,${size}}`, "gs"))) {
+    const next = streamMarkdown(stream, piece, coloured, false, 10);
+    [stream, printed] = [next.stream, printed + next.text];
+  }
+  expect(harmless(printed)).toBe(`The design\nrejects\nall of it\n• one two\n  three\n${code}`);
 });

@@ -1,6 +1,6 @@
 import { Lexer, type MarkedToken, type Token } from "marked";
 import { columns } from "../../../packages/text-files/columns.ts";
-import { harmless, type Style } from "../style.ts";
+import { harmless, type Style, wrapLines } from "../style.ts";
 
 /** Length above which a line is not parsed, because that can take quadratic time. */
 const MAX_LINE_LENGTH = 5000;
@@ -11,17 +11,19 @@ const PLAIN_PREFIX = /^\p{L}[^*_`[<!\\]*/u;
 export interface MarkdownStream {
   /** The incomplete line, whose plain prefix is printed. */
   readonly line: string;
+  /** Number of its characters that are printed. */
+  readonly printed: number;
   /** Rows of a table that has not ended. */
   readonly rows: readonly string[];
   /** Delimiter of the open code block. */
   readonly fence: string | null;
 }
 
-export const EMPTY_STREAM: MarkdownStream = { line: "", rows: [], fence: null };
+export const EMPTY_STREAM: MarkdownStream = { line: "", printed: 0, rows: [], fence: null };
 
 /** Formats a whole Markdown text for a terminal. Pure. */
-export function formatMarkdown(text: string, style: Style): string {
-  return streamMarkdown(EMPTY_STREAM, text, style, true).text.replace(/\n$/, "");
+export function formatMarkdown(text: string, style: Style, width = 0): string {
+  return streamMarkdown(EMPTY_STREAM, text, style, true, width).text.replace(/\n$/, "");
 }
 
 /** Adds a piece, and returns the text that can be printed now. Pure. @param flushes whether to end the line, and hold nothing back */
@@ -30,6 +32,7 @@ export function streamMarkdown(
   piece: string,
   style: Style,
   flushes: boolean,
+  width = 0,
 ): { text: string; stream: MarkdownStream } {
   const lines = (before.line + harmless(piece)).split("\n");
   const line = flushes && lines.at(-1) !== "" ? "" : (lines.pop() ?? "");
@@ -45,22 +48,25 @@ export function streamMarkdown(
     const [, mark, language] = /^\s*(`{3,}|~{3,}(?!~))([^`]*)$/.exec(each) ?? [];
     const isFence = mark !== undefined && (fence === null || (mark.startsWith(fence) && !language?.trim()));
     if (isFence) fence = fence === null ? mark : null;
-    text += `${isFence ? style("dim", each) : fence === null ? proseLine(each, style) : each}\n`;
+    text += `${isFence ? style("dim", each) : fence === null ? proseLine(each, style, width) : each}\n`;
   }
   if (flushes || plainPrefix(line) !== "") text += table(rows.splice(0), style);
-  return { text: (text + plainPrefix(line)).slice(plainPrefix(before.line).length), stream: { line, rows, fence } };
+  // The last word waits, because it may grow beyond its row.
+  const prefix = width > 0 && fence === null ? wrapLines(plainPrefix(line), width).replace(/ [^ \n]*$/, "") : plainPrefix(line);
+  const printed = Math.max(prefix.length, lines.length === 0 ? before.printed : 0);
+  return { text: (text + prefix).slice(before.printed), stream: { line, printed, rows, fence } };
 }
 
 function plainPrefix(line: string): string {
   return PLAIN_PREFIX.exec(line)?.[0] ?? "";
 }
 
-function proseLine(line: string, style: Style): string {
+function proseLine(line: string, style: Style, width: number): string {
   const [, indent = "", mark = "", rest = ""] = /^(\s*)(#{1,6} |[-*+] |> |\d+\. )?(.*)$/s.exec(line) ?? [];
   const isIndentedCode = mark === "" && /\t| {4}/.test(indent);
-  if (isIndentedCode || line.length > MAX_LINE_LENGTH) return line;
+  if (isIndentedCode || line.length > MAX_LINE_LENGTH) return isIndentedCode ? line : wrapLines(line, width);
   const text = inline(Lexer.lexInline(rest), style);
-  return indent + (mark.startsWith("#") ? style("bold", text) : mark.replace(/[-*+]/, "•").replace(">", "│") + text);
+  return wrapLines(indent + (mark.startsWith("#") ? style("bold", text) : mark.replace(/[-*+]/, "•").replace(">", "│") + text), width);
 }
 
 function table(rows: readonly string[], style: Style): string {

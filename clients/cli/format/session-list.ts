@@ -3,7 +3,7 @@ import { columns } from "../../../packages/text-files/columns.ts";
 import { counted } from "../../shared/counted.ts";
 import { trueStatus } from "../../shared/true-status.ts";
 import { shortId } from "../session-reference.ts";
-import { oneLine, type Style, utcMinute } from "../style.ts";
+import { localMinute, oneLine, type Style, utcMinute } from "../style.ts";
 import { statusText } from "./session-status.ts";
 
 const NAME_LENGTH = 80;
@@ -24,7 +24,7 @@ export function sessionList(all: readonly SessionActivity[], style: Style, width
     const { id, source, repository, changes, agentType, updatedAt, archived, landing } = activity.session;
     const { kind, text } = trueStatus(activity);
     const status = archived || kind === "running" || kind === "failed" ? statusText(activity) : text || "idle";
-    const time = new Date(updatedAt).toLocaleString("sv", { dateStyle: "short", timeStyle: "short" });
+    const time = localMinute(updatedAt);
     const room = Math.max(10, Math.min(width, 120) - `${INDENT}  ${status}  ${time}`.length);
     const size = changes?.files && `${counted(changes.files, "file")} +${changes.additions} −${changes.deletions}`;
     const facts = [(source ?? repository)?.name, size, landing?.state === "landed" && "landed", source?.branch, agentType];

@@ -9,7 +9,8 @@ import { memberNames, type NameOf } from "../../format/member-names.ts";
 import { COMMON } from "../../options/shared-options.ts";
 import { readTime } from "../../options/time-option.ts";
 import { styleOf } from "../../output.ts";
-import { harmless, type Style, utcMinute } from "../../style.ts";
+import { shortId } from "../../session-reference.ts";
+import { harmless, localMinute, type Style, utcMinute, wrapLines } from "../../style.ts";
 
 type Request = Parameters<RestClient["search"]["find"]>[0];
 
@@ -43,7 +44,7 @@ export const COMMANDS = [
     name: "search",
     about: "find sessions, messages, commands, files, skills, automations and settings",
     details:
-      "All words have to occur, also in other forms or as parts of longer ones. For exact words, pass double quotes: '\"exit code 1\"'. On a terminal, a query without matches is relaxed. Times are UTC.",
+      "All words have to occur, also in other forms or as parts of longer ones. For exact words, pass double quotes: '\"exit code 1\"'. On a terminal, a query without matches is relaxed. Piped times are UTC.",
     example: "diminuendo search failed deploy --type message --from 7d",
     arguments: [{ name: "WORDS", isRest: true }],
     options: SEARCH_OPTIONS,
@@ -63,7 +64,7 @@ export const COMMANDS = [
         rest,
         hits.map(({ userId }) => userId),
       );
-      const text = hits.map((hit) => hitLines(hit, styleOf(process.stdout), nameOf)).join("\n\n");
+      const text = hits.map((hit) => wrapLines(hitLines(hit, styleOf(process.stdout), nameOf), process.stdout.columns)).join("\n\n");
       const total = `${page.total}${page.truncated ? "+" : ""}`;
       const footer = page.total > hits.length ? { footer: `\n${hits.length} of ${total} results. Show more with --limit.` } : {};
       const note = page.relaxedQuery === undefined ? {} : { note: `${harmless(relaxedText(page.relaxedQuery))}\n` };
@@ -108,7 +109,8 @@ function hitLines(
   const marked = (pieces: readonly MarkedText[], isTitle: boolean) =>
     pieces.map(({ text, marked }) => (marked ? style("yellow", safe(text)) : isTitle ? style("bold", safe(text)) : safe(text))).join("");
   const kind = role === undefined ? type : `${ORIGINS[activity ?? "message"]} ${role === "agent" ? "the agent" : nameOf(userId ?? "")}`;
-  const facts = [kind, utcMinute(time), sessionId ?? subject, ...(matchedBy === "meaning" ? ["similar"] : [])];
+  const [when, id] = process.stdout.isTTY ? [localMinute(time), sessionId && shortId(sessionId)] : [utcMinute(time), sessionId];
+  const facts = [kind, when, id ?? subject, ...(matchedBy === "meaning" ? ["similar"] : [])];
   const heading = `${marked(title, true)}  ${style("dim", safe(facts.join(" · ")))}`;
   return snippet.length === 0 ? heading : `${heading}\n  ${marked(snippet, false)}`;
 }

@@ -21,7 +21,7 @@ import { NEW_SESSION_OPTIONS, newSession } from "../../options/new-session.ts";
 import { readSource } from "../../options/repository-options.ts";
 import { COMMON, OUTPUT_OPTION, SESSION, SOURCE_OPTIONS } from "../../options/shared-options.ts";
 import { printBody, styleOf } from "../../output.ts";
-import { harmless, oneLine } from "../../style.ts";
+import { harmless, localMinute, oneLine } from "../../style.ts";
 
 const DEFAULT_LIMIT = 20;
 const SHOWN_MESSAGES = 10;
@@ -117,11 +117,12 @@ export const COMMANDS = [
       const { inputTokens, outputTokens, cost } = session.usage;
       const people = [session.createdBy, ...(session.members ?? [])];
       const nameOf = await memberNames(rest, people);
+      const timeOf = process.stdout.isTTY ? localMinute : String;
       const facts = columns([
         ...statusRows((await activityReader(rest))(session)),
         ["Agent", session.agentType],
         ...sourceRows(session),
-        ["Created", `${session.createdAt} by ${nameOf(session.createdBy)}${session.isPersonal ? " (personal)" : ""}`],
+        ["Created", `${timeOf(session.createdAt)} by ${nameOf(session.createdBy)}${session.isPersonal ? " (personal)" : ""}`],
         ...(session.visibility === "private"
           ? [
               [
@@ -133,7 +134,7 @@ export const COMMANDS = [
               ],
             ]
           : []),
-        ["Updated", session.updatedAt],
+        ["Updated", timeOf(session.updatedAt)],
         ["Usage", `${inputTokens} tokens in, ${outputTokens} out${cost === null ? "" : `, ${moneyText(cost)}`}`],
       ]);
       const text = `${style("bold", oneLine(session.name, NAME_LENGTH))}\n${facts}\n\n${formatHistory(page.items, style, session.cwd)}`;

@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { readCommandLine } from "../../command-line.ts";
+import { COMMANDS as SEARCH } from "./search.ts";
 import { COMMANDS } from "./turns.ts";
 
 const OPTIONS = [{ optionId: "yes", name: "Allow", kind: "allow_once" }];
@@ -16,7 +17,7 @@ async function run(name: string, words: string[], states: object[], last: object
   };
   const sessions = {
     messages: async () => ({ body: { items: [{ role: "agent", text: "", stopReason: "end_turn", ...last }] } }),
-    read: async () => ({ body: {} }),
+    read: async () => ({ body: { changes: { files: 1, additions: 2, deletions: 0 } } }),
     answer: async (input: object) => input,
   };
   return command.run?.({ ...readCommandLine(command, ["s", ...words]), rest: { activity, sessions } } as never);
@@ -52,4 +53,25 @@ test.each([
   [["1", "--request=earlier"], "no such open request"],
 ])("answer rejects %j", async (words, message) => {
   await expect(run("answer", words, [ASKS])).rejects.toThrow(message);
+});
+
+function useTerminal(columns: number): void {
+  const stdout = vi.spyOn(process, "stdout", "get").mockReturnValue({ isTTY: true, columns, hasColors: () => false } as never);
+  onTestFinished(() => stdout.mockRestore());
+}
+
+test("wait renders the answer and counts the changes only on a terminal", async () => {
+  const text = "It **suggests** this";
+  expect((await run("wait", [], [], { text }))?.text).toBe(text);
+  useTerminal(12);
+  expect((await run("wait", [], [], { text }))?.text).toMatch(/^It suggests\nthis\n\n1 file, \+2 -0/);
+});
+
+test("search shows local times and short IDs on a terminal", async () => {
+  useTerminal(80);
+  vi.stubEnv("TZ", "Europe/Berlin");
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const items = [{ type: "session", sessionId: "12345678-0000", title: [], snippet: [], time: "2030-01-01T02:54:00Z" }];
+  const rest = { search: { find: async () => ({ body: { items, complete: true, nextCursor: null } }) } };
+  expect((await SEARCH[0]?.run?.({ args: ["a"], options: {}, rest } as never))?.text).toMatch(/03:54 · 12345678$/);
 });

@@ -4,13 +4,14 @@ import { command } from "../../command.ts";
 import { askToConfirm, isInteractive } from "../../confirmation.ts";
 import { CommandError, UsageError } from "../../errors.ts";
 import { EXIT } from "../../exit-codes.ts";
+import { formatTotals } from "../../format/changed-files.ts";
 import { questionOf } from "../../format/question.ts";
 import { statusText } from "../../format/session-status.ts";
 import { follow } from "../../gateway/follow.ts";
 import { COMMON, SESSION } from "../../options/shared-options.ts";
-import { printable, type Result, styleOf } from "../../output.ts";
+import { type Result, styleOf } from "../../output.ts";
 import { shortId } from "../../session-reference.ts";
-import { harmless } from "../../style.ts";
+import { harmless, wrapLines } from "../../style.ts";
 
 export const COMMANDS = [
   command({
@@ -85,7 +86,8 @@ async function lastTurnResult(rest: RestClient, sessionId: string): Promise<Resu
   if (last?.role !== "agent") throw new CommandError("The session has no finished turn.");
   const { turnId, stopReason, emptyReason, separatedText: text = last.text } = last;
   const json = { sessionId, turnId, outcome: stopReason === "stopped" ? "stopped" : "complete", stopReason, text };
-  const result = { json, ...(text !== "" && { text: printable(text) }) };
+  const shown = process.stdout.isTTY ? await answerWithChanges(rest, sessionId, text) : text;
+  const result = { json, ...(shown !== "" && { text: shown }) };
   if (stopReason === "error" || emptyReason !== undefined) {
     const reason = emptyReason ?? (await rest.sessions.read({ sessionId })).body.failure?.message ?? "";
     return { ...result, json: { ...json, outcome: "failed" }, warning: harmless(`The turn failed. ${reason}`), exitCode: EXIT.failed };
@@ -93,9 +95,17 @@ async function lastTurnResult(rest: RestClient, sessionId: string): Promise<Resu
   return stopReason === "end_turn" ? result : { ...result, footer: `The agent did not finish: ${stopReason}.`, exitCode: EXIT.unfinished };
 }
 
+async function answerWithChanges(rest: RestClient, sessionId: string, text: string): Promise<string> {
+  const { formatMarkdown } = await import("../../format/markdown.ts");
+  const { changes } = (await rest.sessions.read({ sessionId })).body;
+  const summary = changes?.files ? `\n\n${formatTotals(changes)}. See: diminuendo sessions changes ${shortId(sessionId)}` : "";
+  return formatMarkdown(text, styleOf(process.stdout), process.stdout.columns) + summary;
+}
+
 async function requestText(request: PendingRequest): Promise<string> {
   const { formatEvent } = await import("../../format/format-event.ts");
-  return formatEvent(request, { activeTurn: null }, styleOf(process.stderr));
+  const text = formatEvent(request, { activeTurn: null }, styleOf(process.stderr));
+  return request.type === "question_requested" ? wrapLines(text, process.stderr.columns) : text;
 }
 
 /** Answers each step of a request with the next word, or else with a typed line. @throws UsageError */
