@@ -72,3 +72,7 @@ test.each([
   expect(() => readOptions(args)).toThrow(UsageError);
   expect(() => readOptions(args)).toThrow(message);
 });
+
+test("an empty token counts as absent, and replaces no other", () => {
+  expect([...readOptions([...URL_, "--token", "abc", "--token", "", "--token", "viewer="]).tokens]).toEqual([["owner", "abc"]]);
+});

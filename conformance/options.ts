@@ -100,7 +100,8 @@ export function readOptions(args: readonly string[]): SuiteOptions {
   return {
     url: gateway === null ? null : baseUrlOf(gateway),
     concordance: concordance.flatMap((one) => one.split(",")).map(baseUrlOf),
-    tokens: new Map((values.token ?? []).map(namedToken)),
+    // A secret that is not set in CI becomes an empty argument. Sending it would blame the server.
+    tokens: new Map((values.token ?? []).map(namedToken).filter(([, token]) => token !== "")),
     tenant: values.tenant ?? null,
     start: start === undefined ? null : words(start),
     startConcordance: startConcordance === undefined ? null : words(startConcordance),
@@ -155,7 +156,7 @@ function namedVariable(text: string): [string, string] {
 /** Parses `name=token`, or a token alone, which belongs to `owner`. Tokens may contain `=`. */
 export function namedToken(text: string): [string, string] {
   const [name = "", ...rest] = text.split("=");
-  return IDENTITIES.includes(name) && rest.join("=") !== "" ? [name, rest.join("=")] : ["owner", text];
+  return IDENTITIES.includes(name) && rest.length > 0 ? [name, rest.join("=")] : ["owner", text];
 }
 
 /** Returns the origin and path prefix of an address, which can also be that of a transport, such as `/ws`. @throws UsageError */
