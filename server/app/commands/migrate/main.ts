@@ -1,4 +1,5 @@
 import { existsSync } from "node:fs";
+import { resolve } from "node:path";
 import { type Config, readConfig } from "../../../core/config/environment.ts";
 import { createLogger } from "../../../core/observability/logger.ts";
 import { lockFolder } from "../../../core/storage/data-folder/folder-lock.ts";
@@ -16,6 +17,10 @@ try {
 
 async function migrate(config: Config): Promise<string> {
   const { cluster, dataDir, builtinIdentity, logLevel } = config;
+  const layout = new Layout(resolve(dataDir));
+  if (existsSync(layout.unfinishedRestore)) throw new CommandFailure("A restore is not complete. Run `diminuendo restore` again.");
+  // The first start of an init container has to succeed too.
+  if (cluster === null && !existsSync(layout.platform)) return `${layout.root} has no data, so there is nothing to migrate.`;
   // The lock ends with the process.
   lockFolder(dataDir);
   if (cluster !== null) {
@@ -23,10 +28,7 @@ async function migrate(config: Config): Promise<string> {
     await migrateCluster({ config: cluster, keys: config, hasAccounts: builtinIdentity !== null, dataDir, logger: createLogger(logLevel) });
     return "The cluster's database is ready for this version.";
   }
-  const layout = new Layout(dataDir);
-  if (existsSync(layout.unfinishedRestore)) throw new CommandFailure("A restore is not complete. Run `diminuendo restore` again.");
-  if (!existsSync(layout.platform)) return "The data folder has no data yet, so there is nothing to migrate.";
   const damaged = await migrateFolder(dataDir);
   if (damaged.length > 0) throw new CommandFailure(`These databases are damaged: ${damaged.join(", ")}. The others are migrated.`);
-  return "The data folder is ready for this version.";
+  return `${layout.root} is ready for this version.`;
 }
