@@ -58,6 +58,7 @@ import "./rest/session-sharing.tsp";
 import "./rest/session-queue.tsp";
 import "./rest/usage-limits.tsp";
 import "./rest/session-settings.tsp";
+import "./rest/session-values.tsp";
 import "./rest/session-files.tsp";
 import "./rest/session-rewinds.tsp";
 import "./rest/session-conversations.tsp";

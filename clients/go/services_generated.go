@@ -639,6 +639,26 @@ func (s *SessionSettingsService) Update(ctx context.Context, sessionID string, b
 	return fetch[*AgentSettings](ctx, s.client, &call{route: "PATCH /api/v1/sessions/{sessionId}/settings", path: []any{sessionID}, body: body, statuses: []int{200}, options: options})
 }
 
+// SessionValuesService has the endpoints of Client.SessionValues.
+type SessionValuesService struct{ client *Client }
+
+// Read returns the values of a session. Fails with `MESSAGE_TOO_LARGE` if they exceed `listBytes`.
+//
+// `GET /api/v1/sessions/{sessionId}/values`. Requires `session:read`.
+func (s *SessionValuesService) Read(ctx context.Context, sessionID string, options ...CallOption) (*SessionValueSet, error) {
+	return fetch[*SessionValueSet](ctx, s.client, &call{route: "GET /api/v1/sessions/{sessionId}/values", path: []any{sessionID}, statuses: []int{200}, options: options})
+}
+
+// Update sets values that the agent of a session can read, also within a turn. Either all changes are applied or none. `If-Match` works as it
+// does for the tenant's settings. The agent's model can see the values, so store secrets as credentials instead.
+//
+// An agent reads them from the URL in its variable `DIMINUENDO_CONFIG_URL`, or with the tool `read_config`.
+//
+// `PATCH /api/v1/sessions/{sessionId}/values`. Requires `config:write` and `session:read`.
+func (s *SessionValuesService) Update(ctx context.Context, sessionID string, body SessionValueSet, options ...CallOption) (*SessionValueSet, error) {
+	return fetch[*SessionValueSet](ctx, s.client, &call{route: "PATCH /api/v1/sessions/{sessionId}/values", path: []any{sessionID}, body: body, statuses: []int{200}, options: options})
+}
+
 // SessionFilesService has the endpoints of Client.SessionFiles.
 type SessionFilesService struct{ client *Client }
 
@@ -2056,24 +2076,6 @@ func (s *TenantSettingsService) Read(ctx context.Context, options ...CallOption)
 // `PATCH /api/v1/settings`. Requires `config:manage`.
 func (s *TenantSettingsService) Update(ctx context.Context, body SettingsPatch, options ...CallOption) (*Settings, error) {
 	return fetch[*Settings](ctx, s.client, &call{route: "PATCH /api/v1/settings", body: body, statuses: []int{200}, options: options})
-}
-
-// SessionValuesService has the endpoints of Client.SessionValues.
-type SessionValuesService struct{ client *Client }
-
-// Read returns the values of a session. Fails with `MESSAGE_TOO_LARGE` if they exceed `listBytes`.
-//
-// `GET /api/v1/sessions/{sessionId}/values`. Requires `session:read`.
-func (s *SessionValuesService) Read(ctx context.Context, sessionID string, options ...CallOption) (*SessionValueSet, error) {
-	return fetch[*SessionValueSet](ctx, s.client, &call{route: "GET /api/v1/sessions/{sessionId}/values", path: []any{sessionID}, statuses: []int{200}, options: options})
-}
-
-// Update sets values that the agent of a session can read, also within a turn. Either all changes are applied or none. `If-Match` works as it
-// does for the tenant's settings. The agent's model can see the values, so store secrets as credentials instead.
-//
-// `PATCH /api/v1/sessions/{sessionId}/values`. Requires `config:write` and `session:read`.
-func (s *SessionValuesService) Update(ctx context.Context, sessionID string, body SessionValueSet, options ...CallOption) (*SessionValueSet, error) {
-	return fetch[*SessionValueSet](ctx, s.client, &call{route: "PATCH /api/v1/sessions/{sessionId}/values", path: []any{sessionID}, body: body, statuses: []int{200}, options: options})
 }
 
 // RetentionService has the endpoints of Client.Retention.

@@ -4710,7 +4710,8 @@ type SessionCreated struct {
 
 func (v *SessionCreated) GetType() string { return v.Type }
 
-// SessionUpdated: The name, project or metadata of a session was changed. That includes the automatic name that a session gets from its first prompt.
+// SessionUpdated: A field of a session has changed, for example its name, project, metadata or branch. That includes the automatic name that a session
+// gets from its first prompt.
 //
 // Two connections do not get the event for that first name, because the frozen profile `gateway-v1` forbids it: the one that sends the
 // prompt (trace `turns/echo`), and one that has left the session before (trace `log/leave`). They find the name with `list_sessions` after the
@@ -5215,6 +5216,13 @@ type AgentSettingsPatch struct {
 	// True to discard all values that were chosen for the session, and to restart the agent without them, before the other fields are
 	// applied. Fails with `TURN_IN_PROGRESS` while a turn is running or queued.
 	Reset *bool `json:"reset,omitzero"`
+}
+
+// SessionValueSet: Values of a session, which its agent can read. `config/*` on `/acp` accesses the same entries in the scope `session`.
+type SessionValueSet struct {
+	// Values of any JSON type. Each key is a `ConfigKey`, and the limit `configPatchKeys` applies to a request. In a request, null deletes a
+	// key, and omitted keys stay unchanged.
+	Values map[string]any `json:"values" zero:"{}"`
 }
 
 // SessionFilesListParams: Parameters of `GET /api/v1/sessions/{sessionId}/files`.
@@ -8155,12 +8163,6 @@ type Settings struct {
 type SettingsPatch struct {
 	// New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.
 	Settings map[string]any `json:"settings" zero:"{}"`
-}
-
-// SessionValueSet: Values of a session, which its agent can read. `config/*` on `/acp` accesses the same entries in the scope `session`.
-type SessionValueSet struct {
-	// Values of any JSON type by key. A request has at most `configPatchKeys`. In it, null deletes a key, and omitted keys stay unchanged.
-	Values map[string]any `json:"values" zero:"{}"`
 }
 
 // RetentionPreviewRequest: Request body for previewing a retention policy.

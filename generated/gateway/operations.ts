@@ -799,6 +799,23 @@ export interface SessionSettingsUpdateInput {
 
 export type SessionSettingsUpdateResult = { status: 200; body: AgentSettings };
 
+export interface SessionValuesReadInput {
+  sessionId: SessionId;
+}
+
+export type SessionValuesReadResult = { status: 200; body: SessionValueSet; headers: { etag: string } } | { status: 304; headers: { etag: string } };
+
+export interface SessionValuesUpdateInput {
+  sessionId: SessionId;
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  ifNoneMatch?: string;
+  body: SessionValueSet;
+}
+
+export type SessionValuesUpdateResult = { status: 200; body: SessionValueSet; headers: { etag: string } };
+
 export interface SessionFilesListInput {
   sessionId: SessionId;
   /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
@@ -2369,23 +2386,6 @@ export interface TenantSettingsUpdateInput {
 }
 
 export type TenantSettingsUpdateResult = { status: 200; body: Settings; headers: { etag: string } };
-
-export interface SessionValuesReadInput {
-  sessionId: SessionId;
-}
-
-export type SessionValuesReadResult = { status: 200; body: SessionValueSet; headers: { etag: string } } | { status: 304; headers: { etag: string } };
-
-export interface SessionValuesUpdateInput {
-  sessionId: SessionId;
-  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
-  ifMatch?: string;
-  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
-  ifNoneMatch?: string;
-  body: SessionValueSet;
-}
-
-export type SessionValuesUpdateResult = { status: 200; body: SessionValueSet; headers: { etag: string } };
 
 export interface RetentionPreviewInput {
   body: RetentionPreviewRequest;
@@ -4196,6 +4196,19 @@ export interface SessionSettingsOperations<Call> {
   readonly update: (input: SessionSettingsUpdateInput, call: Call) => Promise<SessionSettingsUpdateResult>;
 }
 
+export interface SessionValuesOperations<Call> {
+  /** Returns the values of a session. Fails with `MESSAGE_TOO_LARGE` if they exceed `listBytes`. */
+  readonly read: (input: SessionValuesReadInput, call: Call) => Promise<SessionValuesReadResult>;
+
+  /**
+   * Sets values that the agent of a session can read, also within a turn. Either all changes are applied or none. `If-Match` works as it
+   * does for the tenant's settings. The agent's model can see the values, so store secrets as credentials instead.
+   *
+   * An agent reads them from the URL in its variable `DIMINUENDO_CONFIG_URL`, or with the tool `read_config`.
+   */
+  readonly update: (input: SessionValuesUpdateInput, call: Call) => Promise<SessionValuesUpdateResult>;
+}
+
 export interface SessionFilesOperations<Call> {
   /** Lists the files and folders in a folder of a session's workspace. */
   readonly list: (input: SessionFilesListInput, call: Call) => Promise<SessionFilesListResult>;
@@ -4992,17 +5005,6 @@ export interface TenantSettingsOperations<Call> {
   readonly update: (input: TenantSettingsUpdateInput, call: Call) => Promise<TenantSettingsUpdateResult>;
 }
 
-export interface SessionValuesOperations<Call> {
-  /** Returns the values of a session. Fails with `MESSAGE_TOO_LARGE` if they exceed `listBytes`. */
-  readonly read: (input: SessionValuesReadInput, call: Call) => Promise<SessionValuesReadResult>;
-
-  /**
-   * Sets values that the agent of a session can read, also within a turn. Either all changes are applied or none. `If-Match` works as it
-   * does for the tenant's settings. The agent's model can see the values, so store secrets as credentials instead.
-   */
-  readonly update: (input: SessionValuesUpdateInput, call: Call) => Promise<SessionValuesUpdateResult>;
-}
-
 export interface RetentionOperations<Call> {
   /** Returns the sessions that a retention policy of the tenant would archive or delete now. Changes nothing. */
   readonly preview: (input: RetentionPreviewInput, call: Call) => Promise<RetentionPreviewResult>;
@@ -5732,6 +5734,7 @@ export interface Operations<Call> {
   readonly sessionPauses: SessionPausesOperations<Call>;
   readonly limitChoices: LimitChoicesOperations<Call>;
   readonly sessionSettings: SessionSettingsOperations<Call>;
+  readonly sessionValues: SessionValuesOperations<Call>;
   readonly sessionFiles: SessionFilesOperations<Call>;
   readonly sessionFolders: SessionFoldersOperations<Call>;
   readonly sessionRewinds: SessionRewindsOperations<Call>;
@@ -5773,7 +5776,6 @@ export interface Operations<Call> {
   readonly notifications: NotificationsOperations<Call>;
   readonly inbox: InboxOperations<Call>;
   readonly tenantSettings: TenantSettingsOperations<Call>;
-  readonly sessionValues: SessionValuesOperations<Call>;
   readonly retention: RetentionOperations<Call>;
   readonly projects: ProjectsOperations<Call>;
   readonly rooms: RoomsOperations<Call>;

@@ -824,6 +824,10 @@ export function serializeAgentSettings(value: AgentSettings): string {
   return json + "}";
 }
 
+export function serializeSessionValueSet(value: SessionValueSet): string {
+  return "{\"values\":" + (JSON.stringify(value.values) ?? "null") + "}";
+}
+
 export function serializeFilePage(value: FilePage): string {
   return "{\"items\":" + `[${value.items.map(serializeFileEntry).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
 }
@@ -1348,10 +1352,6 @@ export function serializeInboxChange(value: InboxChange): string {
 
 export function serializeSettings(value: Settings): string {
   return "{\"settings\":" + (JSON.stringify(value.settings) ?? "null") + "}";
-}
-
-export function serializeSessionValueSet(value: SessionValueSet): string {
-  return "{\"values\":" + (JSON.stringify(value.values) ?? "null") + "}";
 }
 
 export function serializeRetentionPreview(value: RetentionPreview): string {

@@ -35,7 +35,8 @@ model SessionCreated {
 }
 
 /**
- * The name, project or metadata of a session was changed. That includes the automatic name that a session gets from its first prompt.
+ * A field of a session has changed, for example its name, project, metadata or branch. That includes the automatic name that a session
+ * gets from its first prompt.
  *
  * Two connections do not get the event for that first name, because the frozen profile `gateway-v1` forbids it: the one that sends the
  * prompt (trace `turns/echo`), and one that has left the session before (trace `log/leave`). They find the name with `list_sessions` after the

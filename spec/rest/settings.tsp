@@ -2,7 +2,7 @@ using TypeSpec.Http;
 using TypeSpec.OpenAPI;
 using Protocol;
 
-@OpenAPI.tagMetadata("Settings", #{ description: "Settings that apply to the whole tenant, and the values of a session." })
+@OpenAPI.tagMetadata("Settings", #{ description: "Settings that apply to the whole tenant." })
 namespace Diminuendo;
 
 /** Settings of the tenant. `config/*` on `/acp` accesses the same entries in the scope `tenant`. */
@@ -39,41 +39,4 @@ interface TenantSettings {
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE
   )
   update(...VersionedRequest, @body body: SettingsPatch): Versioned<Settings> | Problem;
-}
-
-/** Values of a session, which its agent can read. `config/*` on `/acp` accesses the same entries in the scope `session`. */
-model SessionValueSet {
-  /** Values of any JSON type by key. A request has at most `configPatchKeys`. In it, null deletes a key, and omitted keys stay unchanged. */
-  values: Record<unknown>;
-}
-
-@route("/api/v1/sessions/{sessionId}/values")
-@tag("Settings")
-interface SessionValues {
-  /** Returns the values of a session. Fails with `MESSAGE_TOO_LARGE` if they exceed `listBytes`. */
-  @get
-  @permission(Permission.sessionRead)
-  @sessionScoped
-  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.CONFIG_UNAVAILABLE)
-  read(@path sessionId: SessionId): Versioned<SessionValueSet> | NotModified | Problem;
-
-  /**
-   * Sets values that the agent of a session can read, also within a turn. Either all changes are applied or none. `If-Match` works as it
-   * does for the tenant's settings. The agent's model can see the values, so store secrets as credentials instead.
-   */
-  @patch(#{ implicitOptionality: false })
-  @permission(Permission.configWrite, Permission.sessionRead)
-  @sessionScoped
-  @raises(
-    ErrorCode.SESSION_NOT_FOUND, ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED,
-    ErrorCode.CONFIG_UNAVAILABLE
-  )
-  update(@path sessionId: SessionId, ...VersionedRequest, @body body: SessionValueSet): Versioned<SessionValueSet> | Problem;
-}
-
-/** Values of sessions. */
-@requirements("rest-v4")
-enum SessionValueRules {
-  /** A change of a session's values sets and deletes the keys that it names, and keeps the others. A rejected one changes nothing. */
-  `REST-VALUES-1`,
 }

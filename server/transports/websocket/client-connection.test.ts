@@ -80,7 +80,10 @@ function stage() {
     for (const run of later) run();
   };
   const leave = ({ id }: SessionLog) =>
-    service.leaveSession({ type: "leave_session", sessionId: id }, { connection: client.connection } as ClientCall);
+    service.leaveSession({ type: "leave_session", sessionId: id }, {
+      connection: client.connection,
+      session: { naming: { exclude: () => undefined } },
+    } as unknown as ClientCall);
   return { ...client, broadcaster, disk, one, two, join, leave };
 }
 

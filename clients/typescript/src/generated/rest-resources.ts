@@ -737,6 +737,19 @@ export interface SessionSettingsUpdateParams {
   readonly body: AgentSettingsPatch;
 }
 
+export interface SessionValuesReadParams {
+  readonly sessionId: SessionId;
+}
+
+export interface SessionValuesUpdateParams {
+  readonly sessionId: SessionId;
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  readonly ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  readonly ifNoneMatch?: string;
+  readonly body: SessionValueSet;
+}
+
 export interface SessionFilesListParams {
   readonly sessionId: SessionId;
   /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
@@ -1906,19 +1919,6 @@ export interface TenantSettingsUpdateParams {
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
   readonly body: SettingsPatch;
-}
-
-export interface SessionValuesReadParams {
-  readonly sessionId: SessionId;
-}
-
-export interface SessionValuesUpdateParams {
-  readonly sessionId: SessionId;
-  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
-  readonly ifMatch?: string;
-  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
-  readonly ifNoneMatch?: string;
-  readonly body: SessionValueSet;
 }
 
 export interface RetentionPreviewParams {
@@ -3679,6 +3679,35 @@ export class SessionSettingsRest {
    */
   update(input: SessionSettingsUpdateParams, options?: RequestOptions): Promise<Answer<AgentSettings>> {
     return this.#rest.request<AgentSettings>({"method":"PATCH","path":"/api/v1/sessions/{sessionId}/settings","body":"json"}, input, options);
+  }
+}
+
+export class SessionValuesRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Returns the values of a session. Fails with `MESSAGE_TOO_LARGE` if they exceed `listBytes`.
+   *
+   * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/values`.
+   */
+  read(input: SessionValuesReadParams, options?: RequestOptions): Promise<Answer<SessionValueSet>> {
+    return this.#rest.request<SessionValueSet>({"method":"GET","path":"/api/v1/sessions/{sessionId}/values","body":"json"}, input, options);
+  }
+
+  /**
+   * Sets values that the agent of a session can read, also within a turn. Either all changes are applied or none. `If-Match` works as it
+   * does for the tenant's settings. The agent's model can see the values, so store secrets as credentials instead.
+   *
+   * An agent reads them from the URL in its variable `DIMINUENDO_CONFIG_URL`, or with the tool `read_config`.
+   *
+   * Requires `config:write` and `session:read`. `PATCH /api/v1/sessions/{sessionId}/values`.
+   */
+  update(input: SessionValuesUpdateParams, options?: RequestOptions): Promise<Answer<SessionValueSet>> {
+    return this.#rest.request<SessionValueSet>({"method":"PATCH","path":"/api/v1/sessions/{sessionId}/values","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
   }
 }
 
@@ -5486,33 +5515,6 @@ export class TenantSettingsRest {
   }
 }
 
-export class SessionValuesRest {
-  readonly #rest: RestCaller;
-
-  constructor(rest: RestCaller) {
-    this.#rest = rest;
-  }
-
-  /**
-   * Returns the values of a session. Fails with `MESSAGE_TOO_LARGE` if they exceed `listBytes`.
-   *
-   * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/values`.
-   */
-  read(input: SessionValuesReadParams, options?: RequestOptions): Promise<Answer<SessionValueSet>> {
-    return this.#rest.request<SessionValueSet>({"method":"GET","path":"/api/v1/sessions/{sessionId}/values","body":"json"}, input, options);
-  }
-
-  /**
-   * Sets values that the agent of a session can read, also within a turn. Either all changes are applied or none. `If-Match` works as it
-   * does for the tenant's settings. The agent's model can see the values, so store secrets as credentials instead.
-   *
-   * Requires `config:write` and `session:read`. `PATCH /api/v1/sessions/{sessionId}/values`.
-   */
-  update(input: SessionValuesUpdateParams, options?: RequestOptions): Promise<Answer<SessionValueSet>> {
-    return this.#rest.request<SessionValueSet>({"method":"PATCH","path":"/api/v1/sessions/{sessionId}/values","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
-  }
-}
-
 export class RetentionRest {
   readonly #rest: RestCaller;
 
@@ -7307,6 +7309,7 @@ export class RestResources {
   readonly sessionPauses: SessionPausesRest;
   readonly limitChoices: LimitChoicesRest;
   readonly sessionSettings: SessionSettingsRest;
+  readonly sessionValues: SessionValuesRest;
   readonly sessionFiles: SessionFilesRest;
   readonly sessionFolders: SessionFoldersRest;
   readonly sessionRewinds: SessionRewindsRest;
@@ -7348,7 +7351,6 @@ export class RestResources {
   readonly notifications: NotificationsRest;
   readonly inbox: InboxRest;
   readonly tenantSettings: TenantSettingsRest;
-  readonly sessionValues: SessionValuesRest;
   readonly retention: RetentionRest;
   readonly projects: ProjectsRest;
   readonly rooms: RoomsRest;
@@ -7399,6 +7401,7 @@ export class RestResources {
     this.sessionPauses = new SessionPausesRest(rest);
     this.limitChoices = new LimitChoicesRest(rest);
     this.sessionSettings = new SessionSettingsRest(rest);
+    this.sessionValues = new SessionValuesRest(rest);
     this.sessionFiles = new SessionFilesRest(rest);
     this.sessionFolders = new SessionFoldersRest(rest);
     this.sessionRewinds = new SessionRewindsRest(rest);
@@ -7440,7 +7443,6 @@ export class RestResources {
     this.notifications = new NotificationsRest(rest);
     this.inbox = new InboxRest(rest);
     this.tenantSettings = new TenantSettingsRest(rest);
-    this.sessionValues = new SessionValuesRest(rest);
     this.retention = new RetentionRest(rest);
     this.projects = new ProjectsRest(rest);
     this.rooms = new RoomsRest(rest);

@@ -8909,7 +8909,8 @@ export interface SessionUnarchived {
 }
 
 /**
- * The name, project or metadata of a session was changed. That includes the automatic name that a session gets from its first prompt.
+ * A field of a session has changed, for example its name, project, metadata or branch. That includes the automatic name that a session
+ * gets from its first prompt.
  *
  * Two connections do not get the event for that first name, because the frozen profile `gateway-v1` forbids it: the one that sends the
  * prompt (trace `turns/echo`), and one that has left the session before (trace `log/leave`). They find the name with `list_sessions` after the
@@ -8938,7 +8939,10 @@ export interface SessionUsage {
 
 /** Values of a session, which its agent can read. `config/*` on `/acp` accesses the same entries in the scope `session`. */
 export interface SessionValueSet {
-  /** Values of any JSON type by key. A request has at most `configPatchKeys`. In it, null deletes a key, and omitted keys stay unchanged. */
+  /**
+   * Values of any JSON type. Each key is a `ConfigKey`, and the limit `configPatchKeys` applies to a request. In a request, null deletes a
+   * key, and omitted keys stay unchanged.
+   */
   values: Record<string, unknown>;
 }
 

@@ -21,6 +21,7 @@ public final class SessionValuesService {
   /**
    * Sets values that the agent of a session can read, also within a turn. Either all changes are applied or none. {@code If-Match} works as it
    * does for the tenant's settings. The agent's model can see the values, so store secrets as credentials instead.
+   * <p>An agent reads them from the URL in its variable {@code DIMINUENDO_CONFIG_URL}, or with the tool {@code read_config}.
    * <p><code>PATCH /api/v1/sessions/{sessionId}/values</code>. Requires {@code config:write} and {@code session:read}.
    */
   public SessionValueSet update(String sessionId, SessionValueSet body, CallOption... options) {

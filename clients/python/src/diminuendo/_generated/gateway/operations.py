@@ -2570,6 +2570,72 @@ class SessionSettingsOperations:
         return body
 
 
+class SessionValuesOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def read(
+        self,
+        *,
+        session_id: SessionId,
+    ) -> Versioned[SessionValueSet]:
+        """Returns the values of a session. Fails with `MESSAGE_TOO_LARGE` if they exceed `listBytes`.
+
+        `GET /api/v1/sessions/{sessionId}/values`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/values",
+            path_parameters={
+                "sessionId": session_id,
+            },
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def update(
+        self,
+        *,
+        session_id: SessionId,
+        values: Mapping[str, Any],
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> Versioned[SessionValueSet]:
+        """Sets values that the agent of a session can read, also within a turn. Either all changes are applied or none. `If-Match` works as it
+        does for the tenant's settings. The agent's model can see the values, so store secrets as credentials instead.
+
+        An agent reads them from the URL in its variable `DIMINUENDO_CONFIG_URL`, or with the tool `read_config`.
+
+        `PATCH /api/v1/sessions/{sessionId}/values`. Requires `config:write` and `session:read`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - values: Values of any JSON type. Each key is a `ConfigKey`, and the limit `configPatchKeys` applies to a request. In a request, null deletes a
+          key, and omitted keys stay unchanged.
+        """
+        request = Request(
+            "PATCH",
+            "/api/v1/sessions/{sessionId}/values",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            body={
+                "values": values,
+            },
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+
 class SessionFilesOperations:
     def __init__(self, requester: StreamingRequester) -> None:
         self._requester = requester
@@ -8584,69 +8650,6 @@ class TenantSettingsOperations:
             ),
             body={
                 "settings": settings,
-            },
-        )
-        answer = await self._requester.request(request)
-        return Versioned(answer.body, answer.etag, answer.is_replayed)
-
-
-class SessionValuesOperations:
-    def __init__(self, requester: StreamingRequester) -> None:
-        self._requester = requester
-
-    async def read(
-        self,
-        *,
-        session_id: SessionId,
-    ) -> Versioned[SessionValueSet]:
-        """Returns the values of a session. Fails with `MESSAGE_TOO_LARGE` if they exceed `listBytes`.
-
-        `GET /api/v1/sessions/{sessionId}/values`. Requires `session:read`.
-        """
-        request = Request(
-            "GET",
-            "/api/v1/sessions/{sessionId}/values",
-            path_parameters={
-                "sessionId": session_id,
-            },
-        )
-        answer = await self._requester.request(request)
-        return Versioned(answer.body, answer.etag, answer.is_replayed)
-
-    async def update(
-        self,
-        *,
-        session_id: SessionId,
-        values: Mapping[str, Any],
-        if_match: Optional[str] = None,
-        if_none_match: Optional[str] = None,
-    ) -> Versioned[SessionValueSet]:
-        """Sets values that the agent of a session can read, also within a turn. Either all changes are applied or none. `If-Match` works as it
-        does for the tenant's settings. The agent's model can see the values, so store secrets as credentials instead.
-
-        `PATCH /api/v1/sessions/{sessionId}/values`. Requires `config:write` and `session:read`.
-
-        Arguments:
-
-        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
-        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - values: Values of any JSON type by key. A request has at most `configPatchKeys`. In it, null deletes a key, and omitted keys stay unchanged.
-        """
-        request = Request(
-            "PATCH",
-            "/api/v1/sessions/{sessionId}/values",
-            path_parameters={
-                "sessionId": session_id,
-            },
-            headers=gathered(
-                {},
-                {
-                    "if-match": if_match,
-                    "if-none-match": if_none_match,
-                },
-            ),
-            body={
-                "values": values,
             },
         )
         answer = await self._requester.request(request)
@@ -15052,6 +15055,7 @@ class GatewayOperations:
         self.session_pauses = SessionPausesOperations(requester)
         self.limit_choices = LimitChoicesOperations(requester)
         self.session_settings = SessionSettingsOperations(requester)
+        self.session_values = SessionValuesOperations(requester)
         self.session_files = SessionFilesOperations(requester)
         self.session_folders = SessionFoldersOperations(requester)
         self.session_rewinds = SessionRewindsOperations(requester)
@@ -15093,7 +15097,6 @@ class GatewayOperations:
         self.notifications = NotificationsOperations(requester)
         self.inbox = InboxOperations(requester)
         self.tenant_settings = TenantSettingsOperations(requester)
-        self.session_values = SessionValuesOperations(requester)
         self.retention = RetentionOperations(requester)
         self.projects = ProjectsOperations(requester)
         self.rooms = RoomsOperations(requester)

@@ -2569,6 +2569,72 @@ class SyncSessionSettingsOperations:
         return body
 
 
+class SyncSessionValuesOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def read(
+        self,
+        *,
+        session_id: SessionId,
+    ) -> Versioned[SessionValueSet]:
+        """Returns the values of a session. Fails with `MESSAGE_TOO_LARGE` if they exceed `listBytes`.
+
+        `GET /api/v1/sessions/{sessionId}/values`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/values",
+            path_parameters={
+                "sessionId": session_id,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def update(
+        self,
+        *,
+        session_id: SessionId,
+        values: Mapping[str, Any],
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> Versioned[SessionValueSet]:
+        """Sets values that the agent of a session can read, also within a turn. Either all changes are applied or none. `If-Match` works as it
+        does for the tenant's settings. The agent's model can see the values, so store secrets as credentials instead.
+
+        An agent reads them from the URL in its variable `DIMINUENDO_CONFIG_URL`, or with the tool `read_config`.
+
+        `PATCH /api/v1/sessions/{sessionId}/values`. Requires `config:write` and `session:read`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - values: Values of any JSON type. Each key is a `ConfigKey`, and the limit `configPatchKeys` applies to a request. In a request, null deletes a
+          key, and omitted keys stay unchanged.
+        """
+        request = Request(
+            "PATCH",
+            "/api/v1/sessions/{sessionId}/values",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            body={
+                "values": values,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+
 class SyncSessionFilesOperations:
     def __init__(self, requester: SyncRequester) -> None:
         self._requester = requester
@@ -8583,69 +8649,6 @@ class SyncTenantSettingsOperations:
             ),
             body={
                 "settings": settings,
-            },
-        )
-        answer = self._requester.request(request)
-        return Versioned(answer.body, answer.etag, answer.is_replayed)
-
-
-class SyncSessionValuesOperations:
-    def __init__(self, requester: SyncRequester) -> None:
-        self._requester = requester
-
-    def read(
-        self,
-        *,
-        session_id: SessionId,
-    ) -> Versioned[SessionValueSet]:
-        """Returns the values of a session. Fails with `MESSAGE_TOO_LARGE` if they exceed `listBytes`.
-
-        `GET /api/v1/sessions/{sessionId}/values`. Requires `session:read`.
-        """
-        request = Request(
-            "GET",
-            "/api/v1/sessions/{sessionId}/values",
-            path_parameters={
-                "sessionId": session_id,
-            },
-        )
-        answer = self._requester.request(request)
-        return Versioned(answer.body, answer.etag, answer.is_replayed)
-
-    def update(
-        self,
-        *,
-        session_id: SessionId,
-        values: Mapping[str, Any],
-        if_match: Optional[str] = None,
-        if_none_match: Optional[str] = None,
-    ) -> Versioned[SessionValueSet]:
-        """Sets values that the agent of a session can read, also within a turn. Either all changes are applied or none. `If-Match` works as it
-        does for the tenant's settings. The agent's model can see the values, so store secrets as credentials instead.
-
-        `PATCH /api/v1/sessions/{sessionId}/values`. Requires `config:write` and `session:read`.
-
-        Arguments:
-
-        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
-        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - values: Values of any JSON type by key. A request has at most `configPatchKeys`. In it, null deletes a key, and omitted keys stay unchanged.
-        """
-        request = Request(
-            "PATCH",
-            "/api/v1/sessions/{sessionId}/values",
-            path_parameters={
-                "sessionId": session_id,
-            },
-            headers=gathered(
-                {},
-                {
-                    "if-match": if_match,
-                    "if-none-match": if_none_match,
-                },
-            ),
-            body={
-                "values": values,
             },
         )
         answer = self._requester.request(request)
@@ -15051,6 +15054,7 @@ class SyncGatewayOperations:
         self.session_pauses = SyncSessionPausesOperations(requester)
         self.limit_choices = SyncLimitChoicesOperations(requester)
         self.session_settings = SyncSessionSettingsOperations(requester)
+        self.session_values = SyncSessionValuesOperations(requester)
         self.session_files = SyncSessionFilesOperations(requester)
         self.session_folders = SyncSessionFoldersOperations(requester)
         self.session_rewinds = SyncSessionRewindsOperations(requester)
@@ -15092,7 +15096,6 @@ class SyncGatewayOperations:
         self.notifications = SyncNotificationsOperations(requester)
         self.inbox = SyncInboxOperations(requester)
         self.tenant_settings = SyncTenantSettingsOperations(requester)
-        self.session_values = SyncSessionValuesOperations(requester)
         self.retention = SyncRetentionOperations(requester)
         self.projects = SyncProjectsOperations(requester)
         self.rooms = SyncRoomsOperations(requester)

@@ -1014,7 +1014,8 @@ class SessionCreated(TypedDict):
 
 
 class SessionUpdated(TypedDict):
-    """The name, project or metadata of a session was changed. That includes the automatic name that a session gets from its first prompt.
+    """A field of a session has changed, for example its name, project, metadata or branch. That includes the automatic name that a session
+    gets from its first prompt.
 
     Two connections do not get the event for that first name, because the frozen profile `gateway-v1` forbids it: the one that sends the
     prompt (trace `turns/echo`), and one that has left the session before (trace `log/leave`). They find the name with `list_sessions` after the
@@ -10168,7 +10169,9 @@ class SessionValueSet(TypedDict):
     """Values of a session, which its agent can read. `config/*` on `/acp` accesses the same entries in the scope `session`."""
 
     values: dict[str, Any]
-    """Values of any JSON type by key. A request has at most `configPatchKeys`. In it, null deletes a key, and omitted keys stay unchanged."""
+    """Values of any JSON type. Each key is a `ConfigKey`, and the limit `configPatchKeys` applies to a request. In a request, null deletes a
+    key, and omitted keys stay unchanged.
+    """
 
 
 class SetMode(TypedDict):

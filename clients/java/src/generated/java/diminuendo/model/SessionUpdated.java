@@ -5,7 +5,8 @@ package diminuendo.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * The name, project or metadata of a session was changed. That includes the automatic name that a session gets from its first prompt.
+ * A field of a session has changed, for example its name, project, metadata or branch. That includes the automatic name that a session
+ * gets from its first prompt.
  * <p>Two connections do not get the event for that first name, because the frozen profile {@code gateway-v1} forbids it: the one that sends the
  * prompt (trace {@code turns/echo}), and one that has left the session before (trace {@code log/leave}). They find the name with {@code list_sessions} after the
  * turn, or with {@code watch_sessions}. All connections get a later name that an agent or a model has chosen.

@@ -7,7 +7,8 @@ import java.util.Objects;
 
 /**
  * Values of a session, which its agent can read. {@code config/*} on {@code /acp} accesses the same entries in the scope {@code session}.
- * @param values Values of any JSON type by key. A request has at most {@code configPatchKeys}. In it, null deletes a key, and omitted keys stay unchanged.
+ * @param values Values of any JSON type. Each key is a {@code ConfigKey}, and the limit {@code configPatchKeys} applies to a request. In a request, null deletes a
+ * key, and omitted keys stay unchanged.
  */
 public record SessionValueSet(
     Map<String, Object> values) {
@@ -18,7 +19,10 @@ public record SessionValueSet(
 
     private Builder() {}
 
-    /** Values of any JSON type by key. A request has at most {@code configPatchKeys}. In it, null deletes a key, and omitted keys stay unchanged. */
+    /**
+     * Values of any JSON type. Each key is a {@code ConfigKey}, and the limit {@code configPatchKeys} applies to a request. In a request, null deletes a
+     * key, and omitted keys stay unchanged.
+     */
     public Builder values(Map<String, Object> value) { this.values = value; return this; }
 
     public SessionValueSet build() { return new SessionValueSet(Objects.requireNonNull(values, "values is required")); }
