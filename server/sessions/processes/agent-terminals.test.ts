@@ -24,7 +24,7 @@ function setUp({ ownTenant = "acme" as string | null, address = "127.0.0.1", ent
     betweenTurns: (_withoutAgent: boolean, change: () => Promise<void>) => change(),
     besideTurns: () => Promise.reject(new Error("The disk is full.")),
   };
-  const broadcaster = { announceEverywhere: pass };
+  const broadcaster = { announceEverywhere: vi.fn() };
   const agents = new AgentTerminals(
     stub({ ownTenant, hosts, service, catalogues, broadcaster, starter: { start }, logger: { warn: vi.fn() } }),
   );
