@@ -1,5 +1,12 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { type AgentContext, type ContentBlock, methods, type PromptResponse, type SessionUpdate } from "@agentclientprotocol/sdk";
+import {
+  type AgentContext,
+  type ContentBlock,
+  methods,
+  type PromptResponse,
+  RequestError,
+  type SessionUpdate,
+} from "@agentclientprotocol/sdk";
 
 /** Context of a command in a prompt. */
 export interface CommandContext {
@@ -16,6 +23,8 @@ export interface CommandContext {
 
 /** Executes a command. A returned response ends the turn. */
 type Command = (context: CommandContext, rest: string) => Promise<PromptResponse | undefined>;
+
+type RecordedMessage = { method?: string; params?: object; result?: PromptResponse; error?: RequestError };
 
 const FLOOD_CHUNK = "x".repeat(1024);
 const OPTIONS = [
@@ -42,10 +51,11 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     }
     return undefined;
   },
-  /** Sends a recorded message of a real agent: an update, a request, or the result of the prompt. */
+  /** Sends a recorded message of a real agent: an update, a request, or the result or error of the prompt. */
   async acp({ client, sessionId, folder }, rest) {
     const text = rest.replaceAll("{folder}", () => JSON.stringify(folder).slice(1, -1));
-    const { method, params, result } = JSON.parse(text) as { method?: string; params?: object; result?: PromptResponse };
+    const { method, params, result, error } = JSON.parse(text) as RecordedMessage;
+    if (error !== undefined) throw new RequestError(error.code, error.message, error.data);
     if (method === methods.client.session.update) await client.notify<object>(method, { ...params, sessionId });
     else if (method !== undefined) await client.request<unknown, object>(method, { ...params, sessionId });
     return result;

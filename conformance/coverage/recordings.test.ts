@@ -1,32 +1,31 @@
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import type { OperationModel } from "@diminuendo/typespec-protocol/model";
-import { expect, test } from "vitest";
+import { assert, expect, test } from "vitest";
 import { CORE_MESSAGES } from "../../spec/core/profile.ts";
+import { findOperation, restViolations } from "../monitors/rest-shape.ts";
+import { schemasOf } from "../runner/check-context.ts";
 import { loadTraces } from "../runner/load-traces.ts";
 import { jsonReport, junitReport, outcomeText } from "../runner/reports.ts";
 import { traceCheck } from "../runner/run-trace.ts";
 import { readSpec } from "../spec/spec.ts";
+import { jsonOrText } from "../wire/body.ts";
 import { endpointName, itemKey, nameIn } from "./items.ts";
+import { RECORDINGS, type ServiceRecording } from "./service-recordings.ts";
 import { exercisedItems } from "./touches.ts";
-
-/** Resources whose main flow has no recording, with the other party that it needs. A replay cannot start one. */
-const UNRECORDED: Readonly<Record<string, string>> = {
-  AgentPrograms: "a registry of npm",
-  Checkouts: "GitHub",
-  Directories: "an OpenID Connect provider",
-  Github: "GitHub",
-  Integrations: "the integrated service",
-  McpConnections: "an authorization server",
-  ModelLists: "a provider of models",
-  PairedDevices: "an HTTPS tunnel",
-  SessionPauses: "a provider of models that reports a usage limit",
-  SessionPullRequests: "a git host",
-  SignInProviders: "an OpenID Connect provider",
-};
 
 const spec = await readSpec();
 const traces = await loadTraces();
 const recordings = traces.filter(({ header }) => header.recordedWith !== undefined);
 const recorded = new Set(recordings.flatMap((trace) => [...exercisedItems(spec.document, trace).keys()]));
+const withServices = globSync("services/*.ndjson", { cwd: RECORDINGS }).map((id): ServiceRecording & { id: string } => {
+  const lines = readFileSync(join(RECORDINGS, id), "utf8").trim().split("\n");
+  const [header, ...exchanges] = lines.map((line) => JSON.parse(line));
+  return { id, header, exchanges };
+});
+const calledWithServices = new Set(
+  withServices.flatMap(({ exchanges }) => exchanges.map(({ request }) => findOperation(spec.gateway, request.method, request.path))),
+);
 
 test("each message of the core and each method of Concordance has a recording", () => {
   const messages = Object.keys(CORE_MESSAGES).map((name) => itemKey({ protocol: "gateway", kind: "message", name }));
@@ -37,17 +36,47 @@ test("each message of the core and each method of Concordance has a recording", 
 test("each REST resource is read and changed in a recording, if it has such endpoints", () => {
   const missing = [spec.gateway, spec.concordance].flatMap((protocol) => {
     const isRecorded = (operation: OperationModel) =>
+      calledWithServices.has(operation) ||
       recorded.has(itemKey({ protocol: protocol.name, kind: "endpoint", name: nameIn(protocol, "endpoint", endpointName(operation)) }));
     const groups = Map.groupBy(protocol.operations, ({ resource, method }) => `${resource} ${method === "GET"}`);
     return [...groups.values()].flatMap((group) => (group.some(isRecorded) ? [] : group.map(({ resource }) => resource)));
   });
   const hint = "Add calls to scripts/record-traces/rest-flows.yaml, and record that flow with npm run conformance:record.";
-  expect([...new Set(missing)].sort(), hint).toEqual(Object.keys(UNRECORDED));
+  expect([...new Set(missing)].sort(), hint).toEqual([]);
+});
+
+test.each(withServices)("$id names its service, and its requests and responses match the spec", ({ header, exchanges }) => {
+  expect(header).toMatchObject({ recordedWith: expect.any(String), service: { name: expect.any(String), isMock: expect.any(Boolean) } });
+  const schemas = schemasOf(spec).gateway;
+  const rules = { shape: "REST-SHAPE-1", error: "REST-ERROR-1", errorMedia: "application/problem+json" };
+  for (const { request, answer } of exchanges) {
+    const name = `${request.method} ${request.path}`;
+    const operation = findOperation(spec.gateway, request.method, request.path);
+    assert(operation !== undefined, `The spec lacks ${name}.`);
+    const { pathname, searchParams } = new URL(request.path, "http://gateway.invalid");
+    const query = Object.fromEntries(searchParams);
+    const segments = pathname.split("/").map(decodeURIComponent);
+    const path = Object.fromEntries(operation.path.split("/").map((part, index) => [part.slice(1, -1), segments[index]]));
+    expect(
+      operation.parameters.map(({ wireName }) => wireName),
+      name,
+    ).toEqual(expect.arrayContaining(Object.keys(query)));
+    for (const { in: place, wireName, required, schema } of operation.parameters) {
+      const text = place === "header" ? request.headers[wireName.toLowerCase()] : (place === "path" ? path : query)[wireName];
+      if (text === undefined && !required) continue;
+      // Numbers and booleans are sent as text.
+      const errors = [text, jsonOrText(Buffer.from(text ?? ""))].map((value) => schemas.errorsOfSchema(schema, value));
+      expect(text && errors, `${wireName} of ${name}`).toContainEqual([]);
+    }
+    if (operation.body !== null) expect(schemas.errorsOfSchema(operation.body, request.body), name).toEqual([]);
+    expect(answer.status, name).toBeLessThan(300);
+    expect(restViolations(spec.gateway, schemas, rules, request, answer), name).toEqual([]);
+  }
 });
 
 test("no recording has a path of a machine, a local port or a signed token", () => {
-  const leak = /(["= ]\/|%2F)(tmp|home|root|Users|var)(\/|%2F)|127\.0\.0\.1:|eyJ[\w-]{16}/;
-  expect(recordings.filter((trace) => leak.test(JSON.stringify(trace))).map(({ id }) => id)).toEqual([]);
+  const leak = /(["= ]\/|%2F)(tmp|home|root|Users|var)(\/|%2F)|(127\.0\.0\.1|localhost)(:|%3A)|eyJ[\w-]{16}/;
+  expect([...recordings, ...withServices].filter((trace) => leak.test(JSON.stringify(trace))).map(({ id }) => id)).toEqual([]);
 });
 
 test.each([

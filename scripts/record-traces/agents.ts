@@ -57,7 +57,7 @@ export function asEcho(observed: readonly Observed[], { agent }: Rig): Observed[
 /** Replaces a real agent by the test agent, and each prompt by the messages with which the real one has answered. */
 export function asPlayback(observed: readonly Observed[], rig: Rig): Observed[] {
   return withFields(observed, (name, value, { type = "run_turn" }) => {
-    if (name === "agentType") return "scripted";
+    if (name === "agentType" && value === rig.agent) return "scripted";
     return name === "text" && type === "run_turn" && String(value).includes("[script-") ? playback(rig, String(value)) : value;
   });
 }
@@ -107,8 +107,10 @@ function playback({ gateway }: Rig, prompt: string): string {
   const commands: string[] = [...(prompt.match(/^write \S+ \S+/) ?? [])];
   for (const line of rest.filter((one) => one.startsWith("<"))) {
     const text = line.slice(2).replaceAll(/[^"\s'`]*\/sessions\/[\w-]+\/workspace/g, "{folder}");
-    const { id, method, params: { sessionId: _own, ...params } = {}, result } = JSON.parse(text);
-    if (method === undefined && id === promptId) return [...commands, `acp ${JSON.stringify({ result })}`].join("\n");
+    const { id, method, params: { sessionId: _own, ...params } = {}, result, error } = JSON.parse(text);
+    // In a replay, the reset of a usage limit would be in the past.
+    delete error?.data?.resetsAt;
+    if (method === undefined && id === promptId) return [...commands, `acp ${JSON.stringify({ result, error })}`].join("\n");
     if (method === "session/request_permission" || UPDATES.includes(params.update?.sessionUpdate)) {
       commands.push(`acp ${JSON.stringify({ method, params }, params.update?.status === "failed" ? withoutOutput : undefined)}`);
     }

@@ -25,6 +25,8 @@ export interface Conversation extends Pick<TraceHeader, "env" | "nodes"> {
   readonly covers: readonly string[];
   /** Real agent that it needs. */
   readonly agent?: "claude" | "codex";
+  /** True if the agent has reached its usage limit. The gateway remembers that, so the conversation gets its own. */
+  readonly reachesLimit?: boolean;
   /** True if the client sends tokens. Without an agent, it then gets its own tenant on a gateway of the suite. */
   readonly authenticates?: boolean;
   readonly isPortable?: boolean;

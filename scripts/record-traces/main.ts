@@ -3,16 +3,20 @@ import { existsSync } from "node:fs";
 import { mkdtemp, realpath, rm } from "node:fs/promises";
 import { homedir, tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { RECORDINGS } from "../../conformance/coverage/service-recordings.ts";
 import { TRACES } from "../../conformance/runner/load-traces.ts";
 import { ROOT } from "../build/bundles.ts";
 import { isolationProblem, spawnIsolated } from "../verify-agents/rig/isolation.ts";
 import { installPrograms } from "../verify-agents/rig/programs.ts";
 import { CONVERSATIONS } from "./conversations.ts";
+import { SERVICE_FLOWS } from "./rest-flows.ts";
 
 /* `npm run conformance:record -- [ID…]`: records the named traces, or else the missing ones, without a network. */
 
-const all = CONVERSATIONS.map(({ id }) => id);
-const ids = process.argv.length > 2 ? process.argv.slice(2) : all.filter((id) => !existsSync(join(TRACES, `${id}.ndjson`)));
+const all = [...CONVERSATIONS, ...SERVICE_FLOWS].map(({ id }) => id);
+const needsService = (id: string) => SERVICE_FLOWS.some((flow) => flow.id === id);
+const isMissing = (id: string) => !existsSync(join(needsService(id) ? RECORDINGS : TRACES, `${id}.ndjson`));
+const ids = process.argv.length > 2 ? process.argv.slice(2) : all.filter(isMissing);
 const problem = ids.every((id) => all.includes(id))
   ? (isolationProblem() ?? (installPrograms() ? null : "Cannot install the agents."))
   : `Usage: npm run conformance:record -- [ID…]\n\n${all.join("\n")}`;
@@ -23,13 +27,18 @@ if (problem !== null) {
 
 const folder = await realpath(await mkdtemp(join(tmpdir(), "record-traces-")));
 const PYTHON_ENVIRONMENT = resolve(ROOT, process.env["PYTHON_ENVIRONMENT"] ?? "clients/python/.venv");
-const child = spawnIsolated([process.execPath, join(import.meta.dirname, "record.worker.ts"), ...ids], {
-  HOME: folder,
-  TMPDIR: folder,
-  GOCACHE: process.env["GOCACHE"] ?? join(homedir(), ".cache/go-build"),
-  PYTHON_ENVIRONMENT,
-});
-process.once("SIGINT", () => child.stdin.destroy());
-child.stdout.pipe(process.stdout);
-process.exitCode = (await once(child, "close"))[0] ?? 1;
+const GOCACHE = process.env["GOCACHE"] ?? join(homedir(), ".cache/go-build");
+const interrupted = new AbortController();
+process.once("SIGINT", () => interrupted.abort());
+if (!ids.every(needsService)) await runWorker("record.worker.ts");
+if (ids.some(needsService) && !interrupted.signal.aborted) await runWorker("services.worker.ts");
 await rm(folder, { recursive: true, force: true });
+
+async function runWorker(file: string): Promise<void> {
+  const env = { HOME: folder, TMPDIR: folder, GOCACHE, PYTHON_ENVIRONMENT };
+  const child = spawnIsolated([process.execPath, join(import.meta.dirname, file), ...ids], env);
+  interrupted.signal.addEventListener("abort", () => child.stdin.destroy());
+  child.stdout.pipe(process.stdout);
+  const [status] = await once(child, "close");
+  if (status !== 0) process.exitCode = status ?? 1;
+}

@@ -27,12 +27,15 @@ import { essentialObservations, essentialStep } from "./essentials.ts";
 
 process.stdin.once("end", () => process.exit(1)).resume();
 
+const LIMIT_SECONDS = 3600;
 const spec = await readSpec();
 const schemas = schemasOf(spec);
 const target = await StartedTarget.start({ gateway: OWN_GATEWAY, concordance: OWN_CONCORDANCE, agent: OWN_AGENT });
 const chosen = CONVERSATIONS.filter(({ id }) => process.argv.includes(id));
-for (const [agent, conversations] of Map.groupBy(chosen, (one) => one.agent ?? "claude")) {
+for (const conversations of Map.groupBy(chosen, (one) => (one.reachesLimit ? one.id : (one.agent ?? "claude"))).values()) {
+  const { agent = "claude", reachesLimit = false } = conversations[0] ?? {};
   const rig = await Rig.start({ agent, folder: await mkdtemp(join(homedir(), "rig-")), isSandboxed: false, recordsMessages: true });
+  if (reachesLimit) for (const account of Object.values(rig.model.subscriptions)) account.reachLimit(LIMIT_SECONDS);
   for (const conversation of conversations) {
     const servers = await target.servers(conversation);
     try {

@@ -3,6 +3,7 @@ import { setTimeout } from "node:timers/promises";
 import type { OperationModel } from "@diminuendo/typespec-protocol/model";
 import { parse } from "yaml";
 import { RestClient } from "../../clients/typescript/src/index.ts";
+import type { ServiceRecording } from "../../conformance/coverage/service-recordings.ts";
 import { readSpec } from "../../conformance/spec/spec.ts";
 import { expand } from "../../conformance/trace/expand.ts";
 import type { Json, JsonObject } from "../../conformance/trace/format.ts";
@@ -11,55 +12,67 @@ import { asEcho, asPlayback, commandPrompt, repeatedPrompt } from "./agents.ts";
 import { type Conversation, packageName, type Scene, TIMEOUT_MS } from "./conversation.ts";
 
 /** An entry of `rest-flows.yaml`, which describes the format. */
-interface Flow extends Pick<Conversation, "trace" | "agent" | "env"> {
+interface Flow extends Pick<Conversation, "trace" | "agent" | "env" | "reachesLimit"> {
+  readonly service?: ServiceRecording["header"]["service"];
   readonly calls: readonly (string | Record<string, JsonObject>)[];
 }
 type Call = readonly [endpoint: string, fields: JsonObject];
 
 const POLL_MS = 250;
 const { operations } = (await readSpec()).gateway;
-const flows: Record<string, Flow> = parse(readFileSync(new URL("rest-flows.yaml", import.meta.url), "utf8"));
+const entries: Record<string, Flow> = parse(readFileSync(new URL("rest-flows.yaml", import.meta.url), "utf8"));
+const flows = Object.entries(entries).map(([name, flow]) => ({
+  ...flow,
+  id: `${flow.service ? "services" : "rest-v4/recorded"}/${name}`,
+  calls: flow.calls.flatMap((call): Call[] => (typeof call === "string" ? [[call, {}]] : Object.entries(call))),
+}));
 
-/** The main flows of the REST resources, which the TypeScript SDK performs. */
-export const REST_FLOWS: readonly Conversation[] = Object.entries(flows).map(([name, flow]) => {
-  const calls = flow.calls.flatMap((call): Call[] => (typeof call === "string" ? [[call, {}]] : Object.entries(call)));
-  return {
+/** The flows that need a service which the suite cannot start. */
+export const SERVICE_FLOWS = flows.filter(({ service }) => service !== undefined);
+
+/** The main flows of the other REST resources, which become traces. */
+export const REST_FLOWS: readonly Conversation[] = flows
+  .filter(({ service }) => service === undefined)
+  .map(({ calls, ...flow }) => ({
     ...flow,
-    id: `rest-v4/recorded/${name}`,
     covers: ["REST-FLOW-1"],
     authenticates: true,
     awaited: calls.flatMap(([endpoint, { until }]) => (until === undefined ? [] : [{ endpoint, pattern: until }])),
-    adapt: JSON.stringify(calls).includes("{commandPrompt}") ? asPlayback : asEcho,
-    async run(url, scene) {
-      const variables: Variables = new Map(Object.entries(scene.names));
-      for (const call of calls) {
-        await perform(call, url, scene, variables).catch((error: Error) => Promise.reject(new Error(`${call[0]}: ${error.message}`)));
-      }
-      return packageName("clients/typescript");
-    },
-  };
-});
+    adapt: flow.reachesLimit || JSON.stringify(calls).includes("{commandPrompt}") ? asPlayback : asEcho,
+    run: (url, scene) => performWithAgent(calls, url, scene),
+  }));
 
-async function perform([endpoint, fields]: Call, url: string, { rig, token }: Scene, variables: Variables): Promise<void> {
+async function performWithAgent(calls: readonly Call[], url: string, { rig, names, token }: Scene): Promise<string> {
+  const variables: Variables = new Map(Object.entries(names));
+  for (const call of calls) {
+    const [endpoint, { whenBusy }] = call;
+    variables.set("repeatedPrompt", repeatedPrompt(rig, "Hello")).set("commandPrompt", commandPrompt(rig));
+    // This bypasses the recorder, since the test agent has no modes.
+    if (endpoint === "Sessions.runTurn" && rig.askingMode && whenBusy === undefined)
+      await rig.client.setMode({ sessionId: String(variables.get("sessionId")), modeId: rig.askingMode });
+    await perform(call, url, token, variables);
+  }
+  return packageName("clients/typescript");
+}
+
+/** Makes a call with the TypeScript SDK, and sets the variables that its response defines. */
+export async function perform([endpoint, fields]: Call, url: string, token: Scene["token"], variables: Variables): Promise<void> {
   const operation = operations.find(({ resource, name }) => `${resource}.${name}` === endpoint);
-  if (operation === undefined) throw new Error("The spec has no such endpoint.");
-  variables.set("repeatedPrompt", repeatedPrompt(rig, "Hello")).set("commandPrompt", commandPrompt(rig));
+  if (operation === undefined) throw new Error(`The spec has no endpoint ${endpoint}.`);
   const { as = "owner", until = { $is: "any" }, ...given } = objectMembers(expand(fields, variables, new Map()));
   const client = new RestClient({ url, token: await token(String(as)) });
   const resource = Reflect.get(client, operation.resource.charAt(0).toLowerCase() + operation.resource.slice(1));
   const input = inputOf(operation, given, variables);
-  // This bypasses the recorder, since the test agent has no modes.
-  if (endpoint === "Sessions.runTurn" && rig.askingMode && given["whenBusy"] === undefined)
-    await rig.client.setMode({ sessionId: String(variables.get("sessionId")), modeId: rig.askingMode });
+  const fail = (reason: string) => Promise.reject(new Error(`${endpoint}: ${reason}`));
   for (const deadline = Date.now() + TIMEOUT_MS; ; await setTimeout(POLL_MS)) {
-    const response = await resource[operation.name](input);
+    const response = await resource[operation.name](input).then(undefined, (error: Error) => fail(error.message));
     const body: Json = response.body instanceof Response ? await response.body.text() : response.body;
     const { id } = objectMembers(body);
     const item = operations.find(({ path }) => path.startsWith(`${operation.path}/{`));
     const parameter = item?.path.slice(operation.path.length).match(/\w+/)?.[0];
     if (operation.method === "POST" && parameter && id) variables.set(parameter, id);
     if (match(until, body, variables).length === 0) return;
-    if (operation.method !== "GET" || Date.now() > deadline) throw new Error(`Unexpected response ${JSON.stringify(body)}`);
+    if (operation.method !== "GET" || Date.now() > deadline) return fail(`Unexpected response ${JSON.stringify(body)}`);
   }
 }
 

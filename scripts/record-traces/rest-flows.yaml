@@ -9,6 +9,10 @@
 #   bytes, fileName  a body that is not JSON
 #
 # The agent repeats ${repeatedPrompt}, and asks for a permission after ${commandPrompt}. A flow uses only one of the two.
+# In a flow with `reachesLimit`, the agent reports its usage limit instead.
+#
+# A flow with `service` is written to conformance/recordings/services instead. services.manual.test.ts starts its service, sets further
+# variables, and defines the steps in lower case, which somebody other than the SDK performs.
 
 access:
   trace: An owner manages API keys, roles, members and invitations, and reads the records of that.
@@ -286,3 +290,89 @@ comparisons:
     - SessionFiles.save: { path: notes.txt, ifNoneMatch: "*", bytes: One }
     - Reviews.create: { agentType: claude }
     - Reviews.read
+
+pauses:
+  trace: A session pauses at a usage limit, and another agent continues it.
+  agent: codex
+  reachesLimit: true
+  calls:
+    - Sessions.create: { agentType: codex, name: Paused }
+    - Sessions.runTurn: { text: "${repeatedPrompt}" }
+    - SessionQueue.list: { until: { pause: { reason: usageLimit } } }
+    - SessionPauses.resume: { agentType: echo }
+    - Sessions.read: { until: { agentType: echo } }
+
+github:
+  trace: An owner connects GitHub and files an issue. The work of a session becomes a pull request, which is reviewed and merged.
+  service: { name: GitHub, isMock: true }
+  calls:
+    - Integrations.write: { integration: github, url: "${url}", token: "${token}" }
+    - Integrations.read: { until: { connected: true } }
+    - Github.repositories
+    - Github.branches: { owner: acme, repository: website }
+    - Github.createIssue: { title: Add notes, until: { number: { $is: any, as: issue } } }
+    - Github.comment: { number: "${issue}", body: { body: Started. } }
+    - Github.issues: { until: { items: [{ title: Add notes }] } }
+    - Sessions.create: { agentType: echo, name: Notes, repository: { owner: acme, name: website } }
+    - Turns.run: { sessionId: "${sessionId}", text: Hello, until: { status: completed } }
+    - SessionFiles.save: { path: notes.txt, ifNoneMatch: "*", bytes: One }
+    - SessionChanges.list: { until: { to: { $is: text, as: to } } }
+    - SessionCommits.create: { message: Add notes, tree: "${to}" }
+    - Checkouts.read: { until: { commit: { $is: text, as: commit } } }
+    - SessionPullRequests.push: { commit: "${commit}" }
+    - Checkouts.createPullRequest: { title: Notes }
+    - SessionPullRequests.propose: { commit: "${commit}", title: Add notes, until: { number: { $is: any, as: pull } } }
+    - a reviewer comments
+    - SessionPullRequests.feedback: { until: { threads: [{ id: { $is: text, as: threadId } }] } }
+    - SessionPullRequests.reply: { body: { threadId: "${threadId}", body: The issue asks for it., resolve: true } }
+    - the checks pass
+    - a reviewer approves
+    - SessionPullRequests.read
+    - SessionPullRequests.merge: { commit: "${commit}", until: { state: merged } }
+    - Integrations.delete
+
+single-sign-on:
+  trace: An owner adds a provider for single sign-on, and sets up its directory.
+  service: { name: "an OpenID Connect provider (oidc-provider)", isMock: false }
+  calls:
+    - SignInProviders.write: { name: acme, body: "${provider}" }
+    - SignInProviders.list: { until: { items: [{ name: acme }] } }
+    - Directories.write: { groupRoles: [{ group: Engineers, role: member }] }
+    - Directories.createToken
+    - Directories.read: { until: { hasScimToken: true, groupRoles: [{ group: Engineers }] } }
+    - Directories.deleteToken
+    - SignInProviders.delete
+
+mcp-connections:
+  trace: A user connects their account at an MCP server, and disconnects it.
+  service: { name: "the authorization server of an MCP server (oidc-provider)", isMock: false }
+  calls:
+    - McpServers.write: { name: docs, url: "${url}", oauth: {} }
+    - McpConnections.authorize: { until: { url: { $is: text, as: page } } }
+    - the user consents
+    - McpConnections.complete: { body: "${consent}" }
+    - McpConnections.list: { until: { items: [{ status: connected }] } }
+    - McpConnections.delete
+
+model-lists:
+  trace: An owner lists the models of a provider.
+  service: { name: the API of OpenAI, isMock: true }
+  calls:
+    - ModelLists.create: { api: openai, url: "${url}", apiKey: made-up, until: { items: { $has: [{ model: { $is: text } }] } } }
+
+agent-programs:
+  trace: An operator installs the newest version of an agent program.
+  service: { name: npm and its registry, isMock: true }
+  calls:
+    - AgentPrograms.readNewest: { programId: codex, until: { version: { $is: text, as: version } } }
+    - AgentPrograms.install: { version: "${version}" }
+    - AgentPrograms.list: { until: { items: { $has: [{ id: codex, installedVersion: "${version}" }] } } }
+
+paired-devices:
+  trace: An owner pairs a phone, and removes it.
+  service: { name: an HTTPS tunnel, isMock: true }
+  calls:
+    - PairedDevices.createLink: { url: "${url}", until: { link: { $is: text, as: link } } }
+    - a phone opens the link
+    - PairedDevices.list: { until: { items: [{ id: { $is: text, as: pairedDeviceId } }] } }
+    - PairedDevices.delete
