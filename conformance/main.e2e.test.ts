@@ -27,7 +27,7 @@ test("a written list covers its skips and no others, and JUnit has its progress 
   expect(await suite(...args, "--report", "junit")).toEqual({
     status: 0,
     stdout: expect.stringMatching(/^<\?xml.*<skipped .*<\/testsuites>\n$/s),
-    stderr: expect.stringContaining("[1/1] - gateway-v1/log/kill"),
+    stderr: expect.stringMatching(/\[1\/1\] - gateway-v1\/log\/kill.*0 failed/s),
   });
   const further = "gateway-v1/negatives/ws";
   expect(await suite(...args, "--only", further)).toMatchObject({ status: 3, stderr: `Skipped, but not listed in ${file}: ${further}\n` });

@@ -93,7 +93,8 @@ async function main(args: readonly string[]): Promise<number> {
       // Checks fail when their sessions are deleted under them.
       if (interruption.signal.aborted) return;
       const [result] = applyExpectedFailures([outcome], expected);
-      if (options.report === "junit" && result) process.stderr.write(`[${++finished}/${checks.length}] ${outcomeText(spec, result)}\n`);
+      if (options.report === "junit" && result)
+        process.stderr.write(`[${++finished}/${checks.length}] ${outcomeText(spec, result).split("\n")[0]}\n`);
       // The summary lists the checks that could not run, by what they lack.
       if (isText && result && result.status !== "missing") process.stdout.write(`${outcomeText(spec, result)}\n`);
     });
@@ -104,6 +105,10 @@ async function main(args: readonly string[]): Promise<number> {
     }
     if (isText) process.stdout.write(`${summaryText(spec, results, profiles)}\n`);
     else process.stdout.write(options.report === "json" ? jsonReport(spec, results) : junitReport(spec, results));
+    if (options.report === "junit") {
+      const failures = results.filter(({ isFailure }) => isFailure).map((result) => outcomeText(spec, result));
+      process.stderr.write(`${[summaryText(spec, results, profiles), ...failures].join("\n")}\n`);
+    }
     if (target instanceof RemoteTarget && target.leftBehind.length > 0) {
       process.stderr.write(`These sessions of the checks were not deleted: ${target.leftBehind.join(" ")}\n`);
     }
