@@ -33,8 +33,8 @@ type Care = 0 | 1 | 2;
 /** Options for a project's serializers. */
 export interface WriterOptions {
   /**
-   * Writes texts with a format that cannot contain characters to escape, such as UUIDs, without escaping them. Use it only if
-   * patterns enforce these formats, since validators ignore formats.
+   * Writes texts with a format that cannot contain characters to escape, such as UUIDs, without escaping them. It applies only to types
+   * with a pattern. That has to enforce the format, since validators ignore formats.
    */
   readonly trustsFormats?: boolean;
   /**
@@ -342,9 +342,9 @@ export class SerializerWriter {
   }
 
   /** Returns true for texts that need no escaping in JSON. */
-  #isPlain({ format, enum: words }: JsonSchema): boolean {
+  #isPlain({ format, pattern, enum: words }: JsonSchema): boolean {
     if (words !== undefined) return words.every((word) => typeof word === "string" && JSON.stringify(word) === `"${word}"`);
-    return this.#options.trustsFormats === true && (format === "uuid" || format === "date-time");
+    return this.#options.trustsFormats === true && pattern !== undefined && (format === "uuid" || format === "date-time");
   }
 
   #schema(name: string): JsonSchema {
