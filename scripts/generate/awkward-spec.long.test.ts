@@ -172,3 +172,8 @@ test.each([
   expect(["Box", "size", "list", "names"].filter((name) => !new RegExp(mark.replace("REASON", `Use ${name}\\.`)).test(code))).toEqual([]);
   expect(code.includes(": Use c.")).toBe(true);
 });
+
+test("a time is escaped, because no validator checks its format", () => {
+  const value = { ...VALUE, at: '","added":"' };
+  expect(JSON.parse(route("list").serializers[200]?.(value as never) ?? "").at).toBe(value.at);
+});
