@@ -18,7 +18,7 @@ const whole = (paths: readonly string[]): TestSelection => Object.fromEntries(pa
 
 /** Tests of the spec itself, which need no server. */
 export const SPEC_TESTS: TestSelection = {
-  ...whole(globSync("{spec/*,scripts/generate/{permissions,*-invariants}}.test.ts")),
+  ...whole(globSync("{spec/*,scripts/generate/{permissions,openapi-details,*-invariants}}.test.ts")),
   ...whole(["conformance/negatives/generate.test.ts", "conformance/profiles/profiles.test.ts", "conformance/coverage/recordings.test.ts"]),
   "spec/validators.long.test.ts": "gets the defaults",
 };
