@@ -9,6 +9,8 @@ test("only createSandbox decides that programs run without a sandbox", () => {
   expect(filesWith("ProcessGroup.start(")).toEqual([
     "server/agents/process/no-sandbox.ts",
     "server/agents/sandbox/launchers/launched-runner.ts",
+    // Passes it to createSandbox as `startUnisolated`.
+    "server/agents/terminals/agent-terminal.ts",
   ]);
   expect(filesWith("startBySpawner")).toEqual([
     // These two configure a sandbox from outside.

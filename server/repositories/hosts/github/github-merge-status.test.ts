@@ -21,7 +21,7 @@ test.for<[string, Partial<MergeFacts>, string, RegExp]>([
     "a matrix of checks",
     { ...classic({ requiredStatusCheckContexts: [...matrix, "test", ...matrix] }), ...failed },
     "checks",
-    /passed\. Failed: test\. Not started[^:]*: (test \(ubuntu, \d\),? ){5}and 25 more\.$/,
+    /passed\. Failed: test\. These have not started[^:]*: (test \(ubuntu, \d\),? ){5}and 25 more\.$/,
   ],
 ])("a merge that is blocked with %s is explained", ([, facts, blocker, message]) => {
   expect(status(facts)).toMatchObject({ blocker, message: expect.stringMatching(message) });
