@@ -7,9 +7,9 @@ test("run reports a rejected host on standard error, also without a terminal", a
   const agents = new ScriptedAgents();
   const { url } = await startTestGateway({ catalogue: agents.catalogue });
   const command = new CommandProcess(["run", "Hi", "--agent", "scripted", "--url", url]);
-  const { output, complete } = await agents.next();
+  const { output, succeed } = await agents.next();
   output.emit({ type: "agent.notice", severity: "info", title: "A hint of the agent." });
   output.emit({ type: "agent.notice", severity: "warning", code: "HOST_NOT_PERMITTED", title: "Rejected.", description: "Permit it." });
-  complete();
-  expect(await command.result).toEqual({ code: 0, output: "", errors: "! Rejected.\n  Permit it.\n" });
+  succeed();
+  expect(await command.result).toEqual({ code: 0, output: "Done.\n", errors: "! Rejected.\n  Permit it.\n" });
 });

@@ -83,7 +83,7 @@ test("a browser registers for push messages, and the button of one answers an ag
   expect(cleared.message).toMatchObject({ closed: true });
   await deliver(cleared);
   await expect.poll(async () => (await shownOn(page)).map(([title]) => title)).not.toContain("Greet Ada");
-  await page.locator(".turn-end", { hasText: "Done" }).waitFor();
+  await page.getByRole("main").getByText("Done ·").waitFor();
   await page.getByRole("link", { name: "Inbox", exact: true }).waitFor();
   await page.setViewportSize(PHONE);
   await expectNoOverflow(page);
