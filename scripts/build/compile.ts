@@ -36,11 +36,10 @@ export async function copyInto(output: string, path: string, isIncluded: (path: 
 export async function nameCompiledFiles(output: string): Promise<void> {
   const entries = await readdir(output, { recursive: true, withFileTypes: true });
   const paths = entries.filter(({ name }) => name.endsWith(".js")).map((entry) => join(entry.parentPath, entry.name));
-  await Promise.all(
-    paths.map(async (path) => {
-      const text = await readFile(path, "utf8");
-      const mended = text.replace(RELATIVE_SOURCE, "$1$2.js$1");
-      if (mended !== text) await writeFile(path, mended);
-    }),
-  );
+  // One at a time, because the build has thousands of files, and many systems let a process open only 1,024.
+  for (const path of paths) {
+    const text = await readFile(path, "utf8");
+    const mended = text.replace(RELATIVE_SOURCE, "$1$2.js$1");
+    if (mended !== text) await writeFile(path, mended);
+  }
 }
