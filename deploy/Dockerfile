@@ -16,8 +16,11 @@ RUN mv node_modules/sqlite-vec-linux-* node_modules/@lydell/node-pty-linux-* . \
 
 FROM node:24-bookworm-slim
 # tini reaps the processes that agents leave behind. git clones repositories into workspaces. bubblewrap starts sandboxes.
+# The other packages are tools that agents expect. docs/operate/image.md shows how to add more.
 RUN apt-get update \
   && apt-get install -y --no-install-recommends bubblewrap ca-certificates git tini \
+    curl g++ git-lfs make openssh-client patch procps ripgrep \
+    python-is-python3 python3 python3-dev python3-pip python3-venv \
   && rm -rf /var/lib/apt/lists/* \
   && install -d -o node -g node -m 0700 /data /files \
   && ln -s /opt/diminuendo/clients/cli/diminuendo.js /usr/local/bin/diminuendo
@@ -31,7 +34,8 @@ COPY --from=build /source/dist dist
 # The user node, as a number, so that Kubernetes can verify that it is not root.
 USER 1000:1000
 WORKDIR /data
-ENV NODE_ENV=production DATA_DIR=/data
+# Agents inherit LANG, but not LC_ALL. Debian's C library contains this locale.
+ENV NODE_ENV=production DATA_DIR=/data LANG=C.UTF-8
 EXPOSE 8080
 HEALTHCHECK --interval=5s --timeout=5s --start-period=60s \
   CMD ["node", "-e", "fetch(`http://127.0.0.1:${process.env.PORT || 8080}/ready`).then(({ ok }) => process.exit(ok ? 0 : 1))"]

@@ -3,7 +3,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { resolve } from "node:path";
 import { ROOT } from "../build/bundles.ts";
-import { automaticTestFiles, suiteOf } from "../test/suites.ts";
+import { releaseTestFiles, suiteOf } from "../test/suites.ts";
 import { git } from "./changes.ts";
 import { installAndCheck } from "./checks.ts";
 import { runStep } from "./steps.ts";
@@ -66,7 +66,7 @@ export async function verifyRelease(seed?: number): Promise<void> {
   console.log(`The seed is ${progress.seed}. ${progress.passed.length} files and commands have already passed on this code.`);
   console.log("After an interruption, the same command resumes.");
 
-  const [run, files] = [new TestRun(), automaticTestFiles()];
+  const [run, files] = [new TestRun(), releaseTestFiles()];
   run.note(await installAndCheck(files, run.folder));
   const batches = batchesOf(files, progress);
   for (const [index, batch] of batches.entries()) {

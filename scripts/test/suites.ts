@@ -31,7 +31,12 @@ export function testFiles(): string[] {
   return globSync(PATTERNS, { cwd: ROOT, exclude: (path) => /(^|\/)(node_modules|dist)$/.test(path) }).sort();
 }
 
-/** Returns the test files that CI and the check of a release choose from. */
+/** Returns the test files that CI chooses from. */
 export function automaticTestFiles(): string[] {
   return testFiles().filter((path) => suiteOf(path) !== "manual");
+}
+
+/** Returns the test files of `verify:release`. It adds the test of the image, which takes too long for CI even when it has changed. */
+export function releaseTestFiles(): string[] {
+  return [...automaticTestFiles(), "scripts/deploy/image.manual.test.ts"];
 }
