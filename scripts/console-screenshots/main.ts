@@ -14,7 +14,8 @@ import { DiminuendoClient, RestClient } from "#sdk";
 import { startBrowser } from "../bench/browser.ts";
 import { startGateway } from "../bench/gateway-process.ts";
 import { inTemporaryFolder } from "../bench/processes.ts";
-import { advanceShop, createShop, startShopModel } from "./shop.ts";
+import { advanceShop, createShop, FIX_TOTAL, startShopModel } from "./shop.ts";
+import { followTutorial } from "./tutorial.ts";
 
 const IMAGES = fileURLToPath(new URL("../../docs/images", import.meta.url));
 const CLUSTER = fileURLToPath(new URL("../cluster/main.ts", import.meta.url));
@@ -29,6 +30,12 @@ const PHONE: BrowserContextOptions = {
   hasTouch: true,
   colorScheme: "dark",
 };
+
+async function save(name: string, page: Page): Promise<void> {
+  await page.addStyleTag({ content: FONT });
+  await page.waitForLoadState("networkidle");
+  await page.screenshot({ path: join(IMAGES, `${name}.png`), animations: "disabled" });
+}
 
 /** Runs a turn up to the first event of a type, or to its end. Allows everything before. Returns the ID of its session. */
 async function sessionUntil(client: DiminuendoClient, prompt: string, until: string, existing?: string): Promise<string> {
@@ -117,10 +124,10 @@ await inTemporaryFolder(async (folder) => {
     await isReady(page);
     // The titles of agents arrive after the sessions.
     await page.getByText("Coding agent (demo)").first().waitFor({ state: "attached" });
-    await page.waitForLoadState("networkidle");
-    await page.screenshot({ path: join(IMAGES, `${name}.png`), animations: "disabled" });
+    await save(name, page);
   };
   try {
+    await followTutorial(await (await browser.newContext({ ...DESK, bypassCSP: true })).newPage(), join(folder, "home"), save);
     const client = new DiminuendoClient({ url });
     await client.connect();
     await sessionUntil(client, "/hello Ada", "turn_complete");
@@ -132,7 +139,7 @@ await inTemporaryFolder(async (folder) => {
     const { body: task } = await rest.sessions.create({
       body: { agentType: "assistant", name: "Fix the cart total", source: { repositoryId: repository.id } },
     });
-    await sessionUntil(client, "Fix the cart total. It ignores quantities. Add a test.", "turn_complete", task.id);
+    await sessionUntil(client, FIX_TOTAL, "turn_complete", task.id);
     client.close();
     await rest.sessionBranchNames.rename({ sessionId: task.id, body: { name: "fix-cart-total" } });
     advanceShop(shop);

@@ -1,4 +1,4 @@
-/* The repository, and the scripted model that works on it, for the screenshot of the workspace pane. */
+/* The repository, and the scripted model that works on it, for the screenshots. */
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdir, writeFile } from "node:fs/promises";
@@ -57,11 +57,22 @@ import { euros } from "../src/cart.js";
 
 test("shows cents", () => assert.equal(euros(4.5), "€4.50"));
 `;
+const SAVED_TEST = TEST.replace("multiplies by quantity", "counts a saved item once").replace(", quantity: 2 }]), 24", " }]), 12");
+const FINDING = {
+  path: "src/cart.js",
+  line: 8,
+  severity: "high",
+  claim: "An item without a quantity counted once before. Now the total is NaN.",
+  testPath: "test/saved.test.js",
+};
+
+export const FIX_TOTAL = "Fix the cart total. It ignores quantities. Add a test.";
+export const ADD_SHIPPING = "Add a shipping fee. It is €4 for totals below €50.";
 
 let calls = 0;
 const call = (name: string, input: object): Step => ({ call: `call-${++calls}`, name, input: JSON.stringify(input) });
 const edit = (path: string, before: string, after: string) => call("edit_file", { path, old_text: before, new_text: after });
-const ANSWERS: Step[][] = [
+const FIXING: Step[][] = [
   [
     { text: "I will look at how the total is computed." },
     ...["src/cart.js", "src/main.js", "README.md"].map((path) => call("read_file", { path })),
@@ -80,6 +91,23 @@ const ANSWERS: Step[][] = [
     },
   ],
 ];
+/** The model's answers in one turn, by a part of its prompt. A review quotes the task, so the first match counts. */
+const ANSWERS: Readonly<Record<string, Step[][]>> = {
+  "Review the change below": [
+    [call("write_file", { path: FINDING.testPath, content: SAVED_TEST })],
+    [{ text: JSON.stringify({ findings: [FINDING] }) }],
+  ],
+  "has reviewed your work": [
+    [edit("src/cart.js", "price, quantity }", "price, quantity = 1 }")],
+    [call("write_file", { path: FINDING.testPath, content: SAVED_TEST })],
+    [{ text: "The reviewer is right. An item without a quantity counts once again." }],
+  ],
+  [FIX_TOTAL]: FIXING,
+  [ADD_SHIPPING]: [
+    [call("write_file", { path: "src/shipping.js", content: "export const shipping = (total) => (total < 50 ? 4 : 0);\n" })],
+    [{ text: "`src/shipping.js` returns the fee for a total." }],
+  ],
+};
 
 /** Creates the repository in a folder. Returns the server of its remote, which serves the same folder for fetching. */
 export async function createShop(folder: string): Promise<Server> {
@@ -108,7 +136,14 @@ export function advanceShop(folder: string): void {
   execFileSync("sh", ["-c", `${commit} && git update-ref refs/remotes/origin/main HEAD`], { cwd: folder });
 }
 
-/** Starts a model that fixes the total of the cart. */
+/** Starts a model that does the tasks in the shop, and reviews one of them. */
 export function startShopModel(): Promise<ModelEndpointServer> {
-  return startModelEndpoint("openai", (_, index) => ({ steps: ANSWERS[index] ?? [{ text: "Done." }] }));
+  return startModelEndpoint("openai", ({ body }) => {
+    const messages: { role: string; content: unknown }[] = body.messages;
+    const turn = messages.slice(messages.findLastIndex(({ role }) => role === "user"));
+    const [part = "", answers = []] = Object.entries(ANSWERS).find(([part]) => JSON.stringify(turn[0]?.content).includes(part)) ?? [];
+    // Only the request for the session's name offers no tools.
+    if (!body.tools?.length) return { steps: [{ text: part.replace(/\..*/, "") }] };
+    return { steps: answers[turn.filter(({ role }) => role === "assistant").length] ?? [{ text: "Done." }] };
+  });
 }

@@ -1,0 +1,17 @@
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { useBrowser } from "../../clients/testing/browser.ts";
+import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
+import { followTutorial } from "./tutorial.ts";
+
+test("the steps of the tutorial show its pictures, and end with both tasks in the folder", { timeout: 180_000 }, async () => {
+  const text = readFileSync(new URL("../../docs/start/tutorial.md", import.meta.url), "utf8");
+  const pictures = [];
+  const page = await (await (await useBrowser()).newContext()).newPage();
+  const shop = await followTutorial(page, await temporaryFolder(), async (name) => void pictures.push(name));
+  expect(pictures).toEqual(Array.from(text.matchAll(/images\/(.*?)\.png/g), ([, name]) => name));
+  const log = execFileSync("git", ["log", "--first-parent", "--format=%s", "-2"], { cwd: shop, encoding: "utf8" });
+  expect(log.trim().split("\n").sort()).toEqual(["Add a shipping fee", "Fix the cart total"]);
+  expect(readFileSync(`${shop}/src/cart.js`, "utf8")).toContain("quantity = 1");
+});
