@@ -1,5 +1,6 @@
 import { setFlagsFromString } from "node:v8";
 import { LIMITS } from "../generated/concordance/limits.ts";
+import { writeProblemOf } from "../packages/event-log/folder-access.ts";
 import { type App, startApp } from "./app.ts";
 import { HELP } from "./command/help.ts";
 import { type NodeOptions, OptionsError, readOptions } from "./config/options.ts";
@@ -66,7 +67,9 @@ async function startOrExit(options: NodeOptions, logger: Logger, stopped: AbortS
     return await startApp(options, logger, stopped);
   } catch (error) {
     if (error === stopped.reason) return process.exit(0);
-    if (error instanceof StartupError || OPERATOR_ERROR_CODES.includes((error as { code?: string }).code ?? ""))
+    const problem = writeProblemOf(options.dataDir);
+    if (problem !== null) process.stderr.write(`${problem} Let the node's user write there, or name another folder with --data-dir.\n`);
+    else if (error instanceof StartupError || OPERATOR_ERROR_CODES.includes((error as { code?: string }).code ?? ""))
       process.stderr.write(`${(error as Error).message}\n`);
     else if (isDiskFull(error as Error))
       process.stderr.write(`The disk of ${options.dataDir} is full. Make room, then start the node again.\n`);

@@ -1,3 +1,4 @@
+import { writeProblemOf } from "../../packages/event-log/folder-access.ts";
 import { type Config, ConfigError, readConfig } from "../core/config/environment.ts";
 import { HttpListener } from "../transports/http/http-listener.ts";
 import { findHeldSockets } from "./handover/held-sockets.ts";
@@ -22,10 +23,20 @@ export async function bootstrap(): Promise<Bootstrap> {
   // The environment has keys, and somebody may send a diagnostic report on.
   process.report.excludeEnv = true;
   const config = await orExit(async () => readConfig(process.env));
+  for (const [variable, folder] of Object.entries({ DATA_DIR: config.dataDir, FILES_DIR: config.cluster?.filesDir })) {
+    const problem = folder === undefined ? null : writeProblemOf(folder);
+    // Not a configuration error, so that a supervisor tries again: the folder may be mounted later.
+    if (problem !== null) fail([problem, folderRemedy(variable)], EXIT_FAILURE);
+  }
   const listener = await HttpListener.open(config, await findHeldSockets(config)).catch((error: NodeJS.ErrnoException) => {
     fail([`It cannot listen on ${config.host}, port ${config.port}: ${error.code ?? error.message}.`], EXIT_FAILURE);
   });
   return { config, listener };
+}
+
+/** Says how to repair a folder that the gateway cannot write. @param variable the one that names the folder */
+export function folderRemedy(variable: string): string {
+  return `Let the gateway's user write there, or set ${variable} to another folder.`;
 }
 
 /** Reads configuration. Prints every problem and exits the process if it is invalid. */

@@ -1,3 +1,6 @@
+import { statSync } from "node:fs";
+import { writeProblemOf } from "../../../packages/event-log/folder-access.ts";
+
 /** A command cannot be carried out. The message explains why, and what to do. */
 export class CommandFailure extends Error {
   override readonly name = "CommandFailure";
@@ -12,4 +15,23 @@ export function explain(error: unknown): string {
   }
   if (code.startsWith("SQLITE_")) return `The gateway's data cannot be changed: ${message}.`;
   throw error;
+}
+
+/**
+ * Checks that a command can write to the data folder. A missing folder is no problem, unless the command has to create it.
+ *
+ * @throws CommandFailure
+ */
+export function expectWritable(dataDir: string, { creates = false } = {}): void {
+  const problem = writeProblemOf(dataDir);
+  if (problem === null || (!creates && isMissing(dataDir))) return;
+  throw new CommandFailure(`${problem} Run the command as the gateway's user, or check the folder's path and owner.`);
+}
+
+function isMissing(path: string): boolean {
+  try {
+    return statSync(path, { throwIfNoEntry: false }) === undefined;
+  } catch {
+    return false;
+  }
 }

@@ -1,5 +1,5 @@
 import { isFolderLocked } from "../../core/storage/data-folder/folder-lock.ts";
-import { CommandFailure } from "./command-failure.ts";
+import { CommandFailure, expectWritable } from "./command-failure.ts";
 
 /**
  * Sends a signal to the gateway of a data folder, and returns the ID of its process.
@@ -9,6 +9,7 @@ import { CommandFailure } from "./command-failure.ts";
  * @throws CommandFailure if none runs, or it cannot be reached
  */
 export function signalGateway(dataDir: string, record: string | null, signal: NodeJS.Signals | 0): number {
+  expectWritable(dataDir);
   const pid = Number.parseInt(record ?? "", 10);
   if (!(pid > 0) || !isFolderLocked(dataDir)) {
     throw new CommandFailure("No gateway runs on this data folder. Name its folder with --data-dir, or start it with: diminuendo start");

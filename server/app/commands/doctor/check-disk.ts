@@ -1,6 +1,8 @@
-import { access, constants, statfs } from "node:fs/promises";
-import { dirname, resolve } from "node:path";
+import { statfs } from "node:fs/promises";
+import { resolve } from "node:path";
+import { closestExisting, writeProblemOf } from "../../../../packages/event-log/folder-access.ts";
 import type { Finding } from "../../../core/observability/finding.ts";
+import { folderRemedy } from "../../bootstrap.ts";
 
 const MIB = 1024 * 1024;
 /** Free space below which the gateway soon stops to accept input, and below which its end is in sight. */
@@ -10,14 +12,9 @@ const SCARCE = 1024 * MIB;
 /** Checks whether the data folder can be written, and how much space it has. @param variable the one that names the folder */
 export async function checkDisk(dataDir: string, variable = "DATA_DIR"): Promise<Finding> {
   const folder = resolve(dataDir);
-  const existing = await existingFolder(folder);
-  try {
-    await access(existing, constants.W_OK | constants.X_OK);
-  } catch {
-    const message = `The gateway may not write to ${existing}.`;
-    return { check: "disk", status: "failed", message, remedy: `Change its permissions, or set ${variable} to another folder.` };
-  }
-  const { bavail, bsize } = await statfs(existing);
+  const message = writeProblemOf(folder);
+  if (message !== null) return { check: "disk", status: "failed", message, remedy: folderRemedy(variable) };
+  const { bavail, bsize } = await statfs(closestExisting(folder));
   return spaceFinding(folder, bavail * bsize, variable);
 }
 
@@ -28,14 +25,4 @@ export function spaceFinding(folder: string, freeBytes: number, variable = "DATA
   if (freeBytes >= SCARCE) return { check: "disk", status: "ok", message };
   const remedy = `Free some space: delete sessions, or move the folder to a larger disk and set ${variable}.`;
   return { check: "disk", status: freeBytes < LOW ? "failed" : "warning", message, remedy };
-}
-
-/** Returns the folder, or the closest one above it that exists. */
-async function existingFolder(folder: string): Promise<string> {
-  try {
-    await access(folder);
-    return folder;
-  } catch {
-    return dirname(folder) === folder ? folder : existingFolder(dirname(folder));
-  }
 }

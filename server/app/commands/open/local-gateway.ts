@@ -20,7 +20,7 @@ import { isFolderLocked, lockFolder } from "../../../core/storage/data-folder/fo
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { nullIfAbsent } from "../../../core/util/files.ts";
 import { forgetProcess, markStopped, type RecordedGateway, readEarlierGateway, readGateway, readProcess } from "../../gateway-process.ts";
-import { CommandFailure } from "../command-failure.ts";
+import { CommandFailure, expectWritable } from "../command-failure.ts";
 import { signalGateway } from "../signal-gateway.ts";
 import { readSwitch } from "./sandbox-switch.ts";
 import { ensurePrivateFolder, placeWorkspaces } from "./workspace-folder.ts";
@@ -100,6 +100,7 @@ function isGatewaySetting(name: string): boolean {
 
 /** Stops the gateway of a data folder. Returns false if none runs. @throws CommandFailure */
 export async function stopGateway(dataDir: string): Promise<boolean> {
+  expectWritable(dataDir);
   const record = await readProcess(dataDir);
   const isRunning = record !== null && isFolderLocked(dataDir);
   if (isRunning) {

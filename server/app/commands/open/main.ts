@@ -27,7 +27,7 @@ import { tunnelWarning } from "../../../transports/http/origin-policy.ts";
 import { ownerKey } from "../../../transports/http/owner-gate.ts";
 import { EXIT_FAILURE, NEEDS_WSL } from "../../bootstrap.ts";
 import { readGateway } from "../../gateway-process.ts";
-import { CommandFailure, explain } from "../command-failure.ts";
+import { CommandFailure, expectWritable, explain } from "../command-failure.ts";
 import { ensureGateway, installedAgents, namedOrigins, stopGateway } from "./local-gateway.ts";
 import {
   describeSandbox,
@@ -59,6 +59,7 @@ async function openRepository(folder: string, dataDir: string, flag: SandboxSwit
   if (isWithin(folder, dataDir)) {
     throw new CommandFailure(`The repository ${folder} contains the data folder. Run the command in a project, or set XDG_DATA_HOME.`);
   }
+  expectWritable(dataDir, { creates: true });
   const { environment, changed } = withoutProject(process.env, folder);
   const mode = await applySwitch(dataDir, environment, flag);
   const { url, version, isNew } = await ensureGateway(dataDir, { ...environment, SANDBOX: mode });

@@ -12,7 +12,7 @@ import { MIGRATIONS } from "../../../features/migrations.ts";
 import { FIRST_TENANT } from "../../../identity/builtin/operators.ts";
 import type { Accounts } from "../../../identity/provider/store/account-store.ts";
 import { DATABASE_FILE, SqliteAccounts } from "../../../identity/provider/store/sqlite-accounts.ts";
-import { CommandFailure } from "../command-failure.ts";
+import { CommandFailure, expectWritable } from "../command-failure.ts";
 
 /** The data folder of a gateway on this host. */
 export interface Host {
@@ -40,6 +40,7 @@ export interface Host {
 
 /** @throws CommandFailure if the folder cannot be used */
 export function openHost(dataDir: string): Host {
+  expectWritable(dataDir);
   const layout = new Layout(resolve(dataDir));
   const database = openPlatform(layout);
   return {
@@ -57,7 +58,7 @@ function openPlatform(layout: Layout): OpenDatabase {
       throw new CommandFailure(`${layout.root} belongs to a gateway of a cluster. Set DATABASE_URL and PEER_KEY as it has them.`);
     }
     throw new CommandFailure(
-      `There is no data of a gateway in ${layout.root}, or this user may not read it. Name the gateway's folder with --data-dir or DATA_DIR, and start the gateway at least once.`,
+      `There is no data of a gateway in ${layout.root}. Name the gateway's folder with --data-dir or DATA_DIR, and start the gateway at least once.`,
     );
   }
   try {

@@ -8,7 +8,7 @@ import { directFetch } from "../../../../packages/network/fetch.ts";
 import { processRow } from "../../../agents/process/process-table.ts";
 import { KEEPS_RUNNING, readProcess } from "../../gateway-process.ts";
 import { entriesOf, nodeOf } from "../../versions/installation.ts";
-import { CommandFailure } from "../command-failure.ts";
+import { CommandFailure, expectWritable } from "../command-failure.ts";
 
 /** The running gateway, as an upgrade uses it. */
 export interface Gateway {
@@ -33,6 +33,7 @@ const PAUSE_MS = 100;
  * files that the gateway cannot open, and must not trust a process ID that another user has written.
  */
 export async function findGateway(dataDir: string): Promise<Gateway> {
+  expectWritable(dataDir);
   const pid = Number.parseInt((await readProcess(dataDir)) ?? "", 10);
   if (!(pid > 0) || (await processRow(pid)) === null) {
     throw new CommandFailure("No gateway runs on this data folder. Name its folder with --data-dir, or start it first.");
@@ -81,7 +82,8 @@ async function check(root: string, user: User): Promise<void> {
   }
 }
 
-async function isReady(url: string | undefined, signal: AbortSignal): Promise<boolean> {
+/** Whether a gateway responds, and all of its checks pass. */
+export async function isReady(url: string | undefined, signal: AbortSignal): Promise<boolean> {
   if (url === undefined) return false;
   const response = await directFetch(`${url}/ready`, { signal }).catch(() => null);
   return response?.ok === true && ((await response.json()) as Readiness).checks.every(({ status }) => status === "ok");
