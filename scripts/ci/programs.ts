@@ -11,6 +11,7 @@ import { runStep, type Step } from "./steps.ts";
 const DEBIAN: Readonly<Record<string, string>> = {
   bubblewrap: "command -v bwrap",
   "build-essential": "command -v cc",
+  caddy: "command -v caddy",
   checkstyle: "command -v checkstyle",
   chromium: "command -v chromium",
   "chromium-headless-shell": "command -v chromium-headless-shell",

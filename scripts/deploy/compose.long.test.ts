@@ -4,6 +4,7 @@ import { cp, readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { expect, onTestFinished } from "vitest";
+import { readConfig } from "../../server/core/config/environment.ts";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
 import { ROOT } from "../build/bundles.ts";
 import { testWith } from "../test/needs.ts";
@@ -104,4 +105,21 @@ testIsolated(["DOCKER_COMPOSE", "SEAWEEDFS", "bwrap", "wget"], "as processes, th
   await expect(fetch("http://127.0.0.99:8888")).rejects.toThrow();
   const move = { ...containerOf(front, { FILES_DIR: "/files" }), command: ["diminuendo", "cluster", "move-files"] };
   await expectMoveToWorkers({ shared, move, front: containerOf(front), worker: containerOf(worker) });
+});
+
+testWith("DOCKER_COMPOSE")("a team's server needs only PUBLIC_URL, publishes only Caddy, and trusts only its address", async () => {
+  const folder = await temporaryFolder();
+  await cp(join(ROOT, "deploy"), folder, { recursive: true, filter: (path) => !path.endsWith(".env") });
+  const cwd = join(folder, "server");
+  const config = () => exec(process.env["DOCKER_COMPOSE"] ?? "", ["config", "--format", "json"], { cwd, env: { HOME: folder } });
+  await expect(config()).rejects.toThrow("Write PUBLIC_URL");
+  await writeFile(join(cwd, ".env"), "PUBLIC_URL=https://agents.example.com\n");
+  const { gateway, caddy } = JSON.parse((await config()).stdout).services;
+  expect(readConfig({ NODE_ENV: "production", ...gateway.environment })).toMatchObject({
+    builtinIdentity: { publicUrl: caddy.environment.PUBLIC_URL },
+    sandbox: { mode: "required" },
+  });
+  expect(gateway.environment.TRUSTED_PROXIES).toBe(caddy.networks.default.ipv4_address);
+  expect([gateway.ports, gateway.build, gateway.pull_policy]).toEqual([undefined, undefined, "never"]);
+  expect(await readFile(caddy.volumes[0].source, "utf8")).toContain("{$GATEWAY_ADDRESS");
 });

@@ -10,6 +10,7 @@ import { onPath } from "./find-programs.ts";
 type Program =
   | "bash"
   | "bwrap"
+  | "caddy"
   | "cc"
   | "etcd"
   | "fish"

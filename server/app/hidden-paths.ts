@@ -7,7 +7,7 @@ import { socketFolderOf } from "../sessions/hosting/host-sockets.ts";
 import { HOLDER_LINK } from "./handover/channel.ts";
 
 /** The environment file of `deploy/diminuendo.service`. */
-const SERVICE_SETTINGS = "/etc/diminuendo/environment";
+export const SERVICE_SETTINGS = "/etc/diminuendo/environment";
 /** Variables that name secrets of the gateway for libraries or systemd. Certificates of authorities are public, and agents need them. */
 const SECRET_PATH = /^(OTEL_EXPORTER_OTLP_(\w+_)?CLIENT_(KEY|CERTIFICATE)|PGPASSFILE|PGSSLKEY|PGSSLCERT|CREDENTIALS_DIRECTORY)$/;
 const BUCKET_SECRET_PATH = /^AWS_(SHARED_CREDENTIALS|CONFIG|WEB_IDENTITY_TOKEN|CONTAINER_AUTHORIZATION_TOKEN)_FILE$/;

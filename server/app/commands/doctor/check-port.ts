@@ -1,18 +1,19 @@
 import { once } from "node:events";
 import { createServer } from "node:net";
 import type { Readiness } from "../../../../generated/gateway/types.ts";
-import { directFetch } from "../../../../packages/network/fetch.ts";
+import { directFetch, outgoingFetch } from "../../../../packages/network/fetch.ts";
 import type { Config } from "../../../core/config/environment.ts";
 import type { Finding } from "../../../core/observability/finding.ts";
 import { isRecord } from "../../../core/util/objects.ts";
 
 /** Time limit for the response of a program that uses the port, in ms. Longer than the checks of `/ready` take. */
 const RESPONSE_MS = 4000;
+const UNAUTHORIZED = 401;
 /** Addresses that stand for all interfaces. */
 const EVERYWHERE: Readonly<Record<string, string>> = { "0.0.0.0": "127.0.0.1", "::": "::1" };
 
-/** Checks whether the gateway can listen. If one is running, reports its dependencies. */
-export async function checkPort({ host, port }: Pick<Config, "host" | "port">): Promise<Finding[]> {
+/** Checks whether the gateway can listen. If one is running, reports its dependencies, and whether it is reached at `publicUrl`. */
+export async function checkPort({ host, port }: Pick<Config, "host" | "port">, publicUrl: string | null = null): Promise<Finding[]> {
   const problem = await listeningProblem(host, port);
   if (problem === null) return [{ check: "port", status: "ok", message: `Port ${port} on ${host} is free.` }];
   if (problem !== "EADDRINUSE") {
@@ -26,7 +27,23 @@ export async function checkPort({ host, port }: Pick<Config, "host" | "port">): 
     const message = `Another program uses port ${port} on ${host}.`;
     return [{ check: "port", status: "failed", message, remedy: "Stop it, or set PORT to another port." }];
   }
-  return [{ check: "port", status: "ok", message: `A gateway is running at ${url}.` }, ...readiness.checks.map(dependency)];
+  const running: Finding = { check: "port", status: "ok", message: `A gateway is running at ${url}.` };
+  return [running, ...readiness.checks.map(dependency), ...(publicUrl === null ? [] : [await checkPublicUrl(publicUrl)])];
+}
+
+/** Only warns, because a network may keep a machine from reaching its own public address. */
+async function checkPublicUrl(url: string): Promise<Finding> {
+  // A proxy may hide `/ready`.
+  const problem = await outgoingFetch(`${url.replace(/\/+$/, "")}/api/v1/me`, {
+    signal: AbortSignal.timeout(RESPONSE_MS),
+    redirect: "manual",
+  }).then(
+    ({ ok, status }) => (ok || status === UNAUTHORIZED ? null : `status ${status}`),
+    (error: Error & { cause?: NodeJS.ErrnoException }) => error.cause?.code ?? error.message,
+  );
+  if (problem === null) return { check: "port", status: "ok", message: `The gateway can be reached at ${url}.` };
+  const remedy = "Check the DNS record of this name, the firewall, and the log of your reverse proxy. A new certificate can take a minute.";
+  return { check: "port", status: "warning", message: `The gateway cannot be reached at ${url} from this machine (${problem}).`, remedy };
 }
 
 function dependency({ name, status, required, reason }: Readiness["checks"][number]): Finding {

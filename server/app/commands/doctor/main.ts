@@ -35,7 +35,7 @@ async function examine(env: NodeJS.ProcessEnv): Promise<Finding[]> {
   const environment: Finding = { check: "environment", status: "ok", message: "The environment variables are valid." };
   const { cluster, bucket } = config;
   const results = await Promise.all([
-    checkPort(config),
+    checkPort(config, config.publicUrl),
     checkIssuers(config),
     // A front runs no agents.
     ...(config.role === "front" ? [] : [checkAgents(config, env), checkSandbox(config)]),
