@@ -1,5 +1,4 @@
 import { setTimeout as delay } from "node:timers/promises";
-import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { DiminuendoClient } from "#sdk";
 import { createRepository, git, registerRepository } from "../../../server/test/fixtures/git-repository.ts";
@@ -7,17 +6,7 @@ import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts"
 import { useBrowser } from "../../testing/browser.ts";
 import { findings } from "./accessibility.ts";
 import { openConsole, PHONE } from "./console-page.ts";
-
-/** Returns the elements that have moved since the page was opened, as the browser reports them. */
-function movedElements(page: Page): Promise<string[]> {
-  return page.evaluate(async () => {
-    await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
-    const observer = new PerformanceObserver(() => undefined);
-    observer.observe({ type: "layout-shift", buffered: true });
-    const shifts = observer.takeRecords() as unknown as { sources: { node: Element | null }[] }[];
-    return shifts.flatMap(({ sources }) => sources.map(({ node }) => `${node?.className}: ${node?.textContent}`));
-  });
-}
+import { movedElements } from "./moved-elements.ts";
 
 test.each([{ width: 1440, height: 900 }, PHONE])(
   "at $width px, nothing moves while the start page loads, and its field completes",

@@ -21,6 +21,7 @@ import { groups, sessions } from "../gateway/sessions.ts";
 import { draftOf } from "../page/drafts.ts";
 import { counted } from "../page/format.ts";
 import { prefer, preferences } from "../page/preferences.ts";
+import { SIGN_IN } from "../page/root.ts";
 import { open } from "../page/router.ts";
 import { DecisionCard } from "../requests/decision-card.tsx";
 import { agentChoices, hasLoaded, showsSharing } from "../shell/features-in-use.ts";
@@ -48,6 +49,7 @@ const CompareTask = lazy(async () => (await import("../comparisons/compare-task.
 const OpenComparisons = lazy(async () => (await import("../comparisons/open-comparisons.tsx")).OpenComparisons, true);
 const LandingQueues = lazy(async () => (await import("../landings/landing-queues.tsx")).LandingQueues);
 const SetupOffer = lazy(async () => (await import("../setup/setup-offer.tsx")).SetupOffer);
+const TeamSteps = lazy(async () => (await import("../setup/team-steps.tsx")).TeamSteps);
 
 /** The field for a new task, and the work that needs the person. On a phone it is also the list of sessions. */
 export function Home(): JSX.Element {
@@ -80,6 +82,7 @@ function Overview({ isNew }: { isNew: boolean }): JSX.Element {
   const { needsYou } = groups.value;
   const waiting = needsYou.length + decisions.value.length;
   const mayStart = may("session:create") && agents.value !== null;
+  const offer = (agents.value ?? []).every(({ kind }) => kind === "demo") && <SetupOffer isFirstVisit={isNew && SIGN_IN === null} />;
   return (
     <div class="home-overview">
       {waiting > 0 && (
@@ -103,7 +106,7 @@ function Overview({ isNew }: { isNew: boolean }): JSX.Element {
       {mayStart && isNew && <FirstSteps agent={chosenAgent()} draft={DRAFT} />}
       {mayStart && <RepositorySetupCard agentType={chosenAgent()?.agentType} />}
       <LandingQueues />
-      {mayStart && agents.value?.every(({ kind }) => kind === "demo") && <SetupOffer isFirstVisit={isNew} />}
+      {mayStart && (SIGN_IN === null ? offer : <TeamSteps agents={agents.value ?? []} offer={offer} />)}
       {!isNew && <OpenComparisons />}
     </div>
   );
