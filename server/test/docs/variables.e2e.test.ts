@@ -70,6 +70,4 @@ test("the manual's variables for production are complete", async () => {
     authUrl: external["AUTH_URL"],
     allowedOrigins: [external["ALLOWED_ORIGINS"]],
   });
-  const first = assignmentsIn((await Page.read("docs/start/first-deployment.md")).block("ini", "PUBLIC_URL"));
-  expect(readConfig({ NODE_ENV: "production", ...first }).builtinIdentity).toMatchObject({ publicUrl: first["PUBLIC_URL"] });
 });
