@@ -10,7 +10,19 @@ model RunningTurn {
   startedAt: UnixMillis;
 }
 
-/** A command or sub-agent that an agent has started in the background, and after which it may continue by itself. */
+/**
+ * A command or sub-agent that an agent has started in the background, and after which it may continue by itself.
+ *
+ * Another turn always follows pending work. It completes when the agent has finished, or with a notice after `backgroundWait`, in which
+ * case the work keeps running. `stop_turn` stops that turn, and the agent exits with all its commands. The turn fails if the agent exits or
+ * the gateway shuts down. A prompt that is sent during this turn runs after it.
+ *
+ * If another prompt is stopped while work is pending, the earlier work counts as stopped. If that prompt fails and nothing is pending any
+ * more, the earlier work counts as failed.
+ *
+ * Output that a command of Codex writes between turns appears in the next turn. Gemini CLI and OpenCode do not report their background
+ * commands, so nothing waits for these.
+ */
 model BackgroundWork {
   /** Whether the work is a shell command, or another agent. */
   kind: "command" | "subagent";
@@ -26,7 +38,19 @@ model BackgroundWork {
 @maxLength(100)
 scalar LimitName extends string;
 
-/** The reason why a session holds its queue. */
+/**
+ * The reason why a session holds its queue.
+ *
+ * The session waits for a person if the agent reports a limit without a time, because the gateway never guesses one. It also does so after
+ * three attempts to continue, a minute apart, have failed before the agent has called a tool. With `signIn` or `credits`, it pauses only if
+ * other turns are queued, and resuming repeats the prompt unless the agent had begun to work on it. Other failures, such as a passing 429,
+ * cause no pause.
+ *
+ * Unless a reset is still ahead, a new prompt resumes the session, and runs after the turns that wait. A turn with `whenBusy: "interrupt"`
+ * starts at once and replaces the interrupted work. A rewind, a new conversation, archiving, and the removal of the member withdraw that
+ * work, and a fork does not inherit it. The pause survives a move to another worker. The notification `turnEnded` follows only the real end
+ * of the work.
+ */
 model SessionPause {
   /** `usageLimit`: a subscription's limit is reached. `signIn`: the agent's sign-in has failed. `credits`: the provider's credits are used up. */
   reason: "usageLimit" | "signIn" | "credits";

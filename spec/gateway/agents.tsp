@@ -134,7 +134,31 @@ model DemoAgent {
   script: "echo" | "coding-agent";
 }
 
-/** An agent program that speaks the Agent Client Protocol on standard input and output. */
+/**
+ * An agent program that speaks the Agent Client Protocol on standard input and output.
+ *
+ * A relative `command` starts from the gateway's working directory. Beside the variables of its entry, the program gets the folders of
+ * package caches, and the gateway's proxy and certificates. Commands that it runs through the gateway do not receive the entry's variables.
+ * A stop ends the commands that the turn has started through the gateway, and those that Claude Code, Codex and Gemini CLI have left
+ * running.
+ *
+ * The tested programs have these limits:
+ *
+ * - Claude Code's own `/clear` fails as the text of a turn, because the agent would lose all later turns at its next start. In the console,
+ *   the terminal client and editors, `/clear` starts a new conversation instead.
+ * - Claude Code's `SessionEnd` hooks do not run, and files stay in `~/.claude/sessions` and `session-env`, because its adapter exits first
+ *   and the gateway kills what remains.
+ * - Codex reopens a conversation only with the model provider that began it. After a change, such as from a key to a sign-in, it receives
+ *   the conversation as text.
+ * - Gemini CLI forgets the turn's prompt and tool calls if a request to its model is interrupted. With guidance, and with the next prompt
+ *   after a stop, the gateway therefore repeats the prompt and the end of the output of the last 20 calls. If the agent was shut down after
+ *   the stop, repeat what it still needs.
+ * - Versions of Gemini CLI after 0.72.0 read a missing file as empty, because they do not understand the protocol's error for it.
+ * - OpenCode (`opencode-ai acp`) discards the permission requests of a sub-agent until the gateway has opened that sub-agent's session. The
+ *   gateway finds the session in the agent's log, for which it sets `OPENCODE_PRINT_LOGS=1`. Set that variable yourself if you start
+ *   OpenCode through a script with another name, and do not raise the log level above `INFO`. If a sub-agent asks too early, the turn shows
+ *   a warning and waits until it is stopped or `silenceMs` has passed.
+ */
 model AcpAgent {
   ...OutlivingAgentEntry<"acp">;
   ...SandboxField;
@@ -214,7 +238,13 @@ alias ModelFields = {
   reasoningEffort?: ReasoningEffort;
 };
 
-/** A model that the sessions of an agent can choose. It inherits `contextTokens`, `outputTokens` and `reasoningEffort` from the entry. */
+/**
+ * A model that the sessions of an agent can choose. It inherits `contextTokens`, `outputTokens` and `reasoningEffort` from the entry.
+ *
+ * A change of the option `model` applies from the next turn. The option `reasoning_effort` has the efforts of the chosen model. The gateway
+ * knows them for the models of Anthropic, OpenAI and Google, and asks llama.cpp. Other models have the option only if their entry sets
+ * `reasoningEffort`.
+ */
 model ModelChoice {
   ...ModelFields;
 
@@ -224,7 +254,48 @@ model ModelChoice {
   title?: string;
 }
 
-/** An agent that the gateway runs itself, with a language model behind an HTTP endpoint. */
+/**
+ * An agent that the gateway runs itself, with a language model behind an HTTP endpoint.
+ *
+ * An entry `assistant` replaces the agent that the gateway's variables add. Otherwise that agent keeps the provider with which it was first
+ * offered beside an agents file. It stays the default unless the file marks an entry as `default` or has a model agent.
+ *
+ * Some providers are treated specially:
+ *
+ * - OpenAI's current models accept tools only in the Responses API. `openai-responses` and `azure` ask the provider to store nothing.
+ * - On Azure, `url` has no path or `api-version`. `model` should be the real name of the model, because it decides whether reasoning is
+ *   kept between requests.
+ * - With Ollama, a prompt that does not fit the context fails its turn, because Ollama would cut it without an error.
+ * - Mistral, Gemma and some other models require that user and model alternate. After such a model has rejected a request, the gateway
+ *   joins consecutive prompts, and inserts `(no answer)` after tool results where necessary.
+ *
+ * A command receives the entry's `credentials`, and may run for 2 minutes, or for up to an hour if the agent asks for that. A turn ends
+ * after 100 requests to the model. A permission for the session covers all edits, the same command, or the same MCP tool. The agent
+ * receives the root's `AGENTS.md` at the start of each turn, and that of a folder when a tool first works there. It gets up to 32,000
+ * characters of each, or half as many as `contextTokens` if that is less, and reads the rest with its tools. The name that the model gives
+ * a session has at most 60 characters.
+ *
+ * Claude, Gemini, and OpenAI's models since GPT-4o receive a PDF as it is if `api` is `anthropic`, `gemini`, `openai-responses`, `azure` or
+ * `openrouter`. They receive its text instead if the PDFs of a prompt exceed 100 pages or 16 MiB, or half of `contextTokens` at 1,500 more
+ * tokens a page. They also do so after the provider has rejected a request with PDFs. If the texts of a prompt's documents exceed half of
+ * `contextTokens`, the model gets only the start of the longest ones. With the tool `files`, that is at most 32,000 bytes, and it reads the
+ * rest by itself.
+ *
+ * The gateway sends the provider's messages back unchanged, so that the provider can read them from its cache even after a restart, a
+ * rewind or a fork. Guidance reaches the model with its next request. The model loses its earlier reasoning after an import, and after a
+ * change of the model, the endpoint or the key. Anthropic's thinking is also dropped after a compaction, or a change of the instructions,
+ * the root's `AGENTS.md` or the tools.
+ *
+ * The gateway handles the failures of an endpoint as follows:
+ *
+ * - After an overload or a rate limit, it waits as long as the endpoint asks, or else up to 30 seconds. An exhausted quota, or a wait
+ *   beyond `modelRetryTime`, fails the turn at once.
+ * - It retries twice after another transient error, if no text has arrived. After five such failures in a row, a circuit breaker stops
+ *   requests for 10 seconds, and `/ready` reports it.
+ * - If the endpoint rejects a prompt, that turn fails. So that later turns can continue, the gateway omits earlier images, then earlier
+ *   reasoning, then input that the model never answered, until the endpoint accepts the conversation. The content stays omitted until the
+ *   session uses another model. After status 500 without a clear reason, it stays omitted only if that has happened twice in a row.
+ */
 model EnsembleAgent {
   ...OutlivingAgentEntry<"ensemble">;
   ...SandboxField;
@@ -294,7 +365,19 @@ model EnsembleAgent {
   namesSessions?: boolean = false;
 }
 
-/** An agent that runs on the Podium at `PODIUM_URL`. */
+/**
+ * An agent that runs on the Podium at `PODIUM_URL`.
+ *
+ * - Each session has one instance, which receives `config`, and the session's `credentials` as secrets. The instance keeps running while
+ *   the agent is idle, and is deleted with the session.
+ * - The gateway sends changed files to the instance before a turn, and receives them after it. Files without versions, such as those in
+ *   `.git` and `node_modules` or above 100 MiB, stay where they are.
+ * - A new instance takes over the conversation and the files after a change of a credential or of `config`, after a lost connection, and if
+ *   the agent does not end a stopped turn within 2 seconds. A lost connection fails the turn.
+ * - In a cluster, an instance whose gateway is lost continues its turn, because it cannot be suspended. At the next turn, the new owner
+ *   receives its files and replaces it.
+ * - After five failed requests in a row, a circuit breaker stops requests for 10 seconds, and `/ready` reports it.
+ */
 model PodiumAgent {
   ...OutlivingAgentEntry<"podium">;
 
@@ -318,6 +401,9 @@ union AgentConfig {
 /**
  * Content of the file named by `AGENTS_FILE`: agent types and their configuration. Entries replace built-in ones of the
  * same name.
+ *
+ * The file may have comments and trailing commas. Its entries take precedence over the agents of tenants. An invalid file stops the gateway
+ * at startup, but an unknown field only causes a warning.
  */
 @published
 model AgentsFile is Record<AgentConfig>;
@@ -349,6 +435,13 @@ model AgentModel {
 /**
  * An agent that a tenant adds: a language model (`model`), a listed program (`programId`), or another program (`command`). It has exactly
  * one of these fields. The fields have the meaning that they have in `AGENTS_FILE`, but never refer to variables of the gateway.
+ *
+ * The agent receives only the tenant's credentials. It gets no sign-in, no personal credential, and no settings from the gateway's home.
+ * `diminuendo` adds the settings of its user, and without a sandbox also their variables. In development mode, the model may be on
+ * loopback. In production, use a program in `PATH`, because paths in `command` and `args` add nothing to the sandbox.
+ *
+ * The default agent is the one that the tenant marked last. Without one, it is the catalogue's marked entry or first model agent, else an
+ * agent of the tenant, else the first entry that is no demonstration. Development mode prefers `coding-agent` to that last entry.
  */
 model AgentDefinition {
   /** Provider or protocol of the model's endpoint. Required with `model`. */
@@ -515,7 +608,13 @@ model Agent {
   limitChoice?: LimitChoice;
 }
 
-/** Use of one limit of a subscription. */
+/**
+ * Use of one limit of a subscription.
+ *
+ * Any agent can report limits by `quota/status_update`. Claude Code may report a share only when it is near the limit. The gateway keeps
+ * limits by sign-in, and tenants never share them. Those of a personal key or sign-in apply to its member only. The limit of a single model
+ * pauses only the session that reaches it. The gateway forgets a limit when a turn succeeds, or when the key or sign-in is replaced.
+ */
 model UsageLimit {
   name: LimitName;
 
@@ -528,7 +627,12 @@ model UsageLimit {
   resetsAt?: Instant;
 }
 
-/** A member's standing choice for the case that a usage limit of an agent pauses one of their turns. */
+/**
+ * A member's standing choice for the case that a usage limit of an agent pauses one of their turns.
+ *
+ * After a `switch`, the session keeps the other agent. It waits instead if that agent is at its own limit, or cannot take over. The choice
+ * also applies to a review's fixes in the member's own session.
+ */
 model LimitChoice {
   /** `wait`: continue when the limit resets. `ask`: continue only on request. `switch`: let another agent take over. */
   action: "wait" | "ask" | "switch";

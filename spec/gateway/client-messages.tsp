@@ -295,6 +295,16 @@ model StopTurn {
  * Sends guidance to the agent during the running turn. An agent that cannot take guidance while it works is interrupted
  * and continues with the guidance. If the turn ends before the agent has taken it, see `untakenGuidance` of the turn's last event.
  * Fails with `NO_ACTIVE_TURN` if no turn is running.
+ *
+ * - Codex, and other agents that announce `_session/steering`, receive guidance without cancelling a running command or an open question.
+ *   The gateway infers from the steps of Codex when its model has read the guidance, so leave its feature `instant_interrupt` on.
+ * - Claude Code receives guidance in the same way, but only when its tool call has ended, so that the session has all output. After
+ *   `guidanceHold` it moves the command to the background, whose output appears only if the agent reads it.
+ * - Gemini CLI and OpenCode receive guidance when their tool call has ended, or after `guidanceHold`. An open question is cancelled.
+ *
+ * If an agent answers guidance while its tool call is still open, the turn waits for that call until the agent has been silent for a
+ * minute. If the agent cancels the turn itself, unread guidance is sent as a further prompt of the same turn. If the agent's host was
+ * killed, the gateway sends the guidance again, unless the log shows that a tool call has ended and the model has continued since.
  */
 @message
 @chapter("Turns")

@@ -35,7 +35,13 @@ model FileAttachment {
   fileId: FileId;
 }
 
-/** A file sent with a prompt. */
+/**
+ * A file sent with a prompt.
+ *
+ * It becomes a file in the workspace's folder `attachments`. In its name, `_` replaces special characters. The name is shortened to 100
+ * characters and 240 bytes, and gets a number if it is taken. If the agent accepts them, the prompt also contains PNG, JPEG, GIF and WebP
+ * images, audio, and texts of up to 256 KiB. For other files, an agent program receives the path.
+ */
 union Attachment {
   inline: InlineAttachment,
   file: FileAttachment,

@@ -86,7 +86,12 @@ model TextDelta {
   media?: Media;
 }
 
-/** The agent ended the turn. */
+/**
+ * The agent ended the turn.
+ *
+ * With an `emptyReason`, `diminuendo run` exits with 1, and automations, reviews, comparisons and calls of a turn fail with
+ * `OUTPUT_INVALID`.
+ */
 @event
 @durable
 @chapter("Turns")

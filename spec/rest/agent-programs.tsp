@@ -28,7 +28,30 @@ model ProgramInstallation {
   startedAt: Instant;
 }
 
-/** An agent program that is tested with the gateway. */
+/**
+ * An agent program that is tested with the gateway.
+ *
+ * The gateway installs the program once, with the npm settings and the proxy of its own user. Afterwards the program starts offline. When a
+ * release of the gateway tests a newer version, that one is installed in the background. A replaced version is removed a week after its
+ * last start. While an installation fails in production, `npx` runs the entry as it is written.
+ *
+ * A program is instead installed once for each tenant if its entry names a version or sets `npm_config_registry` in `env`. That also holds
+ * with a `SANDBOX_COMMAND`, where the entry's version applies until an operator chooses one.
+ *
+ * The adapters include the Claude Code and Codex that they are tested with. To run another one, set `CLAUDE_CODE_EXECUTABLE` or
+ * `CODEX_PATH` to its path, either in the entry's `env` or before `diminuendo` starts the gateway.
+ *
+ * If agents can run the user's own `claude`, the gateway installs only the adapter, which takes 25 MiB in place of about 370. It installs
+ * the complete package in these cases:
+ *
+ * - That `claude` is missing or older than 2.1.328, or the agent fails to start with it. The turn waits for the installation. If `claude`
+ *   hangs, the turn fails, and the next one installs the package.
+ * - The agent runs in a sandbox.
+ * - An operator chooses a version of the adapter other than the tested one.
+ * - `CLAUDE_CODE_EXECUTABLE` is set to an empty value.
+ *
+ * From then on, all agents run the complete package. To return to your own `claude`, delete `programs/claude-code` in the data folder.
+ */
 model AgentProgram {
   /** Identifies the program, for example `claude-code`. */
   id: string;
@@ -90,7 +113,11 @@ model ListedModel {
   contextTokens?: Count;
 }
 
-/** The language models of a provider. */
+/**
+ * The language models of a provider.
+ *
+ * For Azure, these are the models that a resource can deploy, not its deployments.
+ */
 model ModelList {
   /** Up to 1,000 models, the newest first if the provider lists dates. Omits models that are known not to answer prompts. */
   items: ListedModel[];

@@ -32,13 +32,38 @@ model AutomationPolicy {
   land?: AutomationLanding;
 }
 
-/** Choices for the landings of an automation. Repairs use `permissions` of its policy, and by default the cost limit of the run. */
+/**
+ * Choices for the landings of an automation. Repairs use `permissions` of its policy, and by default the cost limit of the run.
+ *
+ * A merge at a server requires `credential:manage`. The gateway checks that when the automation is saved, started, resumed or imported, and
+ * checks the creator's permissions again when the landing starts and merges. An imported automation that lands is paused. Repairs also use
+ * `git` and `hosts` of the run.
+ *
+ * A run succeeds once its landing has started, or if it has changed no files. If the landing cannot start, the run fails and the work stays
+ * in its session. That includes a session in which another member has sent a prompt, steered, answered a question or saved a file. Other
+ * changes, such as those in a terminal, are not detected. Removing `land` also applies to runs that are working.
+ *
+ * The next run does not wait for the landing, and the landing does not wait for an automatic review. The commit has the name of the
+ * automation, unless the agent has committed its work. Webhooks about the landing's pull request, checks and merge do not start the
+ * automation again. The gateway can miss one that arrives before the server's response, for example from a merge queue.
+ */
 model AutomationLanding {
   way: LandingWay;
   ...OmitProperties<LandingOptions, "way" | "permissions">;
 }
 
-/** The policy of an automation with its defaults. */
+/**
+ * The policy of an automation with its defaults.
+ *
+ * An automation that was stored or exported without `policy` has `ask`, `ask` and `write`.
+ *
+ * With `git: read`, the gateway's git proxy rejects every push. Git is also configured not to push elsewhere, but a program can undo that.
+ * People can still push the session's work.
+ *
+ * With `hosts`, the session's repository and the other destinations that need no entry stay reachable, even if the list is empty. An agent
+ * with a sign-in needs the hosts of its provider. A run fails if its agent has lost its sandbox. `git` and `hosts` stay with the session
+ * after the run, and also apply in its terminals, forks and exports.
+ */
 model EffectivePolicy {
   /** Answer to the agent's permission requests. */
   permissions: "reject" | "allow" | "ask";

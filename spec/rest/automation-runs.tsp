@@ -35,7 +35,13 @@ enum RunCause {
   user,
 }
 
-/** Reason why a run has failed. */
+/**
+ * Reason why a run has failed.
+ *
+ * A run or step also fails with `OUTPUT_INVALID` if a push to the repository of its project fails. A later successful push makes up for
+ * that, except for a tag or a deletion that the gateway has rejected. Pushes to other repositories do not count. No push counts with the
+ * post `pullRequest`, where the gateway pushes the work itself.
+ */
 model RunError {
   /**
    * Code of the turn's error. `UPSTREAM_TIMEOUT` if the run exceeded `timeoutMinutes`, `BUDGET_EXCEEDED` if it exceeded a cost limit,
@@ -46,7 +52,17 @@ model RunError {
   message: ErrorMessage;
 }
 
-/** A run of an automation. */
+/**
+ * A run of an automation.
+ *
+ * A run continues after a restart of the gateway, or on another gateway of a cluster. The time and cost limits apply to all steps of a
+ * workflow together. A run whose agent waits for an answer holds up the queue until `timeoutMinutes`, but the wait for a usage limit does
+ * not count towards that time.
+ *
+ * If the provider is overloaded, briefly unavailable or limits the rate, the gateway repeats the run with a backoff from 5 seconds to 9
+ * minutes. Only the last failure is reported and counted. A repeated workflow keeps the steps that have succeeded, with their approvals. It
+ * repeats a changed step and those that follow it, and all steps after a change of how its agents work, for example of `agentType`.
+ */
 model RecordedRun {
   id: AutomationRunId;
   automationId: AutomationId;

@@ -13,7 +13,32 @@ scalar CreditAmount extends string;
 @pattern("^\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\\d|3[01])$")
 scalar Day extends string;
 
-/** Credits of a tenant. */
+/**
+ * Credits of a tenant.
+ *
+ * Turns from before the first grant are never charged, even if they are still running or queued. A turn that cannot reserve more credits
+ * ends, and is charged for what it has used. The short request that names a session is free.
+ *
+ * A model agent reserves what each request may cost. It counts the input at 4 bytes a token, at the price of a cache write if that is
+ * higher, and an answer of `outputTokens`, or else of 4,000 tokens. If the balance covers only the input, one turn may use the last
+ * credits. The balance can thus become negative by the cost of one request, or by more if answers are longer than what was reserved. Set
+ * `outputTokens` to prevent the latter. With an unmetered agent program, it can become negative by the cost of all running requests.
+ *
+ * The key proxy reserves credits as a model agent does, also for the requests of an agent's commands:
+ *
+ * - Parallel requests wait if the credits do not cover all of them. While the gateway restarts, a turn continues as far as its reserved
+ *   credits cover.
+ * - Requests are not counted if they are open when the agent host is killed or loses its session to another gateway. The agent's `cost` is
+ *   charged only if tokens have no price.
+ * - A turn without an answered request costs no tokens, unless the agent reports usage. It costs `unreported` if the agent uses a sign-in,
+ *   or if it has sent no request and is not Claude Code, Codex or Gemini CLI, because it may have reached its model in another way.
+ * - Agents ask for the title of a session late. A request that outlasts a completed turn is therefore charged to that turn. So are two
+ *   further ones within 30 seconds, if the turn's unused reservation would have covered their input. They appear in the ledger and the
+ *   usage tables, but not in the turn's `usage`, and can make the balance negative.
+ * - Any other request between turns starts a turn of the agent, which is charged. After a stop or a failure, requests are rejected until
+ *   the next prompt.
+ * - The test of an agent is charged to the member who runs it. It appears in the ledger, but not in the usage tables.
+ */
 model CreditBalance {
   /** Credits that new turns can reserve. Negative if a turn has used more than was left. */
   available: Decimal;
@@ -134,7 +159,27 @@ model UsageFilter {
   @query to?: Day;
 }
 
-/** Usage of all turns in a group. */
+/**
+ * Usage of all turns in a group.
+ *
+ * The key proxy and model agents count tokens by these rules:
+ *
+ * - A complete response counts as reported. Anthropic's compactions, advisors and attempts before a fallback are added, each at the price
+ *   of its model.
+ * - An HTTP error counts nothing. A failure inside a stream, before any output, counts only the tokens that it reports.
+ * - A request that Anthropic declines before any output counts nothing in the categories `cyber`, `cryptanalysis` and `general_harms`, or
+ *   without a category. Otherwise it counts as reported.
+ * - A response that is stopped, is cut off, fails after output has begun or has no usage counts as reported, plus an estimate of the rest
+ *   at 4 bytes a token.
+ *
+ * Without the key proxy, these figures are inexact:
+ *
+ * - An agent reports its cost as a total for the session, and a turn costs the increase. If a restarted agent counts from zero and its
+ *   first report exceeds the stored total, that turn is undercharged.
+ * - For a sub-agent of Codex, output counts as input, and the previous request as cached.
+ * - Claude Code reports the tokens of its sub-agents only by model. Prices include them, except in the first turn after it has reopened a
+ *   session.
+ */
 model UsageItem {
   /**
    * Value that the turns have in common: a day in UTC, the ID of a session, user or project, an agent type, or the name of a model.
@@ -209,7 +254,17 @@ model Budget {
   rejectUncovered?: boolean;
 }
 
-/** A budget, with the agents that it does not cover. */
+/**
+ * A budget, with the agents that it does not cover.
+ *
+ * A price applies from the next turn that is accepted, and running agents are restarted after their turns. A price of 0 marks an agent as
+ * free. A model has one price for each kind of token, so the gateway adds no surcharges for a tier, a region, a long context, audio, a
+ * longer-lived cache or the provider's tools.
+ *
+ * A member's own limits replace all of those in `eachMember`. A turn that an agent starts by itself counts for the member who sent the last
+ * prompt. A soft limit notifies the owners, or the member whose limit it is, once in each period. With `rejectUncovered`, tests of agents
+ * and the demonstrations still run. An automation's agent that has finished when its run exceeds a cost limit keeps its result.
+ */
 model TenantBudget {
   ...Budget;
 

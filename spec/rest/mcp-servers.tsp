@@ -5,7 +5,23 @@ using Protocol;
 @OpenAPI.tagMetadata("MCP servers", #{ description: "Servers of the Model Context Protocol, whose tools agents can use." })
 namespace Diminuendo;
 
-/** An MCP server, without the parts of its configuration that may be secret. */
+/**
+ * An MCP server, without the parts of its configuration that may be secret.
+ *
+ * A server that an editor passes replaces all others of its name, and is not stored. The demonstrations and agents on Podium cannot use
+ * servers. For a model agent without the tool `run`, only the agents file and editors can name a program as a server. `--mcp-config`
+ * expands placeholders for environment variables, also with a default after `:-`, but the API and the agents file do not. Ordinary values,
+ * such as that of `NODE_ENV=production`, are not removed from the agent's output.
+ *
+ * The gateway speaks version 2026-07-28 of MCP and the earlier ones. An agent program has to support the server's version itself, and
+ * manages its own connections. The gateway tests each server before it starts an agent program, so a server's program starts twice. It
+ * retries a remote server that has failed with a backoff of up to 15 seconds, unless the server has denied access, and restarts the agent
+ * between turns once the server works.
+ *
+ * A model agent retries a failed server for up to 10 seconds in each turn, and reconnects a lost one at the next call or turn. It repeats a
+ * call only if the server has rejected its session with status 404 or 400. It closes the connection to a server whose message exceeds
+ * `jsonValues` or `frameBytes`, or 10 MiB for a program.
+ */
 model McpServer {
   name: McpServerName;
   type: McpTransport;

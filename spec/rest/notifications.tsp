@@ -85,7 +85,19 @@ model QuietHours {
   exceptRequests?: boolean = false;
 }
 
-/** Notification settings of a person. Stored as the preference `notifications`. */
+/**
+ * Notification settings of a person. Stored as the preference `notifications`.
+ *
+ * A `request` goes to the owners of the tenant if the person who started the turn has left it. Any answer closes all notifications about
+ * the request. `turnFailed` is sent after the same delay as a request. The sessions of an automation send it only for pauses, because a
+ * failed run has its own notification.
+ *
+ * `landingHeld` goes to the member who approved the landing last, and is closed when somebody continues or stops the landing. The turns of
+ * repairs notify only of requests and pauses.
+ *
+ * Emails show HTML in the reports and questions of automations as text, and images as links. Like webhooks, push services must be public or
+ * in a network of `WEBHOOK_ALLOW`.
+ */
 model NotificationSettings {
   /** Channels by kind of notification. */
   channels?: NotificationChannels = #{};
@@ -105,7 +117,13 @@ model NotificationSettings {
   webhookUrl?: string;
 }
 
-/** Body of the requests to a person's `webhookUrl`. */
+/**
+ * Body of the requests to a person's `webhookUrl`.
+ *
+ * The gateway shortens a message to 5,000 characters for Rocket.Chat. Discord also gets the field `content`, with 2,000 characters. A
+ * workflow of Teams also gets an Adaptive Card, with 8,000. Google Chat gets only `text`, with 4,000. Programs should read `title` and
+ * `message`, in which mentions are not broken by zero-width spaces.
+ */
 @published
 model WebhookNotification {
   /** The whole notification as text, with its URL. Many chats show this field. */

@@ -4,7 +4,27 @@ using Protocol;
 
 namespace Diminuendo;
 
-/** A private session as administrators see it: without its name and its content. */
+/**
+ * A private session as administrators see it: without its name and its content.
+ *
+ * The tenant's setting `sessions.defaultVisibility` applies to new sessions that name no `visibility`. Over `/acp`, a client sets
+ * `visibility` in the `_meta` of `session/new`. While the configuration store is unavailable, the value that the gateway read last applies.
+ * If it has read none, new sessions are private. These sessions ignore the setting:
+ *
+ * - Forks and imports of a private session, and imported logs of agents, are private.
+ * - A direct message to the bot in Slack is private. Its thread shows nothing while its member lacks `session:read`.
+ * - A thread in a Slack channel or in Linear is visible to the tenant, and cannot become private.
+ * - The session of an agent in a private room is private. If it becomes visible to the tenant, the next turn starts a new session.
+ * - The session of an automation, or of an agent in a public room, is visible to the tenant. If it becomes private, a running turn
+ *   publishes no answer or pull request, and the next one starts a new session.
+ *
+ * An API key sees what its member sees. Of a private session, webhooks get only `session.opened`, and the audit log omits the entries that
+ * have names or texts. Runs of automations in it show others only their status and cost. After it is deleted, administrators see its
+ * uploaded files under their IDs, so that they can delete them. The audit log has the type, size and hash of every upload.
+ *
+ * An attempt that was restricted separately gains no readers from its session until it is made visible to the tenant, but still loses them.
+ * When the session is deleted, or exported and imported, its attempts become independent sessions with the readers that they had.
+ */
 model PrivateSession {
   ...PickProperties<Session, "id" | "agentType" | "createdBy" | "members" | "excludesCreator" | "archived" | "createdAt" | "updatedAt" | "usage">;
 }

@@ -16,7 +16,17 @@ scalar SkillName extends string;
 @maxLength(500)
 scalar SkillWarning extends string;
 
-/** A skill: a folder with instructions for agents, in the open Agent Skills format. */
+/**
+ * A skill: a folder with instructions for agents, in the open Agent Skills format.
+ *
+ * Its `SKILL.md` requires `name` and `description`. The gateway only keeps `license`, `metadata` and `allowed-tools`, so the last one
+ * permits nothing. Symlinks are rejected. Names in an archive may have backslashes, and are read as UTF-8, or else in a Windows code page.
+ * If the gateway shortens a text, the complete text precedes the instructions, but agents choose the skill by the shortened description.
+ *
+ * The gateway places skills in `.claude/skills` for Claude Code, `.agents/skills` for Codex, `.opencode/skills` for OpenCode and
+ * `.gemini/skills` for Gemini CLI. For other agents, see `skillsFolder`. It does not replace a skill whose `SKILL.md` was changed in the
+ * workspace.
+ */
 model Skill {
   id: SkillId;
 

@@ -193,7 +193,23 @@ model Export {
 /** A page of exports, newest first. */
 model ExportPage is Page<Export>;
 
-/** Request body for an import. */
+/**
+ * Request body for an import.
+ *
+ * Logs of Claude Code and Codex, and tar archives of them, may be compressed with gzip or Zstandard. The logs of the gateway's own sessions
+ * are skipped, and a fork in a log becomes another session. A session includes what precedes a compaction. It lacks tokens and costs,
+ * rewound turns, context that the program added, encrypted reasoning, long output that is stored beside the log, and lines that are damaged
+ * or above 64 MiB.
+ *
+ * A log without a title is named after its first request, or after the heading of the plan that it implements. `metadata.importedFrom` has
+ * the product, the original ID, the folder and the branch. The session's `instructions` name the changed files, and contain the summary of
+ * the last compaction and the first request of a long session. It can use the caller's personal keys and sign-ins, unless an API key has
+ * imported it.
+ *
+ * The session gets the registered repository that contains the agent's folder, which may be one of its worktrees. Otherwise it gets the one
+ * at the remote that a log of Codex names, or else the only one with the name of that folder. The next turn clones the log's branch if that
+ * existed at the import, else the branch of its worktree, else the default branch.
+ */
 model NewImport {
   /**
    * An uploaded file: an archive of a gateway, the export of ChatGPT or Claude as ZIP or JSON, or a log of Claude Code or Codex, or a ZIP
