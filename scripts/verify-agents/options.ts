@@ -11,7 +11,7 @@ export const USAGE = `Usage: npm run verify:agents -- [--short] [--only TEXT] [-
   --no-sandbox  run the agents with SANDBOX=off instead of required
   --keep        keep each agent's folder, with the gateway's log and the agent's messages
 
-A complete run without unexpected results rewrites the table in docs/guides/agents.md.`;
+A complete run without unexpected results rewrites the table in docs/reference/agents.md.`;
 
 export interface VerifyOptions {
   /** Names of the checks by target. */
