@@ -105,10 +105,13 @@ function isPairAt(text: string, index: number, unit: number): boolean {
   return unit >= HIGH_SURROGATE_FIRST && unit <= HIGH_SURROGATE_LAST && (text.charCodeAt(index + 1) & 0xfc00) === 0xdc00;
 }
 
-/** Returns true if a text is a number in plain notation: without exponent, and with no more digits than a double can represent exactly. */
+/**
+ * Returns true if a text is a safe integer in plain notation, or for the type `number` any finite decimal. That may have an exponent,
+ * because each language prints some fractions with one.
+ */
 export function isNumeral(text: string, type: string): boolean {
   if (type === "integer") return /^-?\d{1,16}$/.test(text) && Number.isSafeInteger(Number(text));
-  return /^-?\d{1,15}(\.\d{1,15})?$/.test(text);
+  return /^-?\d+(\.\d+)?(e[+-]?\d+)?$/i.test(text) && Number.isFinite(Number(text));
 }
 
 /** Limits of a 64-bit integer. */

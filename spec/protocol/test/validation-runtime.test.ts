@@ -65,15 +65,12 @@ test("a whole number has as many digits as a double holds without loss, and not 
   for (const text of ["9007199254740992", "-9007199254740992", "10000000000000000"]) expect(isNumeral(text, "integer")).toBe(false);
 });
 
-test.each(["", " ", " 1", "1 ", "1\n", "+1", "--1", "0x10", "1e3", "1e400", "Infinity", "NaN", "1_000", "١", "10000000000000000"])(
-  "%j is no number",
-  (text) => {
-    expect(isNumeral(text, "integer")).toBe(false);
-    expect(isNumeral(text, "number")).toBe(false);
-  },
-);
+test.each(["", " ", " 1", "1 ", "1\n", "+1", "--1", "0x10", "1e", "1e400", "Infinity", "NaN", "1_000", "١"])("%j is no number", (text) => {
+  expect(isNumeral(text, "integer")).toBe(false);
+  expect(isNumeral(text, "number")).toBe(false);
+});
 
-test.each(["1.5", "-0.25"])("%s is a number, but no whole one", (text) => {
+test.each(["1.5", "-0.25", "0.30000000000000004", "1e3", "1.0E-4", "1e-05", "1e+21"])("%s is a number, but no whole one", (text) => {
   expect(isNumeral(text, "number")).toBe(true);
   expect(isNumeral(text, "integer")).toBe(false);
 });
