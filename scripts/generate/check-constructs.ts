@@ -31,6 +31,9 @@ function checkOperation(protocol: ProtocolModel, operation: OperationModel): voi
   if (operation.takesForm || operation.takesCookies) throw operationError(operation, "can take a form or cookies only with @customRoutes.");
   if (body !== null && resolved(protocol, body).properties === undefined)
     throw operationError(operation, "needs a model with fields as its body.");
+  if (operation.takesOtherMedia !== undefined)
+    throw operationError(operation, `cannot take ${operation.takesOtherMedia}. Declare its body as application/json.`);
+  if (operation.hasOptionalBody) throw operationError(operation, "cannot have an optional body. Make the fields optional instead.");
   for (const parameter of parameters) {
     const problem = parameterProblem(protocol, parameter);
     if (problem !== null) throw operationError({ resource, name: `${name}.${parameter.name}` }, problem);

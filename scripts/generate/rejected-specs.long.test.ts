@@ -76,4 +76,7 @@ test.each([
   [taking("@path id: string, @body body: Pet"), "Pets.add.id"],
   [taking("@cookie id: string"), "Pets.add"],
   [taking("@body body: Pet[]"), "Pets.add"],
+  [taking("@body body?: Pet"), "Pets.add"],
+  [taking('@header contentType: "application/merge-patch+json", @body body: Pet'), "Pets.add"],
+  [taking('@header contentType: "application/json" | "application/xml", @body body: Pet'), "Pets.add"],
 ])("%s is rejected at %s", async (code, declarations) => expect(await blamed(code)).toBe(declarations));

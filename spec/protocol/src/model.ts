@@ -225,6 +225,10 @@ export interface OperationModel {
   takesBytes?: string;
   /** True if `body` is sent as `application/x-www-form-urlencoded`. */
   takesForm?: true;
+  /** Media type of a body that is neither `application/json`, a form, files nor a stream of bytes. */
+  takesOtherMedia?: string;
+  /** True if a request may omit `body`. */
+  hasOptionalBody?: true;
   /** True if it has parameters in cookies, which `parameters` omits. */
   takesCookies?: true;
   responses: ResponseModel[];

@@ -75,13 +75,17 @@ function bodyModel(
   schemas: SchemaWriter,
   body: HttpOperation["parameters"]["body"],
   visibility: Visibility,
-): Pick<OperationModel, "body" | "takesFiles" | "takesBytes" | "takesForm"> {
+): Pick<OperationModel, "body" | "takesFiles" | "takesBytes" | "takesForm" | "takesOtherMedia" | "hasOptionalBody"> {
   if (body?.bodyKind === "multipart") return { body: null, takesFiles: true };
   const [mediaType] = body?.contentTypes ?? [];
   if (mediaType === "*/*" || mediaType?.endsWith("octet-stream")) return { body: null, takesBytes: mediaType };
+  const takesForm = mediaType === "application/x-www-form-urlencoded";
+  const takesOtherMedia = takesForm ? undefined : body?.contentTypes.find((one) => one !== "application/json");
   return {
     body: body ? schemas.receivedSchema(body.type, visibility) : null,
-    ...(mediaType === "application/x-www-form-urlencoded" && { takesForm: true }),
+    ...(takesForm && { takesForm }),
+    ...(takesOtherMedia !== undefined && { takesOtherMedia }),
+    ...(body?.property?.optional && { hasOptionalBody: true }),
   };
 }
 
