@@ -65,6 +65,7 @@ test.each([
   [[...URL_, "--profile", "acp"], "Cannot check --profile acp. Choose from core, gateway, rest."],
   [[...URL_, "--write-expected"], "--write-expected needs --expected FILE."],
   [[...URL_, "--env", "A=1"], "--env needs --start"],
+  [["--start", " "], "The command of --start or --start-concordance is empty."],
   [["--start", "x", "--env", "PORT=1"], "--env cannot set PORT"],
   [["--start", "x", "--env", "NO_SUCH_VARIABLE"], 'The variable "NO_SUCH_VARIABLE" is not set.'],
   [["serve"], /serve/],

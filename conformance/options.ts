@@ -167,7 +167,8 @@ export function baseUrlOf(text: string): string {
   return url.origin + url.pathname.replace(/\/(ws|acp|stream|api\/v1\/?)$/, "").replace(/\/+$/, "");
 }
 
-/** Splits a command line into words. Quotes keep words together. */
+/** Splits a command line into words. Quotes keep words together. @throws UsageError */
 function words(command: string): string[] {
+  if (command.trim() === "") throw new UsageError("The command of --start or --start-concordance is empty.");
   return [...command.matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g)].map(([, double, single, bare]) => double ?? single ?? bare ?? "");
 }

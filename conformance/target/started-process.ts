@@ -1,4 +1,8 @@
 import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
+import { connect } from "node:net";
+import { setTimeout as delay } from "node:timers/promises";
+import { urlToHttpOptions } from "node:url";
 import { cleanUpAtExit } from "./cleanup.ts";
 import type { ServerProcess } from "./target.ts";
 
@@ -8,14 +12,16 @@ export interface StartOptions {
   env: Readonly<Record<string, string>>;
 }
 
-/** Timeout until a server prints its address. */
+/** Timeout until a server is ready. */
 const START_MS = 60_000;
+/** Pause between two attempts to connect to a server that has printed its address. */
+const POLL_MS = 50;
 /** The character after the port shows that the port is complete. */
 const ADDRESS = /https?:\/\/[^\s/]*:\d+(?=\D)/g;
 /** Maximum length of the startup output kept for error messages. */
 const KEPT = 10_000;
 
-/** A server process. It is ready when it prints its address on standard output. */
+/** A server process. It is ready when it has printed its address on standard output, and accepts connections there. */
 export class StartedProcess implements ServerProcess {
   readonly url: string;
   readonly port: number;
@@ -35,25 +41,29 @@ export class StartedProcess implements ServerProcess {
     // Standard input stays open, so that a server can end with the suite when the suite is killed.
     const child = spawn(program, args, { env: { ...inherited(), ...env }, stdio: ["pipe", "pipe", "pipe"], detached: true });
     let output = "";
-    let isServing = false;
+    let address: string | undefined;
+    let isStarting = true;
     let timer: NodeJS.Timeout | undefined;
     const left = cleanUpAtExit(() => signalGroup(child, "SIGKILL"));
     child.once("exit", left);
     const ended = new Promise<number | string>((resolve) => child.once("exit", (code, signal) => resolve(code ?? signal ?? 0)));
     const url = new Promise<string>((resolve, reject) => {
       const failed = (why: string) => reject(new Error(`"${command.join(" ")}" ${why}:\n${output.slice(-2000)}`));
-      timer = setTimeout(() => failed(`did not print its address within ${START_MS / 1000} s`), START_MS);
+      const missing = () => (address === undefined ? "print its address" : `listen on ${address}`);
+      timer = setTimeout(() => failed(`did not ${missing()} within ${START_MS / 1000} s`), START_MS);
       const keep = (chunk: Buffer) => {
         output = `${output}${chunk}`.slice(-KEPT);
       };
-      child.stdout?.on("data", (chunk: Buffer) => {
+      child.stdout?.on("data", async (chunk: Buffer) => {
         // Keep reading, so that the pipe does not fill up and block the server.
-        if (isServing) return;
+        if (!isStarting) return;
         keep(chunk);
-        const own = ownAddress(output, env);
-        if (own === undefined) return;
-        isServing = true;
-        resolve(own);
+        if (address !== undefined) return;
+        address = ownAddress(output, env);
+        if (address === undefined) return;
+        // Many servers print their address first, and then fail to listen on it.
+        while (isStarting && !(await acceptsConnections(address))) await delay(POLL_MS);
+        resolve(address);
       });
       child.stderr?.on("data", keep);
       child.once("error", ({ message }) => reject(new Error(`${message}. The command runs without a shell; pass variables with --env.`)));
@@ -65,6 +75,7 @@ export class StartedProcess implements ServerProcess {
       signalGroup(child, "SIGKILL");
       throw error;
     } finally {
+      isStarting = false;
       clearTimeout(timer);
     }
   }
@@ -88,6 +99,18 @@ export class StartedProcess implements ServerProcess {
 function ownAddress(output: string, env: StartOptions["env"]): string | undefined {
   const given = Object.values(env).flatMap((value) => `${value} `.match(ADDRESS) ?? []);
   return output.match(ADDRESS)?.find((address) => !given.includes(address));
+}
+
+async function acceptsConnections(address: string): Promise<boolean> {
+  try {
+    const { hostname, port, protocol } = urlToHttpOptions(new URL(address));
+    const socket = connect(Number(port ?? (protocol === "https:" ? 443 : 80)), hostname ?? undefined);
+    await once(socket, "connect");
+    socket.destroy();
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 /** Signals the whole process group: the command may be a launcher such as npx that runs the server as a child. */
