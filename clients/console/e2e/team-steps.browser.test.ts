@@ -15,7 +15,7 @@ test("the first owner is led to an agent, a repository and invitations, and each
   const endpoint = await startModelEndpoint("openai", () => ({ steps: [{ text: "Done." }] }));
   onTestFinished(endpoint.close);
   const folder = await createRepository({ "README.md": "Shop" });
-  const gateway = await IdentityGateway.start({ REPOSITORY_ROOTS: `*=${folder}` });
+  const gateway = await IdentityGateway.start({ REPOSITORY_ROOTS: `*=${folder}`, INTEGRATION_NETWORKS: "127.0.0.1" });
   const owner = await gateway.owner();
   const opened = await openAs(owner, "/");
   const { page, complaints } = opened;
