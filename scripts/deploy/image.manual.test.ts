@@ -19,7 +19,7 @@ import { type Container, type ContainerProcess, runInContainer } from "./testing
  */
 
 const DOCKERFILE = join(ROOT, "deploy/Dockerfile");
-const GATEWAY_URL = "http://127.0.0.1:8080";
+const GATEWAY_URL = "http://localhost:8080";
 /** Time limit of a call, which may wait for an agent to start on a busy machine. */
 const CALL_LIMIT_MS = 150_000;
 const ISOLATE = ["--net", "--pid", "--fork", "--kill-child", "--mount-proc", "sh", "-c", 'ip link set lo up && "$@" 2>&1; exit $?', "sh"];
@@ -46,12 +46,18 @@ function scriptOf(commands: Readonly<Record<string, string>>): { script: string;
   return { script: ['cd "$(mktemp -d)"; echo one > word', ...lines].join("\n"), expected: outputs.join("") };
 }
 
+async function statusOf(path: string): Promise<number> {
+  return (await fetch(GATEWAY_URL + path)).status;
+}
+
 async function startGateway(container: Container, ...variables: string[]): Promise<ContainerProcess> {
   expect(isIsolated()).toBe(true);
   const command = [...container.Entrypoint, ...container.Cmd];
   const gateway = runInContainer(container, command, [`PUBLIC_URL=${GATEWAY_URL}`, "SANDBOX=required", ...variables]);
   onTestFailed(() => console.log(gateway.output()));
-  const isReady = expect.poll(async () => (await fetch(`${GATEWAY_URL}/ready`)).status, { interval: 500 }).toBe(200);
+  // Accounts start after the gateway is ready.
+  const statuses = () => Promise.all(["/ready", "/auth/.well-known/jwks.json"].map(statusOf));
+  const isReady = expect.poll(statuses, { interval: 500 }).toEqual([200, 200]);
   await Promise.race([isReady, gateway.exitCode.then((code) => expect.fail(`The gateway has exited with ${code}.`))]);
   return gateway;
 }
@@ -62,7 +68,7 @@ function testContainers({ ours, team }: Readonly<Record<"ours" | "team", Contain
     expect(await checkHealth()).toBe(1);
     await startGateway(ours);
     expect(await checkHealth()).toBe(0);
-    for (const path of ["/", "/docs/manual/operate/image"]) expect((await fetch(GATEWAY_URL + path)).status, path).toBe(200);
+    for (const path of ["/", "/docs/manual"]) expect(await statusOf(path), path).toBe(200);
   });
 
   test("the tools of the image work", async () => {

@@ -75,7 +75,10 @@ export class ImageStore {
   async createContainer(image: string): Promise<Container> {
     const name = await this.#buildah("from", "--pull-never", image);
     const { Docker } = JSON.parse(await this.#buildah("inspect", "--type=image", image));
-    return { ...Docker.config, root: await this.#buildah("mount", name) };
+    const root = await this.#buildah("mount", name);
+    // Docker adds this file to each container.
+    await writeFile(join(root, "etc/hosts"), "127.0.0.1 localhost\n");
+    return { ...Docker.config, root };
   }
 
   /** Returns the output of a program. @throws Error with the end of its output */
