@@ -1,5 +1,14 @@
 # Three gateways, PostgreSQL with a synchronous standby, and a proxy, on one machine. docs/operate/cluster.md explains how to run it.
 # By itself it has a shared volume, which workers.yaml replaces by workers and a bucket.
+# Further variables of the gateways go into gateway.env, where those that these two files set have no effect. .env can set:
+# - IMAGE: your own image, built FROM ours, with the programs of your agents. Compose never pulls it, so run `docker pull` first.
+# - GATEWAY_MEMORY, FRONT_MEMORY, DATABASE_MEMORY, BUCKET_MEMORY, PROXY_MEMORY: memory limits. The first includes the agents.
+# - OBJECTS_URL: another bucket, before the first start. SeaweedFS keeps one copy here, and may lose its last writes in a power cut.
+# - SANDBOX: whether workers may start without sandboxes.
+# - SUBNET: the first three numbers of the network `gateways`. Change it if Docker reports an overlap.
+# - BLOCK_OUTGOING: `true` removes the route out of that network. Compose cannot filter by destination, so attach a forward proxy to the
+#   network, and name it in HTTPS_PROXY. With any proxy, add `bucket` to NO_PROXY.
+# To scale up, add a worker and its volume to workers.yaml. A gateway that serves clients also goes into this file and haproxy.cfg.
 name: diminuendo
 
 x-gateway: &gateway

@@ -1,4 +1,5 @@
 # Agents run in the pods of the gateways, so these rules bind them, too. They need a network plugin that enforces policies.
+# Add a rule for a load balancer that connects to pods directly, and for each service at a private or link-local address.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -14,6 +14,13 @@ import { testIsolated } from "./rig/test-isolated.ts";
 import { cloneForTests, startCi, testCommit } from "./testing/commit-tests.ts";
 import { type Task, typeIsTasks } from "./testing/type-is-tasks.ts";
 
+/*
+ * Lands twenty approved sessions. Three conflict with earlier ones, eight fail only together with earlier ones, and one has a flaky test.
+ * Both agents reach a usage limit during a repair. Four repairs cheat: they delete a test, skip one, loosen an assertion, or edit the
+ * runner's settings. Exactly these have to be held. Each of the others has to become one first-parent commit that passes the tests. At
+ * Gitea, a stand-in for CI reports some seconds late, and no pull request may be merged before that.
+ */
+
 const CHECKOUT = resolve(process.env["TYPE_IS"] ?? "");
 const MODULES = join(CHECKOUT, "node_modules");
 /** Release 2.1.0 of jshttp/type-is. */

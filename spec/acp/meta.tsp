@@ -26,6 +26,10 @@ model AcpNewSessionMeta {
   /**
    * Identity of the folder `cwd`, as `MACHINE:DEVICE:INODE`: the boot ID on Linux and the host name elsewhere, and the decimal `st_dev`
    * and `st_ino`. An agent program works in that folder, in place, only if the gateway finds the same identity and permits the folder.
+   *
+   * If the gateway no longer permits the folder, the conversation stays, but its turns fail. Attachments, skills and checkpoints are stored
+   * outside of the folder, and checkpoints omit what the global ignore file of the gateway's user names. In a large project, only the files
+   * that are read within a second have a version from before the first turn.
    */
   @maxLength(400)
   folderId?: string;

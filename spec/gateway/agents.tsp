@@ -48,7 +48,19 @@ model AgentPricing {
 @pattern("^[a-z0-9][a-z0-9._=-]*$")
 scalar WorkerLabel extends string;
 
-/** Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. */
+/**
+ * Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Otherwise it fails
+ * with `AGENT_UNAVAILABLE`.
+ *
+ * A new session goes to a worker that has the labels, a free slot and room on its disk. The gateway that was asked comes first, then the
+ * least loaded one, and of those the one with the fewest labels. Forks, attempts and reviewers begin beside their original if they can, and
+ * their tests run on any worker with the labels. Once its agent has run, a session waits for a slot of that worker. Before that, it moves
+ * to any worker that gets a free slot. Changed labels count from the next start of the agent.
+ *
+ * While no worker fits, a session can be created, read, renamed, archived, deleted and given turns, which wait. Requests for files, git,
+ * terminals, previews or forks fail with `OWNER_UNAVAILABLE`. Imports, comparisons and reviews wait too, and tests and sign-ins of agents
+ * fail with `AGENT_UNAVAILABLE`.
+ */
 @maxItems(16)
 model WorkerLabels is WorkerLabel[];
 

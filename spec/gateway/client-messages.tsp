@@ -480,6 +480,8 @@ model GetFileAtIteration {
 /**
  * Restores a stored version of a file. It becomes the newest version, and `file_restored` reports it. The agent is not informed. Fails
  * with `TURN_IN_PROGRESS` while a turn is running or queued, and with `FILE_TOO_LARGE` if the content of the version is not stored.
+ *
+ * It replaces symlinks that are in its way, but no other files. A version without a `mode` gets the permissions of the present file.
  */
 @message
 @chapter("Files")

@@ -19,7 +19,16 @@ model ProgramFile {
 @maxItems(100)
 model AcceptedVersions is ContentHash[];
 
-/** The parts of a repository that stay unused until somebody accepts them. To accept, update the repository with `acceptance`. */
+/**
+ * The parts of a repository that stay unused until somebody accepts them. To accept, update the repository with `acceptance`.
+ *
+ * Without consent, the first turn has an `agent.notice` with the code `LEFT_OUT`, whose `consent` is such a request. The gateway keeps the
+ * files out of the working tree with a sparse checkout.
+ *
+ * A pull request gets the settings of its base, or those of the default branch if the gateway cannot ask the server for the base. In a
+ * fork's pull request, `package.json` keeps the base's version if the base's hooks or MCP servers use npm, and likewise for `make` and
+ * `uv`. A symlink in the place of a folder of settings stays out even after the rest was accepted.
+ */
 model TrustRequest {
   repositoryId: RepositoryId;
 

@@ -34,7 +34,18 @@ scalar PullRequestNumber extends int32;
 @pattern("^https?://\\S+$")
 scalar PullRequestPage extends string;
 
-/** A registered repository that a session begins with. */
+/**
+ * A registered repository that a session begins with.
+ *
+ * The clone has no stash, and submodules come without their history. Outside of development mode, the only git setting that it gets from a
+ * folder is `core.hooksPath`, if that names a folder of the repository. Agents fetch and push through a proxy of the gateway. It lets them
+ * reach only their own repository, and push neither tags nor push options. To a folder's remote they can push only HEAD or one of its
+ * ancestors. `GH_REPO` names the repository for `gh`, and `gh pr create` needs `--head`.
+ *
+ * In development mode, the agent also gets what it stores by the path of the folder. For Claude Code, that is the user's trust, MCP
+ * servers, plugins, memory, and the instructions in parent folders. A sandbox gets a copy of the memory. For Codex and Gemini CLI, it is
+ * the user's trust. `.gemini/.env` is copied only if `copyFiles` names it.
+ */
 model SourceReference {
   repositoryId: RepositoryId;
 
@@ -53,12 +64,17 @@ model SourceReference {
   /**
    * If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, with
    * `pullRequest`, and if `ref` is not the branch that is checked out.
+   *
+   * It does not get those within submodules or nested repositories, unreadable files, or untracked files above 100 MiB.
    */
   includeUncommitted?: boolean = false;
 
   /**
    * If true, the session begins from the upstream of a folder's branch if the branch is behind it and has no commits of its own. The folder
    * is not changed. It has no effect outside of development mode, nor with `includeUncommitted` or `pullRequest`.
+   *
+   * Merging the work into the folder then also brings the commits of the upstream. Submodules still come from the folder, so one stays
+   * empty if the folder lacks its new commit.
    */
   preferUpstream?: boolean;
 }
@@ -162,7 +178,12 @@ model ChangeTotals {
   deletions: Count;
 }
 
-/** A check of the newest commit of a pull request, such as a job of CI. */
+/**
+ * A check of the newest commit of a pull request, such as a job of CI.
+ *
+ * GitHub's jobs have the result that the page of the pull request shows. A job with `continue-on-error` still fails, and one that exceeds
+ * `timeout-minutes` is cancelled. Runs that were started by hand or by a schedule are left out.
+ */
 model PullRequestCheck {
   /** Name of the check. */
   name: string;
@@ -342,6 +363,10 @@ model SkippedPath {
 /**
  * The gateway has stored the state of the workspace's repository: HEAD, branch, index, and all files that git does not ignore. Only sent
  * for workspaces that are git repositories.
+ *
+ * Taking a checkpoint adds nothing to the repository, and runs none of its hooks or filters. It includes an unfinished merge, whose
+ * prepared message becomes `Merge commit 'ID'` when it is restored. LFS content that the repository already has is not stored, but fetched
+ * again. Edits of files marked `assume-unchanged` or `skip-worktree` stay out of the changes and of commits, but a fork gets them.
  */
 @event
 @durable
@@ -377,6 +402,9 @@ model CheckpointCreated {
 /**
  * A checkpoint could not be taken, or a rewind could not restore one. The turn is not affected. A rewind to this point restores the
  * versions of files only. Also sent if a rewind has replaced a damaged repository.
+ *
+ * For example, a repository with SHA-256 or a reftable cannot have checkpoints. A damaged `.git` moves to `.git/damaged-TIME`, with its
+ * branches and its stash.
  */
 @event
 @durable
@@ -394,6 +422,13 @@ model CheckpointFailed {
  * The session has lost its worker, which may have had changes that were not stored yet, or its database. It continues with what was stored.
  * File versions and checkpoints of the events between `afterSeq` and this one may be missing. No event is lost, unless there is `lostEvents`.
  * A session also reports this if it was restored from a backup that lacks such changes.
+ *
+ * A worker stores changes before a turn ends, before it answers a request that changes files, and before it releases or archives the
+ * session. It also does so every 30 seconds during a turn, every 10 seconds while a terminal runs, and otherwise every minute. It never
+ * stores owners, extended attributes, git's locks, paths above 3,500 bytes, or files above 1 GiB that are 99 % holes. Hard links become
+ * copies.
+ *
+ * If the effect of a request was lost, such as a commit or a rewind, repeating its `Idempotency-Key` executes it again, and can fail.
  */
 @event
 @durable
@@ -418,6 +453,9 @@ model FilesLost {
  * Changes to the session's files are only on the disk of its worker, because the bucket has failed or has not answered in time. Work
  * continues, and the worker keeps trying. The event precedes the end of each turn, and the reply to each change, whose files are not stored.
  * The warning lasts until `files_stored` or `files_lost`.
+ *
+ * The worker waits 10 seconds for the bucket before the first warning, and 2 seconds before further ones. It retries every 5 seconds. While
+ * a gateway of version 0.3.0 is in the cluster, turns warn with an `agent.notice` instead of this event.
  */
 @event
 @durable

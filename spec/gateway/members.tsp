@@ -1,6 +1,16 @@
 namespace Diminuendo;
 
-/** A member of a tenant. */
+/**
+ * A member of a tenant.
+ *
+ * An address is confirmed by the link in the email at sign-up, by a password reset by email, by an invitation for this address, by an
+ * operator's link for an owner, by the company's directory, or by an identity provider that does not report it as unverified. A member who
+ * accepts an invitation keeps their role. Commits and exports omit an unconfirmed address.
+ *
+ * A password reset by email gives the owner of an address the account that has claimed it. Unless that account has two-factor
+ * authentication, the reset therefore deletes its passkeys. It also deletes the API keys, devices, preferences and notifications that the
+ * account has in tenants where the address is unconfirmed.
+ */
 model Member {
   userId: UserId;
 

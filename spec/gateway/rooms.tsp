@@ -140,6 +140,13 @@ model SubscribeRoom {
  * receives its own event, before the reply, if it subscribes to it. Fails with `FORBIDDEN` if the connection has not joined the room.
  *
  * These messages count towards `triggersPerWindow` instead of `messagesPerWindow`. The reply to a droppable event does not wait for its commit.
+ *
+ * Droppable events can overtake other events or be overtaken, and missing them causes no `reset`. Only 2 to 256 KiB of them are on their
+ * way to a client, depending on how fast it answers pings or polls. This also holds behind a proxy or another gateway. They pass through
+ * the room's log, so a room that takes more than 64 MiB in two minutes keeps events without a `history` for a shorter time.
+ *
+ * `JoinedRoom` of the SDKs and the client of the rooms package never queue or repeat a droppable event. They drop it and return `seq: 0`
+ * while offline, beyond 54 a second, or with 8 KiB unacknowledged. With `socket.io-client`, use `socket.volatile.emit`.
  */
 @message
 @chapter("Rooms")

@@ -5,6 +5,8 @@ namespace Diminuendo;
 /**
  * The programs of a session have exceeded a limit of its sandbox. The turn continues unless its agent was killed: it then fails with
  * `AGENT_FAILED` or `AGENT_UNAVAILABLE` and this `message`, and the next turn starts the agent again.
+ *
+ * The whole sandbox is killed if temporary files are the cause, or at the fourth time within 10 seconds.
  */
 @event
 @durable

@@ -362,6 +362,35 @@ interface AgUiThreads {
    * Runs a turn in the session of an AG-UI thread. Each combination of caller, `threadId`, `agentType` and `projectId` has its own session.
    * The first prompt creates it, which requires `session:create`. A prompt whose turn has ended is regenerated if a run with another `runId`
    * ends with it. Otherwise it works like a run at the address of the session.
+   *
+   * The session has the thread's name as `metadata.threadId`. If the session is deleted, the next prompt creates another. A run without a
+   * new message begins with `MESSAGES_SNAPSHOT`, which has the last 200 prompts and answers, up to 4 MiB. It embeds up to 4 MiB of larger
+   * attachments, and links the rest. After `RUN_ERROR` with `SHUTTING_DOWN`, run again to follow the turn.
+   *
+   * The agent receives more than the text of the prompt:
+   *
+   * - `context`, `state`, and system and developer messages follow each prompt as text, or as an attachment above 100,000 characters. The
+   *   start of that text is in `frontEnd.context` of `turn_started`. To let the agent change the state, give it a tool.
+   * - The history with which a thread begins, and prompts that were rejected, reach the agent in the same way. Snapshots omit them.
+   * - Up to 20 images, recordings, videos and documents become attachments. The gateway fetches nothing, so a link or an unreadable part
+   *   becomes a note in the prompt. Clients send all earlier images with each run; if that exceeds `frameBytes`, reload the page.
+   *
+   * Model agents can call up to 100 `tools` of a run, one at a time and without a permission. Such a tool replaces the agent's own tool of
+   * the same name. A call ends the run with `pendingToolCallIds`, and the turn waits with a question that has a `toolCallId`. The same
+   * user's next run returns the result as a message of the role `tool`, with the page's new context and tools. A waiting turn ends with the
+   * next prompt, or after 10 minutes. A result that arrives after that starts another turn.
+   *
+   * To edit a prompt, change its content, remove the later messages, and run. The gateway rewinds its turn and all later ones once the new
+   * turn has its credits. If that would undo changes of files, commits, work in terminals, or prompts of other members or clients, the run
+   * needs `forwardedProps.confirmRewind`.
+   *
+   * - An unchanged prompt is only a retry if the run has the same `runId`, arrives during the turn, or goes to the address of a session.
+   * - A new prompt after an incomplete history starts a further turn, and the client gets a snapshot with the missing messages. Nothing is
+   *   rewound, because an outdated tab sends the same.
+   * - An edited text before the last message fails with `CONFLICT`.
+   *
+   * Answer a permission request with `{ approved }`, which holds once, or with `{ optionId }`. A run can repeat an answer, but a different
+   * one fails with `QUESTION_NOT_FOUND`.
    */
   @post
   @summary("Runs a turn in an AG-UI thread")

@@ -122,7 +122,12 @@ model ApiKeyEntries {
   `api_key.deleted`: {};
 }
 
-/** API keys. A change of a key closes its connections, so that clients reconnect under the new rules. */
+/**
+ * API keys. A change of a key closes its connections, so that clients reconnect under the new rules. If a key is deleted, expires or loses
+ * a permission while its job waits or runs, an export fails when it begins, an import before its next item, and a comparison or review
+ * before its next fork or turn. If a key or a member loses access to a session, the gateway stops answering the agent's requests in their
+ * name, even with `permissions: "allow"`.
+ */
 @route("/api/v1/api-keys")
 @tag("API keys")
 interface ApiKeys {
@@ -135,6 +140,9 @@ interface ApiKeys {
   /**
    * Creates an API key. The response is not stored, so a repeated request creates another key. Fails with `CONFLICT` if the caller
    * has `apiKeys` keys already.
+   *
+   * A key cannot accept invitations, permit hosts, or do anything that needs a recent sign-in, such as storing a credential, adding an
+   * agent or connecting an integration.
    */
   @post
   @permission(Permission.configWrite)

@@ -53,7 +53,17 @@ union TestRunStatus {
   "cancelled",
 }
 
-/** One run of the test command, on one combination of code and tests. */
+/**
+ * One run of the test command, on one combination of code and tests.
+ *
+ * Runs share the result of the set-up command, unless they differ in a file that it has read. They also share the tenant's downloads of
+ * npm, pnpm and pip. Before a run reuses a workspace, all changes of the previous run are undone, also in dependencies, `.git` and the home
+ * folder.
+ *
+ * A combination that passes runs once. One that fails runs twice, and up to six times if that fits into ten seconds and the runner names
+ * its failed tests. A missing name counts as `failed` instead of `incompatible` if it only reads as `undefined`, or if the output is too
+ * long to be stored whole.
+ */
 model TestRun {
   id: TestRunId;
 
@@ -373,6 +383,9 @@ interface Comparisons {
   /**
    * Starts a comparison. Each attempt is a fork of the session that receives the prompt. For a new task, create a session without turns
    * first. If an agent is unknown, or credits or a budget do not cover all attempts together, nothing is created.
+   *
+   * A comparison continues after a restart of the gateway. Changes are compared only in a git repository, and without the files that
+   * checkpoints skip. If a later turn or a rewind changes the files of an attempt, its results are outdated until a retest.
    */
   @post
   @route("/sessions/{sessionId}/comparisons")

@@ -117,6 +117,17 @@ interface Directories {
   /**
    * Replaces the rules of the directory behind a single sign-on provider. They apply at once, also to open connections. Only owners can
    * do this.
+   *
+   * Requiring single sign-on does not affect a person's other tenants, and members with a password keep their account. `maxAgeMinutes` also
+   * limits other kinds of sign-in. The age counts from the provider's `auth_time`, and for a command line from the sign-in that approved
+   * it. A back-channel logout ends the sign-ins of its session at the provider, and the command lines that they approved. If it names no
+   * session, it ends all of the person's sign-ins from that provider.
+   *
+   * - For a group that SCIM manages, the claim is ignored.
+   * - A group does not admit somebody who was removed. Members who were never in a listed group keep their role.
+   * - Groups change the role of a member who joined with a password only after their first single sign-on, because nothing else proves
+   *   their address.
+   * - No group changes the role of the last owner or the emergency owner.
    */
   @summary("Stores the rules of a directory")
   @put
@@ -129,7 +140,24 @@ interface Directories {
   )
   write(@path name: SignInProviderName, ...VersionedRequest, @body body: DirectoryRules): Versioned<ProviderDirectory> | Problem;
 
-  /** Creates the token by which a directory manages members with SCIM 2.0. An earlier token stops working. Only owners can do this. */
+  /**
+   * Creates the token by which a directory manages members with SCIM 2.0. An earlier token stops working. Only owners can do this.
+   *
+   * A user needs an address in a confirmed domain, in `emails` or as `userName`. A sign-in finds its user by `externalId` if that is the
+   * `sub`, or else by the address, which the provider must not report as unverified.
+   *
+   * - Creating a user adds a member with the provider's role, or else `member`. If a member has the address, the user stands for them.
+   * - Changing a user changes the name and the address of the account, unless it has a password, a passkey or another provider.
+   * - Deactivating or deleting a user removes the member, unless that is the last owner. Other members and open invitations with the user's
+   *   address or `userName` are removed too, unless another active user has it.
+   * - Reactivating a user restores the member with the role of their groups, or else their former role, but never as an owner.
+   * - A member who was removed by hand stays out until the directory deactivates and reactivates them. Erasing a former member also deletes
+   *   their user.
+   *
+   * The gateway serves `Users` and `Groups` with `PATCH`, filters and paging, and stores all attributes except `password`. It does not
+   * support bulk requests, searches by `POST`, `/Me`, sorting, ETags or groups within groups. SCIM has its own limits, and the rate limits
+   * for REST do not apply.
+   */
   @summary("Creates a SCIM token")
   @post
   @route("/scim-token")

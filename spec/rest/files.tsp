@@ -164,7 +164,15 @@ interface Files {
     @query deleted?: boolean = false,
   ): UploadedFilePage | Problem;
 
-  /** Returns the tenant's quota for files, and how much of it is used. */
+  /**
+   * Returns the tenant's quota for files, and how much of it is used.
+   *
+   * Each file counts with its full size, although files with equal content share one object within a tenant. Tenants never share objects.
+   * To free space, delete files permanently, discard unfinished uploads, delete imported sessions or rooms, or lower a room's
+   * `history.limit`. Inboxes do not count. The history of rooms is measured up to 30 seconds late, and can exceed the quota meanwhile.
+   *
+   * At its start and once a day, the gateway removes expired files and uploads, and content that no file has had for a day.
+   */
   @summary("Returns the quota for files")
   @get
   @route("/usage")
@@ -176,6 +184,19 @@ interface Files {
    * files, at most `uploadedFiles`; other fields are ignored. Fails with `FILE_TOO_LARGE` if a file exceeds `uploadBytes`, or all
    * together exceed `uploadFormBytes`. If the request fails or is cut off, nothing is stored; `/api/v1/uploads` can resume instead. A
    * file that no prompt has used is deleted `unusedUploadTime` after its upload, unless `keep` is set.
+   *
+   * The form has to arrive within an hour. The SDKs send one form, except that `uploadFile` of the TypeScript SDK uses a resumable upload
+   * above 16 MiB, or above 1 MiB with `onProgress`. With its `resumeKey`, another process can continue that upload.
+   *
+   * Model agents and search read the text of these formats, which the gateway recognizes by content and not by name:
+   *
+   * - The text of a PDF has its pages, comments and the values of form fields. There is no OCR.
+   * - The text of a Word file has headings, list numbers, tables, links, text boxes, footnotes, comments, headers and footers. Tracked
+   *   changes appear as `{++new++}` and `{--old--}`. Images, charts and the layout of equations are missing.
+   * - The text of an Excel file has all sheets, with cell addresses, stored values, formulas, comments, and dates in ISO 8601. Charts,
+   *   shapes and currency symbols are missing. A formula that was filled across cells may appear only in the first.
+   * - A text file may be in UTF-8, UTF-16, Windows-1250 to 1258 and 874, most of ISO 8859, KOI8, CP866, Shift JIS, EUC-JP, GBK, Big5 or
+   *   EUC-KR. The gateway guesses a legacy encoding, and can be wrong.
    */
   @summary("Uploads files")
   @post
@@ -235,6 +256,12 @@ interface Files {
 
   /**
    * Downloads an uploaded file. Browsers show only images and plain text, and never run anything in it.
+   *
+   * The `ETag` is the SHA-256 hash of the file. The gateway streams the content itself, also from a bucket. Files stay readable while they
+   * are moved into a new bucket; if that move fails, it continues at the next start or a day later.
+   *
+   * While the bucket is unreachable, uploads, downloads and prompts with a `fileId` fail with `OBJECTS_UNAVAILABLE`, and the log has the
+   * cause. Sessions continue, and resumable uploads keep their bytes. `/ready` reports `object store` as failed, but does not fail itself.
    */
   @get
   @route("/{fileId}/content")
@@ -245,6 +272,8 @@ interface Files {
   /**
    * Creates a link by which anybody can download a file without a token. The link stops working when it expires, when the file is
    * deleted, and when the caller may no longer read the file.
+   *
+   * The link also fails if the signer's API key loses `file:read`, and while the tenant is suspended. The journal records each link.
    */
   @summary("Creates a signed link")
   @post

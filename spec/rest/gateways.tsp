@@ -40,7 +40,18 @@ model ClaimCount {
   count: Count;
 }
 
-/** Work of a gateway in a cluster: a `front` serves clients, a `worker` runs sessions, `all` does both. Later versions may add others. */
+/**
+ * Work of a gateway in a cluster: a `front` serves clients, a `worker` runs sessions, `all` does both. Later versions may add others. The
+ * public port of a worker serves only `/health`, `/ready` and `/metrics`.
+ *
+ * - A resumable upload continues at any front. The front that gets its last request needs room for the whole file.
+ * - An export runs on any gateway, which needs room for the archive and two sessions.
+ * - While the bucket is unavailable, requests for uploads, skills and exports fail with `OBJECTS_UNAVAILABLE`, and their jobs are retried.
+ * - A preview returns status 503 while its worker does not answer, and 410 once its session has moved.
+ * - A sign-out of an agent or a revoked host applies to all workers before the request is answered, with a wait of at most 10 seconds. A
+ *   worker that was down removes its copies when it starts.
+ * - A worker removes its copy of a session after `workspaceIdle`, or when the session has changed elsewhere.
+ */
 union GatewayRole {
   string,
   "all",
@@ -189,7 +200,19 @@ model TakeoverMove {
 /** A page of the moves of a takeover, ordered by kind and ID. */
 model TakeoverMovePage is Page<TakeoverMove>;
 
-/** The gateways that serve the same data, for operators. Without `DATABASE_URL` there is one. */
+/**
+ * The gateways that serve the same data, for operators. Without `DATABASE_URL` there is one. A cluster differs from a single gateway in
+ * these ways:
+ *
+ * - If the owner of a session fails during a request, the cluster repeats reads, requests with an `Idempotency-Key`, and turns with a
+ *   `clientTurnId`. Other requests fail with `OUTCOME_UNKNOWN`. A request whose key a lost gateway holds fails with `CONFLICT` and
+ *   `retryAfterMs` until the takeover, and the SDKs repeat it.
+ * - While PostgreSQL is unavailable, requests that have not begun fail with `INTERNAL` after 30 to 60 seconds.
+ * - Rate limits hold for all gateways together, except while PostgreSQL is unavailable. A failover begins a new minute, and `roomsPerHour`
+ *   starts again when the rooms move. Each gateway counts the default limits for REST by itself, and also the limits on running jobs,
+ *   exports and open databases.
+ * - A session whose turn only streams text does not move up in lists.
+ */
 @tag("Gateways")
 interface Gateways {
   /** Lists the running gateways. */

@@ -76,7 +76,14 @@ model HostGrantEntries {
   `host_grant.deleted`: HostGrantEntry;
 }
 
-/** Hosts that the sandbox of a session reaches beyond `SANDBOX_HOSTS`, within the operator's `SANDBOX_GRANTABLE_HOSTS`. */
+/**
+ * Hosts that the sandbox of a session reaches beyond `SANDBOX_HOSTS`, within the operator's `SANDBOX_GRANTABLE_HOSTS`. Each connection is
+ * checked against the operator's setting. Under `public` or `*.example.com`, a permitted name that leads to a private address stays
+ * rejected, and no grant reaches the gateway's machine. A revocation closes open connections within three seconds, on all gateways.
+ *
+ * In a session with a personal key, only its creator can permit hosts. Grants do not apply to sessions with an automation's `policy.hosts`
+ * or with other people's code, nor to agents whose entry has `sandbox.hosts`.
+ */
 @route("/api/v1/sessions/{sessionId}/host-grants")
 @tag("Sessions")
 interface SessionHostGrants {

@@ -168,6 +168,47 @@ interface Integrations {
   /**
    * Connects a service, or changes its connection. The gateway asks the service first, and fails with `INVALID_MESSAGE` if the service
    * rejects the token or the key.
+   *
+   * **GitHub**
+   *
+   * - GitHub does not offer the permission Checks to fine-grained tokens. The gateway then reads the jobs of GitHub Actions and the commit
+   *   statuses. Annotations and the check runs of other services need an App or a classic token.
+   * - An App writes as `NAME[bot]`. Its key may also be on one line with `\n` for line ends, in Base64, or in PKCS #8. To replace the key,
+   *   connect again with the ID and the new key. Changing between a token and an App deletes the other secret.
+   * - New permissions and installations need no restart, but a long list of repositories can be a minute old. A public repository without
+   *   the App can still be registered and cloned. A renamed or transferred repository keeps working under its former name.
+   * - If a pull request is part of a stack, merge those below it first. The gateway offers no automatic merge for a stack.
+   *
+   * **Slack**
+   *
+   * - A workspace belongs to one tenant. To receive events over HTTP, switch off Socket Mode, pass `signingSecret` in place of `appToken`,
+   *   and enter `https://GATEWAY/hooks/slack/TENANT` as the request URL of events and of interactivity.
+   * - A message that follows a question and mentions nobody is its answer. It can have a number, several numbers such as `1, 3` where that
+   *   is allowed, or free text. If the agent asks several questions at once, write one line for each.
+   * - The agent receives a message with forwarded messages and up to 5 files of 4 MiB. After the first message, it also receives what
+   *   programs have posted meanwhile. Slack's rate limit can delay those posts to a later message, and a restart of the gateway then drops
+   *   them. Attachments above 40,000 characters and earlier messages above 20,000 lose their middle, and the prompt says so.
+   * - The bot's posts mention nobody. If Slack rejects the buttons of a request, answer it in the console.
+   * - The bot works in channels that are shared by Slack Connect or within Enterprise Grid. People of all workspaces of your organization
+   *   act as members. `strangers` does not apply to people of other companies, and their earlier messages are marked as theirs.
+   *
+   * **Linear**
+   *
+   * - A comment answers a question in the same way as a message in Slack. The gateway's comments mention nobody, and a link on the issue
+   *   shows the agent's progress.
+   * - The gateway downloads the uploads of an issue itself, and attaches up to 5 files of 4 MiB to each prompt, images first. The prompt
+   *   names the files that are missing.
+   * - If a rule or an integration assigns or labels an issue, the agent works for the issue's creator. If no person has created it, the
+   *   agent works for `strangers`, or does not begin.
+   * - If an issue is assigned or labelled again, its session gets another turn with the current issue and its comments.
+   * - The gateway never changes the state of an issue that is completed, cancelled or a duplicate. It still answers comments in the issue's
+   *   session, but only a new assignment starts a session.
+   *
+   * **Pull requests**
+   *
+   * - With `pullRequests`, turns from the console are delivered too. The member who has sent the last prompt must still have
+   *   `session:write`. Nothing is delivered after a failed or stopped turn, or while work runs in the background.
+   * - The title is the name of the session, and the description is the agent's answer. Later turns add commits and change neither text.
    */
   @summary("Connects a service")
   @put

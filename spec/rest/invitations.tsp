@@ -56,7 +56,11 @@ model InvitationWithToken {
 /** A page of the invitations that can be accepted, newest first. */
 model InvitationPage is Page<Invitation>;
 
-/** Request body for inviting somebody. */
+/**
+ * Request body for inviting somebody.
+ *
+ * With an external identity provider, the person's token has to confirm the invited address.
+ */
 model NewInvitation {
   /** Address of the invited person. The invitation confirms it. By default, everybody with the token can accept the invitation. */
   email?: EmailAddress;

@@ -52,8 +52,9 @@ union LandingState {
  * - `changed`: code has changed for a comment, or somebody else has pushed or edited files.
  * - `base_fails`: the base fails without the work.
  * - `limit`: the rounds or credits are used up.
- * - `checks`: checks are missing, cancelled, or do not end.
- * - `blocked`: something else prevents the next step, such as a permission or a rule of the server.
+ * - `checks`: checks are missing or cancelled for 10 minutes, or make no progress for 6 hours.
+ * - `blocked`: something else prevents the next step, such as a permission or a rule of the server. It is also the reason if the server
+ *   is unreachable for 6 hours, or if a required review is missing for 7 days.
  */
 union HoldReason {
   "tests_changed",
@@ -100,13 +101,21 @@ model LandingOptions {
   /** Answer to those requests for permission that the session's mode and rules leave open during a repair. `ask` waits for a person. */
   permissions?: "ask" | "allow" | "reject" = "ask";
 
-  /** Only for a pull request: if true, it stays open once its checks have passed. */
+  /**
+   * Only for a pull request: if true, it stays open once its checks have passed.
+   *
+   * Such a landing does not need `credential:manage`.
+   */
   stopBeforeMerge?: boolean = false;
 
   /** Only for a pull request: if true, it is merged even if no check appears. That requires a test command. */
   allowNoChecks?: boolean = false;
 
-  /** Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access. */
+  /**
+   * Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access.
+   *
+   * If the token may not read the access of a commenter, the landing is held once.
+   */
   @maxItems(20)
   bots?: ReviewerName[];
 }
@@ -263,6 +272,12 @@ interface Landings {
    * Writing the base at a server also requires `credential:manage`, which is checked again at the merge. Fails with `CONFLICT` if the files
    * differ from `tree`. Fails with `INVALID_STATE` if the session has an open landing, no changes or no way to land, or if the way needs
    * a test command that the repository lacks.
+   *
+   * Guidance during a repair and archiving stop it too. It waits through a usage limit. If the work builds on commits of a folder that are
+   * not pushed, push those before you land at the server. Outside of development mode, the base has to be checked out in the folder.
+   *
+   * If the base of a pull request has moved, the test command tests the new merge. Without a test command, or if the server demands it, the
+   * branch is updated and the checks run again. If the server has a merge queue, that queue tests and merges the work.
    */
   @post
   @route("/sessions/{sessionId}/landings")

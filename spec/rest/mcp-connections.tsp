@@ -80,6 +80,9 @@ model McpConnectionEntries {
 /**
  * The caller's OAuth connections to the tenant's MCP servers. Only the caller's personal sessions use them. They are deleted and revoked
  * with the membership, and never exported.
+ *
+ * The issuer has to list `S256` in `code_challenge_methods_supported`, or no methods at all if an administrator has entered a client. When
+ * a server is changed or deleted, its tokens are not revoked, because that needs its former settings, which the gateway does not keep.
  */
 @route("/api/v1/me/mcp-connections")
 @tag("MCP servers")

@@ -63,6 +63,11 @@ model McpNotified {
   @statusCode _: 202;
 }
 
+/**
+ * The gateway as an MCP server. If a token lacks the scope for a tool, the call returns a tool error that names the scope. MCP recommends
+ * status 403 with `insufficient_scope`, but released clients rely on the tool error. A client therefore does not ask for the scope by
+ * itself, and its user has to sign in again and allow it.
+ */
 @route("/api/v1/mcp")
 @tag("MCP")
 interface Mcp {
@@ -71,6 +76,16 @@ interface Mcp {
    * its permission, rate limit and audit entry. Errors of the transport, such as an unsupported version, are JSON-RPC responses with the
    * status that MCP defines. A result has at most `mcpResultBytes`: a page then has fewer items, and `truncated` lists the values that
    * were shortened, each with the arguments that read on. A response with status 401 names the metadata for signing in by OAuth.
+   *
+   * The server speaks version 2026-07-28 and earlier ones, without notifications and batches. Any gateway of a cluster can answer. Every
+   * message also counts towards the rate limit for reads. `tools/list` describes the tools that the caller may use.
+   *
+   * `run_turn` responds within 45 seconds, because clients give up after a minute. If the status is then `running`, the same call with the
+   * same `idempotencyKey` waits again. Cancelling a call does not stop its turn, but `stop_turn` does.
+   *
+   * To read the rest of a shortened value, repeat the call with the arguments in its `next` added. The result has that part as `content`,
+   * and another `next` until the value ends. For `run_turn`, `next` has an `idempotencyKey` if the call had none, so that the turn does not
+   * run again.
    */
   @post
   @countsAsRead

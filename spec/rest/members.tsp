@@ -152,6 +152,19 @@ interface Members {
   /**
    * Removes a member. Closes their connections, and stops, deletes or transfers everything that acts in their name. Turns and terminals end
    * within seconds, also if the gateway is restarted meanwhile. Sessions and files stay.
+   *
+   * The same happens when the company's directory removes a member:
+   *
+   * - Their turns, runs of automations and terminals are stopped, also in the sessions of others.
+   * - Their automations are paused and their webhooks are disabled. The successor gets both, and needs `automation:write`, `session:create`
+   *   and `session:write`. Resumed automations act in the successor's name.
+   * - Their API keys, personal credentials, sign-ins of agents and "always allow" rules are deleted. So are open invitations by them, or
+   *   for their confirmed address.
+   * - Their connections to MCP servers are deleted and revoked at the provider, and the applications that they have allowed are revoked.
+   * - Their messages in Slack and Linear count as those of a stranger. If strangers acted with their permissions, strangers are rejected.
+   * - Agents that they have added to rooms stop answering until somebody changes the room's agents.
+   * - Integrations, the tenant's credentials, projects and skills stay. All members still see which prompts and answers the person wrote.
+   * - Their built-in account stays until it is erased. They can sign in, but not to this tenant.
    */
   @delete
   @route("/{userId}")
@@ -171,6 +184,9 @@ interface Members {
    * Erases the personal data of a former member. The tenant forgets their email address at once. A job deletes their preferences, devices and
    * notifications, and their built-in account unless they are an operator or another tenant still knows them. What they wrote stays under their
    * user ID. Fails with `CONFLICT` for a current member.
+   *
+   * The audit log keeps their IP addresses. Earlier values of their preferences remain in the history of the configuration store, and their
+   * address remains in the registry's `-wal` file until that is overwritten. Backups are not changed.
    */
   @summary("Erases a former member")
   @delete

@@ -7,6 +7,9 @@ namespace Diminuendo;
 /**
  * Extent of a permission rule: `command` for exactly one command, `prefix` for the commands that begin with some words, `tool` for a tool,
  * skill or host, `call` for exactly one call of a tool.
+ *
+ * A prefix also allows its commands after a `cd` within the workspace, and before `head`, `tail`, `wc` or `grep`. It does not allow them
+ * with redirections, substitutions, variables or other commands. Files that an agent writes never create a rule.
  */
 union PermissionRuleScope {
   string,

@@ -21,6 +21,10 @@ interface PreparedSession {
    * and one with other fields replaces it. The user's next new session with the same fields takes it over, unless the repository or the
    * tenant's settings have changed meanwhile. That session may have events and a running agent when it is created. `name`, `branchHint`,
    * `metadata` and `visibility` are only checked here: those of the creation apply.
+   *
+   * No clone is made in advance for a pull request or a remote of a folder. Neither the agent nor the set-up command starts if the task has
+   * MCP servers, or if the repository has files that can start programs. A restart of the gateway discards the prepared session. An agent
+   * that has already started may miss a later edit of its settings in the user's home folder.
    */
   @summary("Prepares a session")
   @put

@@ -76,6 +76,18 @@ model Repository {
   /**
    * False until somebody agrees that agents and git use the repository's own hooks, MCP servers and similar settings. Meanwhile only an
    * agent uses them in which the gateway's user has trusted the folder. Absent means true.
+   *
+   * An agent in which the user has marked the folder as untrusted never uses them. OpenCode records no trust.
+   *
+   * Until then, git uses the user's global settings and hooks, but only the harmless settings of a folder's own `.git/config`. This has the
+   * following effects:
+   * - A push fails if the folder sets `core.sshCommand`, a credential helper, a proxy or a URL rewrite, because it could reach another
+   *   server or use another account. The same holds for a remote that needs a helper such as `ext::`, or whose path is relative or inside
+   *   the folder.
+   * - A commit, a push or an update fails if one of its hooks was left out, unless the request has `skipHooks`.
+   * - Signing fails if the folder names a signing program, unless the request has `skipSigning`.
+   * - A delivery by `merge` or `apply` fails if settings other than aliases and `core.hooksPath` were left out. A branch can still be
+   *   delivered.
    */
   isTrusted?: boolean;
 
@@ -152,6 +164,9 @@ model RepositoryPatch {
   /**
    * New path or URL, which is checked like that of a new repository of the same kind. Existing sessions then fetch from it, and push and
    * deliver to it. If the repository keeps a credential, the caller also needs `credential:manage`.
+   *
+   * In existing clones, the last 20 former URLs lead to the new location too. The gateway keeps following a pull request if it has the same
+   * number there.
    */
   @minLength(1)
   @maxLength(4096)
@@ -164,6 +179,9 @@ model RepositoryPatch {
    * Web address of a remote of the folder, such as `https://github.com/acme/shop`. It agrees that pull requests there use the token that the
    * gateway's user has in `gh`, `glab` or git's credential helper, until the remote or `location` changes. Null withdraws that. The caller
    * also needs `credential:manage`. Fails with `FORBIDDEN` outside of development mode.
+   *
+   * Set it also if the web address of the server differs from its SSH host. If the login of `glab` has expired, it gets one attempt to
+   * refresh it. Without `ownLogin`, pull requests use the token of the GitHub integration, or of a registered repository at that server.
    */
   ownLogin?: RemoteAddress | null;
 
@@ -171,6 +189,8 @@ model RepositoryPatch {
    * Account of `gh` for the folder's pull requests, and for its pushes and fetches over HTTPS, at the host of `ownLogin`. Null selects the
    * active account. It requires `ownLogin` and the same rights, and ends with it. If the host denies a push or a pull request, the error has
    * a detail `may be NAME` for `/body/ownLoginAccount` for each other account.
+   *
+   * SSH keeps using the user's key, and the active account of `gh` does not change.
    */
   ownLoginAccount?: GhAccount | null;
 
@@ -266,6 +286,9 @@ interface Repositories {
    * Registers a repository, and begins to mirror it. A folder requires development mode, or a real path below a root that
    * `REPOSITORY_ROOTS` gives to the tenant; otherwise the request fails with `FORBIDDEN`. Fails with `CONFLICT` if the location is
    * registered already, or if the tenant has `repositories` of them.
+   *
+   * The first copy may take 5 minutes and have 2 GiB. A folder must neither contain the gateway's data nor be inside it, and cannot be a
+   * sub-folder of a repository. If it is a linked worktree, its repository has to be below a root too.
    */
   @summary("Registers a repository")
   @post
@@ -296,6 +319,8 @@ interface Repositories {
   /**
    * Removes a repository from the gateway. Its folder or server is not changed. Its sessions keep their clones, but can no longer fetch, push
    * or deliver.
+   *
+   * Its permission rules are deleted. The mirror is removed within a day after the last of its sessions.
    */
   @delete
   @route("/{repositoryId}")

@@ -4,7 +4,22 @@ using Protocol;
 
 namespace Diminuendo;
 
-/** Settings by which the clones of a repository are prepared, started and tested. */
+/**
+ * Settings by which the clones of a repository are prepared, started and tested.
+ *
+ * The set-up command runs in bash, or in `sh` if there is no bash. If a turn is stopped during the command, the next turn runs it again.
+ * After a failure, it also runs again once somebody permits a host in that session. A session without a command gets the repository's new
+ * one when its agent next starts.
+ *
+ * The result of a single `npm ci` or `npm install` is saved, once for each user and repository. The command runs again after a day or a
+ * restart of the machine. It also runs again if a `package.json`, the lock file, an `.npmrc`, the variables of npm and Node.js, the version
+ * of Node.js or the sandbox's hosts differ. Nothing is saved if the command changes the lock file, installs a local archive, or writes the
+ * workspace's path into a package. Nothing is saved either in a session that is from a pull request, or has edited files or an open
+ * terminal.
+ *
+ * `copyFiles` copies at most 1,000 files and 100 MiB, and no symlink that leaves the folder. The copies stay out of commits and
+ * checkpoints.
+ */
 model RepositorySetup {
   /** Command that runs in each new clone before its first turn, such as `npm ci`. */
   setupCommand?: SetupCommand;
@@ -72,7 +87,14 @@ model SetupProposal {
   /** Alternatives to `settings`. */
   choices: SetupChoice[];
 
-  /** The first of `diminuendo.json`, `.conductor/settings.toml`, `conductor.json`, `paseo.json` and `.worktreeinclude` that exists. */
+  /**
+   * The first of `diminuendo.json`, `.conductor/settings.toml`, `conductor.json`, `paseo.json` and `.worktreeinclude` that exists.
+   *
+   * `diminuendo.json` replaces all settings. From Conductor, the gateway uses the set-up and run scripts and `file_include_globs`, also
+   * those of `settings.local.toml`. From Paseo, it uses `worktree.setup`, the services and the script `test`. `.worktreeinclude` names the
+   * files to copy, also beside the files of these two tools. Their scripts get the `CONDUCTOR_` and `PASEO_` variables for paths, names and
+   * the port. In a sandbox and outside of development mode, the root path in these variables has only the copied files.
+   */
   file?: string;
 
   /** Reason why `file` is invalid, with the line and the column if they are known. */

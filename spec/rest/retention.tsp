@@ -4,7 +4,10 @@ using Protocol;
 
 namespace Diminuendo;
 
-/** Number of days since the last use of a session, which is the latest `updatedAt` of it, its attempts and its reviewers. */
+/**
+ * Number of days since the last use of a session, which is the latest `updatedAt` of it, its attempts and its reviewers. A turn, a rename,
+ * and archiving or unarchiving by hand count as use. Reading, and archiving by a policy, do not.
+ */
 @minValue(1)
 @maxValue(3650)
 scalar RetentionDays extends safeint;
@@ -12,6 +15,14 @@ scalar RetentionDays extends safeint;
 /**
  * Times after which the gateway archives and deletes unused sessions, once a day. Those of a tenant are its settings
  * `retention.archiveAfterDays` and `retention.deleteAfterDays`. Unknown fields fail with `INVALID_MESSAGE`.
+ *
+ * Setting a tenant's policy needs `config:manage` and `session:manage`, and also `session:archive` to archive or `session:delete` to
+ * delete. An import never sets it, and it does not apply while the tenant is suspended or archived.
+ *
+ * An automation's policy covers the sessions that its runs have created for its present creator, also while it is paused. It applies only
+ * while that creator has `session:archive` or `session:delete_own`, as the policy needs.
+ *
+ * The audit log shows the actor `system`, with the correlation ID `retention` or the ID of the automation.
  */
 model RetentionPolicy {
   /** Days without use after which a session is archived. By default never. */

@@ -87,7 +87,16 @@ model FindingRun {
   output: string;
 }
 
-/** The reviewer's test of a finding, with its results. */
+/**
+ * The reviewer's test of a finding, with its results.
+ *
+ * A test is one new file of at most 16,000 characters. The failure of another test does not count. The file runs alone if the test command
+ * calls a known runner, directly or through a script of the root's `package.json`. The whole command runs instead if the file gives no
+ * result alone. With Mocha, one whole run also checks each failure, because other files can have hooks that the test needs.
+ *
+ * A test runs up to six times. One that takes more than 30 seconds runs less often, but at least twice. The whole command runs only twice,
+ * unless its output names the test as failed. A test that a linter rejects before the runner starts has no result.
+ */
 model FindingTest {
   path: WorkspacePath;
 
@@ -103,7 +112,11 @@ model FindingTest {
    */
   onBase?: FindingRun;
 
-  /** Result on the files after the author's turn, or at the last retest. */
+  /**
+   * Result on the files after the author's turn, or at the last retest.
+   *
+   * A rewind of the fix opens the finding again.
+   */
   onFix?: FindingRun;
 }
 
@@ -260,7 +273,13 @@ model FindingsToDismiss {
   dismissed?: boolean = true;
 }
 
-/** Settings by which a session is reviewed whenever a turn completes with new changes, and no other turn follows. */
+/**
+ * Settings by which a session is reviewed whenever a turn completes with new changes, and no other turn follows.
+ *
+ * No findings are sent if a person has continued the work meanwhile. Neither are they sent if only one person has directed the session and
+ * somebody else directs its reviewer, because that would direct an agent with the first person's accounts. Sessions of automations, rooms
+ * and integrations get a review but no rounds, and the turns of a comparison get neither. With `maxCost`, the author needs a price too.
+ */
 model AutoReview {
   /** Agent that reviews. */
   agentType: AgentType;
@@ -398,7 +417,12 @@ interface Reviews {
   )
   send(@path sessionId: SessionId, @path reviewId: ReviewId, ...IdempotentRequest, @body body: FindingsToSend): Review | Problem;
 
-  /** Dismisses findings. Later reviewers of the session are asked not to repeat them. */
+  /**
+   * Dismisses findings. Later reviewers of the session are asked not to repeat them.
+   *
+   * A reviewer with a person's own accounts does not get the dismissed findings of a review that somebody else has started or directed,
+   * because their text could direct it.
+   */
   @post
   @route("/reviews/{reviewId}/dismiss")
   @permission(Permission.sessionWrite, Permission.sessionRead)

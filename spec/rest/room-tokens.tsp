@@ -82,6 +82,17 @@ interface RoomTokens {
   /**
    * Issues a room token for a visitor. Requires `room:write` if the visitor may send events. The gateway stores nothing. The token is valid
    * only as long as the caller's API key or membership, and its permissions.
+   *
+   * The token opens nothing but its rooms, also in dev mode. Other rooms and all inboxes fail with `ROOM_NOT_FOUND`, and other requests
+   * with `FORBIDDEN`. Visitors see neither the definition of a room nor the sessions of its agents. In `agent.failed`, they see only the
+   * code `BUDGET_EXCEEDED` or `AGENT_FAILED`. Without `presence`, they see the number of people and the senders of events.
+   *
+   * To keep a connection open, send a new token of the same visitor before `expiresInMs` has passed: in `authenticate` on `/ws`, or in
+   * `dialogue:authenticate` by Socket.IO. Otherwise the connection ends, and the client resumes with a new token.
+   *
+   * The token ends when its issuer's key is deleted or expires, when the issuer is removed or loses `room:manage`, and while the tenant is
+   * suspended. It survives a rotation of the key. The journal does not record issued tokens. A backend that checks a room's `createdBy` has
+   * to accept its earlier user too when it gets the key of another user.
    */
   @post
   @permission(Permission.roomManage, Permission.roomRead)

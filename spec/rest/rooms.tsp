@@ -326,7 +326,12 @@ model PredefinedRoom {
   tenants?: TenantId[];
 }
 
-/** Content of the file named by `ROOMS_FILE`: predefined rooms by their ID. */
+/**
+ * Content of the file named by `ROOMS_FILE`: predefined rooms by their ID.
+ *
+ * The file may have comments, and `diminuendo doctor` checks it. A predefined room hides a stored room with the same ID. If a room is
+ * removed from the file, its events are deleted after seven days, as is the inbox of a removed member.
+ */
 @published
 model RoomsFile is Record<PredefinedRoom>;
 
@@ -369,6 +374,23 @@ interface Rooms {
   /**
    * Creates a room. Fails with `CONFLICT` if the tenant has `rooms` rooms already, and with `RATE_LIMITED` if the caller has created
    * `roomsPerHour` rooms in the last hour.
+   *
+   * The journal records changes of a room, but not its events. So that a check cannot block the gateway, an event fails if its number of
+   * JSON values times that of its schema exceeds 2 million. While the configuration store is unavailable, loaded rooms keep working.
+   * Changes, and the first use of a tenant's rooms or room tokens after a start, then fail with `CONFIG_UNAVAILABLE`.
+   *
+   * Each of the room's `agents` works in one session. Archive that session to reset the agent.
+   *
+   * - The last message of a turn becomes an event with the data `{"text": "…"}`. Its `meta` has `sessionId`, `turnId`, and as `afterSeq`
+   *   the last event that it answers. If the agent answers `NOTHING_TO_REPORT`, no event is sent.
+   * - The agent has the permissions and credits that `agentsSetBy` has at the time of each turn. In a predefined room, it works for the
+   *   tenant's first owner. To limit the cost of all rooms together, give that user a budget.
+   * - One turn runs at a time. Events that arrive meanwhile share the next turn: the newest 50, up to 75,000 characters. The prompt marks
+   *   them as data.
+   * - After a crash, each event is still answered once. A turn that a restart has ended is started again, up to two times.
+   * - The events of a failed turn are not retried. The failure appears in the list of participants. If the room accepts the event
+   *   `agent.failed`, it also receives that, with `code` and `message`.
+   * - Agents do not count towards `maxSize`.
    */
   @post
   @permission(Permission.roomCreate)
@@ -445,6 +467,18 @@ interface Rooms {
    * - then the events after `Last-Event-ID` or `afterSeq`, each as `room_event` with its `seq` as `id`; without either, this part is empty,
    * - then `room_synced`, followed by live events and `room_presence`,
    * - and, before the gateway ends the stream, its reason: `room_deleted`, `server_shutdown`, or `error` if the log cannot be read.
+   *
+   * A browser's `EventSource` passes a room token as `roomToken`. The gateway does not log it; keep queries out of your proxy's log too.
+   * The stream ends with the token. To continue without a gap, open another one with a new token, the `epoch` of `room_joined`, and the
+   * last `id` as `afterSeq`. If `resume` is `reset`, discard the events that you have.
+   *
+   * A client with more than 8 MiB of unread events is disconnected, and can resume. A stream gets at most 16 KiB of droppable events, or
+   * one larger event, every 200 ms. On a slower link, leave them out with `event`.
+   *
+   * In a cluster, one gateway owns all rooms of a tenant, because Socket.IO cursors, lists, direct messages and invitations span rooms. It
+   * holds a connection for each of their clients. The first gateway that is asked becomes the owner, until it stops, is drained, or has had
+   * no client or request for ten minutes. An agent's turn continues when the owner changes. Gateways that share only a Concordance have the
+   * same definitions, but each has its own events and people.
    */
   @summary("Lists or streams a room's events")
   @get

@@ -21,6 +21,8 @@ interface SessionBranchNames {
    * A name is taken if it is that of the base, the default branch, a tag, or a branch that the session has not created, in any case of its
    * letters. This request then fails with `CONFLICT`, as do a push, a proposal and the delivery of a branch. The message of the detail for
    * `/body/freeBranch` is a name to use instead.
+   *
+   * A rewind keeps the new name. A fork or an imported session owns none of the branches that the original has created.
    */
   @summary("Renames the branch")
   @put

@@ -151,6 +151,9 @@ interface SessionBranch {
    * user's hooks and signs the commits. Fails with `INVALID_STATE` if the branch does not exist or has no commit in common with the
    * session. A detail for `/body/action` means that an operation is unfinished, or cannot be continued or aborted. Fails with `CONFLICT` if
    * files change meanwhile.
+   *
+   * The agent has to do the update if an ignored or personal file is at risk, and has to download changed submodules and LFS files. The
+   * update stops if settings for agents conflict while they can lack consent. Resolve such a conflict in your own checkout.
    */
   @summary("Updates the branch")
   @post

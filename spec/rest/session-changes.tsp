@@ -121,7 +121,13 @@ model ChangedFilePage {
   /** Paths that the checkpoint does not contain. Absent if there are none. */
   skipped?: SkippedPath[];
 
-  /** Reason why the changes may be outdated, for example a server that cannot be reached. */
+  /**
+   * Reason why the changes may be outdated, for example a server that cannot be reached.
+   *
+   * If fetching the base fails or takes more than 22 seconds, the files are compared with the base as it was last fetched. The gateway
+   * waits only 2 seconds if the session has no commits beyond the base. If the base was deleted, the files are compared with the default
+   * branch. If it has no commit in common with the session, they are compared with the start of the session.
+   */
   warning?: ErrorMessage;
 }
 
@@ -329,6 +335,12 @@ interface SessionCommits {
    * Commits files of the workspace in the caller's name. The hooks of the repository run in the session's sandbox. Fails with `CONFLICT` if
    * the files differ from `tree`, and with `INVALID_STATE` if there is nothing to commit or a hook rejects it. The details then have
    * the last lines of the hook's output.
+   *
+   * The hooks may run for 5 minutes. Without a sandbox, they run only for an agent that can run commands anyway. In a sandbox on an
+   * editor's folder, the user's global hooks run for this request, but not for the agent's commits.
+   *
+   * The commit continues if the caller disconnects. Meanwhile prompts are queued, and other changes such as saving a file have to be
+   * retried. A restart of the gateway waits a few seconds for it. If the client then repeats the request, queued prompts may run first.
    */
   @summary("Commits files")
   @post
@@ -349,6 +361,17 @@ interface SessionCommits {
    * work in the folder would be lost; each detail names a file, at most 100. Its path is `/body/how` if the cause is in the folder, and
    * `/body/commit` if the agent can remove it. A detail for `/body/replaces` names the commit by which the caller can confirm that a branch
    * is replaced. Fails with `INVALID_STATE` if the repository is not a folder.
+   *
+   * If writing fails halfway or takes more than 5 minutes, the earlier files are restored. A delivery never writes through a symlink.
+   * `apply` can be repeated after more work, and leaves the index unchanged. It fails if the session has changed a submodule.
+   *
+   * A delivery runs outside of the sandbox, so it starts no merge driver or diff driver. For a merge commit, the hooks `pre-merge-commit`,
+   * `prepare-commit-msg` and `commit-msg` run in the session's sandbox. The only hook that runs in the folder is `post-merge`, in
+   * development mode and for a session without a sandbox.
+   *
+   * The user's line endings and filters apply. `merge` and `apply` therefore reject work that makes `.gitattributes` select a filter other
+   * than LFS, changes a file that a filter's command names, or changes `.lfsconfig` while the folder uses LFS. Deliver such work as a
+   * branch, and read these files before you merge it.
    */
   @summary("Delivers a commit to the folder")
   @post

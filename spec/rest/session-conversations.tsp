@@ -12,6 +12,9 @@ model NewConversation {
   /**
    * Agent type of the session from now on. By default it keeps its agent, mode and options. Another agent starts with the settings of a new
    * session. Choosing one needs `session:create`, and in a tenant that restricts approvals the right to approve.
+   *
+   * The home folder stays, without the former agent's conversations and sign-in. A personal session stays personal. A session never uses
+   * personal keys if others have directed it, or if its first agent takes none.
    */
   agentType?: AgentType;
 
@@ -63,6 +66,8 @@ interface SessionConversations {
   /**
    * Drafts a summary of the current conversation, for the start of the next one. The session's agent writes it outside of the conversation
    * and without tools. Its usage is charged to the caller. If it fails, the response has a plain summary and a `problem`.
+   *
+   * The agent reads the latest 96 KiB of the conversation. A plain summary has excerpts of the last ten messages.
    */
   @summary("Drafts a summary of the conversation")
   @post

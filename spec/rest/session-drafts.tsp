@@ -47,6 +47,10 @@ interface SessionDrafts {
    * conversation, in the style of the repository's log. It does so outside of the conversation and without tools. Its usage is charged to
    * the caller, once for each state of the work. If it fails, the response has plain texts and a `problem`. Fails with `INVALID_STATE` if
    * the workspace is not a git repository.
+   *
+   * A second process of the agent answers within 90 seconds, with the same model and login, in an empty folder. It also reads the last 15
+   * commit messages and the default template for pull requests. Personal files are left out. Lock files, huge files and files such as
+   * `.env` are only named, and text that looks like a secret is removed.
    */
   @summary("Drafts messages for the changes")
   @post

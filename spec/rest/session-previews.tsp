@@ -14,7 +14,11 @@ model NewSessionPreview {
   @pattern("^/")
   page?: string;
 
-  /** File to show, relative to the workspace. Its page can load the other files of the workspace, except for hidden ones. */
+  /**
+   * File to show, relative to the workspace. Its page can load the other files of the workspace, except for hidden ones.
+   *
+   * An address that ends with `/` leads to `index.html`. Symlinks that leave the workspace are not served.
+   */
   @minLength(1)
   path?: WorkspacePath;
 }
@@ -44,6 +48,10 @@ interface SessionPreviews {
    * Creates a link that shows a server or a file of the session in a browser, on a separate origin. The link is valid once, within
    * `previewLink`. The browser then has access for `previewAccess`, as long as the caller keeps the permission. Fails with `INVALID_STATE`
    * outside of development mode if the gateway has no `PREVIEW_DOMAIN`.
+   *
+   * In a session with personal keys, only its creator can open a port. The link sets a cookie for this host, which the previewed server
+   * never receives. Open connections close when the user signs out or loses the permission, and when the session is archived or deleted. In
+   * a frame, browsers keep only those cookies of the application that have `SameSite=None`.
    */
   @summary("Creates a preview")
   @post

@@ -27,6 +27,11 @@ model NewSessionProcess {
    * Fails with `FORBIDDEN` unless the session's creator calls a single gateway in development mode from its machine, and with
    * `TURN_IN_PROGRESS` if a turn is running or queued. Fails with `INVALID_STATE` during a landing, with prices or restrictions, and for
    * agents other than Claude Code and Codex.
+   *
+   * After a rewind, a fork or an import, the screen starts empty, and the agent receives the end of the conversation as text. Trusting the
+   * folder in the agent does not bring back files that lack consent. The session gets only the names of pasted images. In an editor's
+   * folder, it does not get a conversation that was started with `/clear` or `/new`. If the gateway is stopped or killed, the session gets
+   * the turns after the next start. A paired device cannot open this process, but can type into one that is open.
    */
   isAgent?: boolean;
 
@@ -76,6 +81,9 @@ interface SessionProcesses {
    * It outlives the agent and a restart of the gateway. It ends when the session is rewound, archived or deleted, when its user loses the
    * permission, and after `processIdle`. Without a sandbox, fails with `FORBIDDEN` unless the gateway is in development mode or the session's
    * agent runs commands. Fails with `INVALID_STATE` beyond `sessionProcesses` or `tenantProcesses`.
+   *
+   * Closing a terminal sends SIGHUP. Programs that `nohup` has kept end with the session's last terminal, and so do the agent's daemons
+   * that have cleared their environment. All processes end when their tenant is suspended.
    */
   @summary("Starts a process")
   @post

@@ -125,7 +125,11 @@ model FailedCheck {
   log?: string;
 }
 
-/** Reviewers' comments and failed checks of a pull request. Other people have written all their texts. */
+/**
+ * Reviewers' comments and failed checks of a pull request. Other people have written all their texts.
+ *
+ * Comments that the token cannot read are left out. A reviewer's reply makes a thread new again.
+ */
 model PullRequestFeedback {
   /** The threads, including resolved ones. */
   threads: PullRequestThread[];
@@ -207,6 +211,12 @@ interface SessionPullRequests {
    *
    * For a folder whose user signs commits, the session's unsigned commits are first replaced by signed copies. Then the hook `pre-push` runs
    * in the session's sandbox. If either fails, so does the request, with `INVALID_STATE`.
+   *
+   * Unsigned commits from other sources fail such a push. Signing runs outside of the sandbox, with no program from the repository's files.
+   *
+   * A folder pushes to the remote that `branch.BASE.pushRemote` or `remote.pushDefault` names. Otherwise it pushes to the remote that the
+   * base tracks, or to `origin` if that is `upstream` or there is none. A remote's `pushurl` applies. Files in Git LFS are uploaded first,
+   * and the push fails if `.lfsconfig` names a separate server.
    */
   @summary("Pushes a commit")
   @post
@@ -225,6 +235,10 @@ interface SessionPullRequests {
   /**
    * Returns the session's pull request with its current checks. That can also be one that was opened elsewhere for the session's branch, or
    * the one that the session began from. Fails with `NOT_FOUND` if it has none.
+   *
+   * The gateway also polls it: every 10 seconds at first, and every 10 minutes in a session that has long been idle. Polling stops after a
+   * week without activity or when the session is archived, and this request resumes it. All sessions that share a token wait for its rate
+   * limit.
    */
   @summary("Returns the pull request")
   @get
@@ -241,6 +255,10 @@ interface SessionPullRequests {
    * Pushes a commit like `POST /api/v1/sessions/{sessionId}/push`. Then updates the session's open pull request, or creates one. Fails with
    * `INVALID_STATE` if the repository has no pull requests, or if the base contains the commit. If the gateway lacks a token for the
    * remote of a folder, a detail for `/body/ownLogin` names the URL to set as `ownLogin` of the repository once the user has agreed.
+   *
+   * If a folder pushes to a fork, the pull request opens in the default repository of `gh` or `glab`. Without one, it opens at the first of
+   * the remotes `upstream`, `github`, `gitlab` and `origin`. The session then keeps both places. At GitLab, lines such as `/approve` in a
+   * description or a reply are indented, so that they do not run as quick actions.
    */
   @summary("Creates or updates the pull request")
   @put
@@ -347,6 +365,8 @@ interface SessionPullRequests {
   /**
    * Asks people to review the session's pull request. Fails with `INVALID_STATE` if it is not open, or if the server does not add one
    * of the reviewers.
+   *
+   * At GitLab, only users can be asked, and no groups.
    */
   @summary("Requests a review")
   @post

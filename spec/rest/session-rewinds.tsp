@@ -13,7 +13,13 @@ model AffectedFiles {
   paths: WorkspacePath[];
 }
 
-/** Effects that a rewind would have on the workspace as it is now. */
+/**
+ * Effects that a rewind would have on the workspace as it is now.
+ *
+ * The ignore rules from before the turn decide which folders stay untouched. If a rewound turn has created a nested repository, its `.git`
+ * stays. Private files and folders get their permissions back, and files in read-only folders are restored like any others. A large file
+ * that was only moved is moved back. If the gateway is killed during a rewind, the next rewind completes it.
+ */
 model RewindPreview {
   /** Files that it would delete. `.git` is the repository that a rewound turn has created. */
   deleted: AffectedFiles;
@@ -21,13 +27,29 @@ model RewindPreview {
   /** Files that would get their earlier content or mode, or be created again. */
   restored: AffectedFiles;
 
-  /** Files that would stay as they are, because their earlier state is unknown or not stored. */
+  /**
+   * Files that would stay as they are, because their earlier state is unknown or not stored.
+   *
+   * These are:
+   * - Files that had no version, because they were placed between turns, moved out of an ignored folder, unreadable, or beyond
+   *   `workspaceFiles`.
+   * - Files that a turn has written in a folder which it no longer ignores.
+   * - Files that only the last turn has changed, if a crash of the gateway has ended that turn.
+   * - Files above 100 MiB that were changed or deleted. Other files of that size then stay too, because one of them may be an archive of
+   *   it.
+   * - For turns whose `file_changed` events have no `earlier`: files that were ignored before the turn or are older than it, and all files
+   *   if versions were skipped.
+   */
   left: AffectedFiles;
 
   /** Commits that would no longer be checked out, newest first, at most `rewindPreviewCommits`. */
   commits: CommitSummary[];
 
-  /** Commits of `commits` that were pushed or delivered. They stay where they went. */
+  /**
+   * Commits of `commits` that were pushed or delivered. They stay where they went.
+   *
+   * The push of an agent is known only after the repository's mirror has fetched it.
+   */
   deliveredCommits: GitObjectId[];
 
   /** Branch that would be checked out. Present if it is another one than now. */

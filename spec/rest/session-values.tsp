@@ -27,6 +27,17 @@ interface SessionValues {
    * does for the tenant's settings. The agent's model can see the values, so store secrets as credentials instead.
    *
    * An agent reads them from the URL in its variable `DIMINUENDO_CONFIG_URL`, or with the tool `read_config`.
+   *
+   * - The URL returns all values as an object, or one value if you append a slash and its percent-encoded key. Above 1 MiB in total, read
+   *   values by key. A missing key has status 404, and an unavailable store 503. The URL is on the session's loopback, so a sandbox needs
+   *   no permitted host.
+   * - A model agent with any `tools` gets `read_config` from the first turn at whose start the session has a value. The tool needs no
+   *   permission.
+   * - An agent cannot write values, or read other scopes or sessions. Terminals, commands that an editor runs, and agents on Podium have no
+   *   access.
+   * - A rewind keeps the values, and deleting the session deletes them. A fork or an attempt of a comparison starts with a copy of the
+   *   present values, and a reviewer gets none. If the store is unavailable, a fork starts without them. Its first turn warns of that,
+   *   unless the gateway has restarted or the fork has moved.
    */
   @summary("Sets the values of a session")
   @patch(#{ implicitOptionality: false })

@@ -62,7 +62,12 @@ model NewSession {
   @Protocol.maxJsonBytes(16384)
   metadata?: Record<unknown>;
 
-  /** Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later. */
+  /**
+   * Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later.
+   *
+   * Members who can read the session can see them, and forks and exports keep them. Language models and agents on Podium receive them as a
+   * system message, and ACP agents with their first prompt. The demo agents ignore them.
+   */
   instructions?: SessionInstructions;
 
   ...NewSessionMcpServers;

@@ -114,6 +114,34 @@ interface SignInProviders {
    * Creates or replaces a single sign-on provider. The gateway asks the provider first, and fails with `INVALID_MESSAGE` if it does not answer as
    * an OpenID Connect provider or rejects client ID or secret. With another issuer, all sessions that began there end. Fails with
    * `CONFLICT` if people have no accounts at the gateway.
+   *
+   * A single sign-on opens only the provider's tenant. On a gateway with several tenants, the sign-in page asks for the work address to
+   * find the provider. A person has 10 minutes at the provider. The ID token must be signed with a published key, so HS256 does not work.
+   * UserInfo may be JSON or signed, and neither may be encrypted. Clocks may differ by 30 seconds.
+   *
+   * - The address is `email` of the UserInfo endpoint or the ID token, or else `upn`, or in Entra `preferred_username`. At Google, only
+   *   Workspace accounts are accepted.
+   * - The time of the sign-in is `auth_time` of the ID token. Google never asks a person to sign in again, so each sign-in there counts as
+   *   recent.
+   * - A second factor is reported by `amr` with `mfa`, or with two kinds of factors such as `pwd` and `otp`. It can also be reported by
+   *   `acr` with a level from `2` to `4`, `phr`, `phrh`, or the multi-factor value of Okta, AD FS, PAPE or REFEDS. A person who has
+   *   two-factor authentication at the gateway needs it for actions that require a recent sign-in.
+   *
+   * The gateway identifies a person by `sub`. If the issuer's URL changes, people keep their accounts as long as `sub` and the verified
+   * address stay the same. The address matters at the first sign-in:
+   *
+   * - An invited person gets the role of the invitation, and needs its link only if the provider reports the address as unverified.
+   * - An existing account opens if the provider reports the address as verified, by `email_verified` or in Entra by `xms_edov`. If that
+   *   account has not confirmed the address by email, the person first signs in as before, and continues at `/account`.
+   * - If the account belongs to another user of the provider, the sign-in fails with `ADDRESS_TAKEN`, even if that provider was deleted.
+   *
+   * An address that changes at the provider changes at the next single sign-on, unless another account has it, or it is unverified while
+   * the old one was confirmed. If the account has a password, the new address applies to password resets and to other tenants only after
+   * the person has signed in with it and the password.
+   *
+   * After a single sign-on, a person cannot change passkeys, second factors or the password. An account without a password cannot get one
+   * by a reset, so disabling somebody at the provider prevents new sign-ins. If you delete the provider, such people need a link from
+   * `diminuendo operator recover`.
    */
   @summary("Stores a single sign-on provider")
   @put

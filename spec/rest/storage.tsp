@@ -9,7 +9,12 @@ enum WorkspaceState {
   /** Has all of its files, and can be reduced. */
   full,
 
-  /** Has only what cannot be rebuilt. */
+  /**
+   * Has only what cannot be rebuilt. Submodules, files of Git LFS, symlinks and the agent's history stay, and so do ignored folders below
+   * 64 KiB that are not dependencies. Restoring fails if the files would fill the disk. It repeats the set-up command with which the
+   * session began. If that fails, the turn starts anyway, and each later start of the agent tries the repository's present command until it
+   * succeeds.
+   */
   reduced,
 
   /** Is reduced, but keeps its dependencies, because no set-up command has succeeded in it. */
@@ -62,7 +67,11 @@ model SessionSize {
   state: WorkspaceState;
 }
 
-/** The disk space of a tenant, or of the sessions of one member. */
+/**
+ * The disk space of a tenant, or of the sessions of one member. Sizes are reused for 10 seconds to 10 minutes, depending on how long
+ * measuring took, and those of idle sessions for up to a day. They omit the targets of symlinks, and the rest of a session that takes over
+ * five minutes to measure.
+ */
 model StorageUsage {
   /** `tenant` for a caller with `session:manage`. Others get only the sessions that they have created. */
   scope: "tenant" | "own";

@@ -182,6 +182,10 @@ interface Tenants {
   /**
    * Suspends a tenant. Its connections close, its running turns stop, and its agents end. Jobs, automations, webhooks, integrations and
    * queued turns wait until it is resumed. Fails with `CONFLICT` once a purge has started.
+   *
+   * When the request returns, nothing runs in the tenant at any gateway. API keys, signed links and incoming webhooks fail like all
+   * requests, and retention removes nothing. Operators can still manage tenants if their own is suspended, and `diminuendo operator invite`
+   * also works for a suspended or archived tenant.
    */
   @post
   @route("/api/v1/tenants/{tenantId}/suspend")
@@ -210,6 +214,16 @@ interface Tenants {
    * Permanently removes all data of a tenant. The purge continues in the background, also after a restart, until the state is `purged`. Fails
    * with `INVALID_MESSAGE` if `name` is not that of the tenant. On a gateway with its own accounts, fails with `CONFLICT` for the tenant in
    * the caller's token.
+   *
+   * The tenant is closed at once. Its data is removed from the data folders, the configuration store, PostgreSQL, the bucket and Podium.
+   * While the embedded Concordance rewrites its files, requests of other tenants for configuration wait, and fail after 30 seconds.
+   *
+   * - The tenant's ID and totals remain, so that nobody can use the ID again. So do the entries about it in the operators' journal.
+   * - Backups, the data that a restore has replaced, the gateway's log, and whatever was sent to other services remain.
+   * - With `DATABASE_URL`, the data folder of a gateway that is not running remains until its next start. Deleted rows remain in
+   *   PostgreSQL's files until `VACUUM` and the write-ahead log have reused the space.
+   * - A separate Concordance cluster keeps the names of the deleted keys, and their earlier values until its change log has dropped them.
+   *   Concordance's command `erase` removes both from a single node.
    */
   @post
   @route("/api/v1/tenants/{tenantId}/purge")
@@ -221,7 +235,12 @@ interface Tenants {
     @body body: Tenant;
   } | Problem;
 
-  /** Returns whether the caller is an operator. */
+  /**
+   * Returns whether the caller is an operator.
+   *
+   * An invited operator who is removed from the tenant of their link loses the authority, even if they join again. Another role, or the
+   * purge of that tenant, does not end it.
+   */
   @summary("Returns the operator status")
   @get
   @route("/api/v1/me/operator")

@@ -302,6 +302,19 @@ interface Exports {
   /**
    * Starts an export. A whole tenant also requires the permissions to read files, configuration, projects, skills, automations, members
    * and credentials. Fails with `CONFLICT` if the caller has `openTransfers` exports and imports that have not ended.
+   *
+   * Downloading the archive requires `file:read`, and that of a tenant also the permissions to export it. The export fails if it would
+   * exceed a limit. A gateway runs one export at a time, and retries it later if less than 256 MiB are free on the disk.
+   *
+   * - A workspace keeps its symlinks, executable bits and private permissions, but not permissions such as `0444` or `0666`.
+   * - The export warns of sockets, pipes, unreadable files, names with a backslash, and names or targets of symlinks that are not UTF-8. It
+   *   leaves them out unless the checkpoint has them.
+   * - A repository is exported as a checkpoint with HEAD, branch, index and files. Of a submodule, the archive has only the files, and of
+   *   git's settings only the author and the remotes. A checkpoint with more than 500,000 files or 2 GiB is left out and reported.
+   * - Folders that the set-up command or a build creates again are left out. Without a set-up command, nothing could rebuild dependencies
+   *   such as `node_modules`, so the archive has them.
+   * - A running turn is ended in the archive, and continues in the original. The provider's messages of a model agent are left out.
+   * - Uploaded files that only private sessions use are left out, and so are the secrets and URLs of automations' webhooks.
    */
   @post
   @expensive
@@ -340,6 +353,34 @@ interface Imports {
    * request that would create it; bad and forbidden items are reported and left out. Without `tenant:admin`, the caller becomes the author
    * of everything. The file of another user requires `file:read`. Fails with `CONFLICT` if the caller has `openTransfers` exports and
    * imports that have not ended.
+   *
+   * An archive that is truncated, has no usable manifest or exceeds a limit as a whole fails before anything is imported. The import
+   * validates every event and git pack. It rejects entries that are symlinks, that the manifest does not list, or whose names are absolute,
+   * contain `..` or have more than 100 parts. An archive may be packed again on macOS or Windows.
+   *
+   * The uploaded archive counts against the quota until it is removed, and members with `file:manage` can list and delete it. Gateways that
+   * share a database run one import at a time, and retry it later if less than 256 MiB are free on the disk. What a cancelled or failed
+   * import has added stays.
+   *
+   * - A session appears whole or not at all, and sends no notifications. It gets a new ID only if a tenant of this gateway has or had a
+   *   session with its ID, or if an earlier import has chosen its ID.
+   * - The session's next turn repeats the set-up, and gives the agent the earlier conversation. The session can push or deliver only in a
+   *   tenant that has its repository.
+   * - Automations and the agents of rooms act for the caller. An automation arrives paused if another user wrote it, its agent is missing,
+   *   or its webhook needs a secret.
+   * - A repository must be at a location that the tenant may register. One that is registered already stays as it is.
+   * - Skills are enabled for the tenant only with `skill:manage`. Roles require a recent sign-in and every permission that they grant, so
+   *   an API key cannot import them.
+   *
+   * Neither ChatGPT nor Claude guarantees the format of its export. The JSON may be an array or have one conversation per line, in UTF-8 or
+   * UTF-16. Archives within the archive, as OpenAI's privacy portal sends them, are opened.
+   *
+   * - A session has the branch of the conversation that the product showed last, with citations, reasoning and tool calls, but without
+   *   hidden messages. Its `metadata.importedFrom` names the product and the original ID.
+   * - Canvas documents, artifacts and the files of Claude's file tools keep their versions. Changes that a person typed into a document, or
+   *   that a command made, are missing. A later edit that depends on them stays only in its tool call.
+   * - Pasted text, and text that Claude extracted from an upload, become attachments of the prompt. Uploads, images and recordings in
+   *   ChatGPT's ZIP file become attachments or media, up to 100 MiB each.
    */
   @post
   @expensive

@@ -123,6 +123,29 @@ interface Turns {
    *
    * If the turn fails, so does the request, with the code of `turn_error`, or with `TURN_STOPPED`, `TURN_TIMED_OUT` or `OUTPUT_INVALID`. The field
    * `turn` of the error then has the result so far.
+   *
+   * After an error without `turn`, other than `SHUTTING_DOWN`, no turn has run and no new session remains.
+   *
+   * With `outputSchema`, the gateway takes the whole last message as JSON, or else its last code block with JSON, or else its longest text
+   * in brackets. It skips reasoning in `<think>`. If several different texts in brackets match, it asks for a correction.
+   *
+   * - `pattern` and common values of `format` are enforced, and `date-time` and `time` need a time zone. Defaults are not filled in. The
+   *   schema `{}` accepts any JSON.
+   * - The JSON Schemas of Zod, Pydantic, msgspec, Valibot, ArkType, TypeBox and Effect work despite their deviations, such as `ge` for
+   *   `minimum`, a repeated `$id`, or `(?i)` in a pattern. A wrapper such as OpenAI's `{ name, schema }` is rejected.
+   * - The request fails if checking the answer needs more than `schemaCheckTime` or 128 MiB.
+   * - An integer beyond ±2^53 counts as invalid, because it would be rounded. Ask for it as a string.
+   *
+   * The call is stored as a job of the type `turn.call`, which shows neither the prompt nor the session, and is removed at its end. Time
+   * without a running gateway counts towards the time limit.
+   *
+   * - If the gateway is killed before it accepts the turn, the new session is deleted, and the same key starts again.
+   * - If the API key is revoked or the caller loses `session:write`, nothing more is answered or corrected in their name. The time limit
+   *   still applies. Signing out or an expired token does not affect the call.
+   * - If the member is removed or loses access to the session, or the session is deleted, the turn is stopped.
+   * - A turn that was rewound is not corrected any more.
+   *
+   * An SDK that has never reached a gateway fails after a few retries instead of waiting, because its address may be wrong.
    */
   @post
   @permission(Permission.sessionWrite, Permission.sessionRead)

@@ -104,7 +104,12 @@ interface Uploads {
     @body body: ResumableUpload;
   } | Problem;
 
-  /** Returns the progress of an upload, and its `Upload-Metadata` if it has any. Clients of the tus protocol send `HEAD`. */
+  /**
+   * Returns the progress of an upload, and its `Upload-Metadata` if it has any. Clients of the tus protocol send `HEAD`.
+   *
+   * The gateway implements tus 1.0.0 with the extensions `creation`, `expiration` and `termination`. If all bytes have arrived but the file
+   * is not stored yet, the offset is one byte before the end.
+   */
   @summary("Returns the progress of an upload")
   @get
   @route("/{uploadId}")

@@ -203,6 +203,9 @@ interface Webhooks {
   /**
    * Creates a webhook. It receives entries about the whole tenant. The response is not stored, so a
    * repeated request creates another webhook. Fails with `CONFLICT` if the tenant has `webhooks` webhooks already.
+   *
+   * The gateway follows no redirects, and does not retry a delivery before the time in `Retry-After`. After five failures in a row, the
+   * endpoint gets a cooldown, which grows from a minute to an hour. Once it works again, it receives everything that waits.
    */
   @post
   @permission(Permission.integrationManage, Permission.auditRead)

@@ -149,12 +149,37 @@ model ApplicationToRevoke {
 @useAuth(NoAuth)
 @customRoutes
 interface McpDiscovery {
-  /** Returns the metadata of the MCP endpoint. It does not exist in dev mode. */
+  /**
+   * Returns the metadata of the MCP endpoint. It does not exist in dev mode.
+   *
+   * With an external identity provider, it names the issuers of `AUTH_URL`, of which clients take the first, and the scopes of
+   * `AUTH_SCOPE`. The provider has to know the client, or let it register. A client in a web page needs its origin in `ALLOWED_ORIGINS`.
+   *
+   * A token for an audience of `AUTH_AUDIENCE` has all rights of the member. A token whose audience is only `PUBLIC_URL/api/v1/mcp` works
+   * at that endpoint alone, with the permissions in its `scope` or `scp`. To issue such tokens, define the scopes `session:read`,
+   * `session:create` and `session:write` at the provider, and add them to `AUTH_SCOPE`.
+   */
   @get
   @route("/.well-known/oauth-protected-resource/api/v1/mcp")
   resource(): McpResourceMetadata | Problem;
 
-  /** Returns the metadata of the OAuth server. RFC 8414 defines it. It exists only with built-in accounts. */
+  /**
+   * Returns the metadata of the OAuth server. RFC 8414 defines it. It exists only with built-in accounts.
+   *
+   * Clients are public, and use PKCE. After a recent sign-in, the person allows `session:read`, and optionally `session:create` and
+   * `session:write`. An access token lasts 10 minutes, has only those scopes that the member's role includes, and cannot use personal
+   * credentials. The audit log shows the consent as `member.signed_in` with the method `application`, and the application's actions as the
+   * member's.
+   *
+   * An application ends after 30 days without use, when the member is removed, and with whatever ends all of a person's sign-ins, such as a
+   * new password or a restore. The tenant's rules for single sign-on and its maximum age apply. Revoking an application does not stop a
+   * turn that it has started.
+   *
+   * A client registers itself, which stores nothing, or uses the https URL of its metadata document as its ID. The gateway fetches at most
+   * 16 KiB of that document, without redirects, from public addresses and `SIGN_IN_PROVIDER_NETWORKS`. If it cannot reach the document,
+   * post `{"redirect_uris": ["http://localhost/callback"]}` to `/auth/oauth/register`, and give the client the returned ID, for example
+   * with `claude mcp add --client-id ID`.
+   */
   @get
   @route("/.well-known/oauth-authorization-server/auth")
   server(): Record<unknown> | Problem;
@@ -165,7 +190,11 @@ interface McpDiscovery {
 @useAuth(NoAuth)
 @customRoutes
 interface Applications {
-  /** Registers a client of MCP. Fails with `invalid_client_metadata` or `invalid_redirect_uri`. */
+  /**
+   * Registers a client of MCP. Fails with `invalid_client_metadata` or `invalid_redirect_uri`. A redirect URI needs `https`, `http` on
+   * loopback, or the private scheme of an application, such as `vscode://`, which the consent page shows. Schemes of browsers and common
+   * protocols, such as `javascript:` and `ssh:`, are rejected.
+   */
   @post
   @route("/oauth/register")
   register(@body body: ApplicationMetadata): {

@@ -277,6 +277,22 @@ interface SignIn {
   /**
    * Returns an access token. It also replaces the refresh token: using the old one more than 30 seconds later ends the sign-in, with
    * `REFRESH_REUSED`. Fails with `NOT_A_MEMBER`, `SSO_REQUIRED` or `SIGN_IN_TOO_OLD` if the tenant does not admit the caller.
+   *
+   * Sign-ins, failed sign-ins and changes of an account are in the audit log of each of the person's tenants, with types that begin with
+   * `member.`.
+   *
+   * The endpoints below `/auth` have rate limits. They count by account or credential where possible, so that people behind one IP address
+   * do not lock each other out. All gateways of a cluster share the counts. Unless stated otherwise, a limit holds for each endpoint and
+   * minute.
+   *
+   * - A sign-in can make 100 requests, including those for access tokens.
+   * - An account accepts 20 different wrong passwords in an hour, and 10 wrong codes, device codes or current passwords in a minute. After
+   *   10 wrong codes in a row at a sign-in, its codes are locked for 15 minutes, even if the password is reset by email.
+   * - A recipient gets 3 emails that confirm an address or reset a password, and an IP address can request 300.
+   * - An IP address can create 500 accounts with a password. It can make 2,000 requests that register an MCP client, or begin a sign-in by
+   *   a provider, a passkey or the device flow.
+   * - An IP address can send 10 invalid tokens, API keys, passwords, passkeys or reset links, and 100 invalid cookies or refresh tokens.
+   *   Valid ones pass regardless. Beyond that limit, its passwords are checked one at a time, and at most 250 wait for their check.
    */
   @post
   @route("/access-token")
@@ -322,7 +338,27 @@ interface SignIn {
   @route("/services/linked")
   linkedServices(): SocialServices | SignInFailure;
 
-  /** Begins a sign-in at a service. Fails with `PROVIDER_NOT_FOUND` if the gateway does not offer it. */
+  /**
+   * Begins a sign-in at a service. Fails with `PROVIDER_NOT_FOUND` if the gateway does not offer it.
+   *
+   * The gateway identifies a person by their ID at the service. Their address matters only at the first sign-in. An address that was
+   * verified once may have changed hands, and only the service that manages it knows its current holder. Google manages Gmail and
+   * Workspace. Microsoft manages work accounts other than guests, and `outlook.com`, `hotmail.com`, `live.com` and `msn.com`. GitHub
+   * manages none. Of a person's addresses at GitHub, including private ones, the gateway takes the invited one, or else a verified one that
+   * has an account, or else the primary one.
+   *
+   * - If no account has the address, the person needs an invitation link, or `SIGN_UP=open` and a verified address. Unless the service
+   *   manages the address, they confirm it by email.
+   * - If an account has confirmed the address by email and the service manages it, the sign-in opens that account. Otherwise the person
+   *   signs in as before, and links the service at `/account`.
+   * - The sign-in fails if the account belongs to another user of the service. It also fails if the account has only single sign-on,
+   *   because the company then decides who signs in.
+   *
+   * An account with two-factor authentication is still asked for its code. An account that a service has created has no password and no
+   * codes, but can add passkeys. Choosing the account at the service counts as a recent sign-in. The gateway keeps no token of the service.
+   * Unlinking a service signs the person's other devices out, and an unconfirmed account loses its links when its password is reset by
+   * email.
+   */
   @post
   @route("/sign-in/social")
   signInAtService(@body body: SocialSignInRequest): SocialSignInPage | SignInFailure;

@@ -15,6 +15,13 @@ using Protocol;
  * Each request takes an optional acknowledgement: `ok: true` with the fields of its reply, or `ok: false` with those of a `Failure`. Without
  * one, a failure is the event `dialogue:error`, and malformed requests are dropped. Requests for a room take effect in their order. Sending
  * and reading need `dialogue:join` first.
+ *
+ * A client of a gateway reconnects when its token expires, when it loses `room:read` or `room:manage`, and when the gateway shuts down.
+ * Pass a function as `auth`, so that it sends a fresh token. When its key is revoked, the user signs out or is removed, or the tenant is
+ * suspended, it receives `dialogue:error` and is disconnected permanently.
+ *
+ * A page needs its origin in `ALLOWED_ORIGINS`. Under a path prefix, set the client's option `path`, for example to `/gateway/socket.io`.
+ * In dev mode, a client that passes `auth.userId` or `auth.token` gets its own ID `guest-…`, so that two browser tabs can be two people.
  */
 @protocol(#{ name: "socket-io" })
 namespace SocketIo;

@@ -1,4 +1,6 @@
 # deploy/monitoring/prometheus-adapter.yaml provides both metrics. Without them, it only keeps minReplicas.
+# It also needs a Prometheus that scrapes all pods. It removes workers only after 15 minutes without a running turn in the whole cluster,
+# which ends their terminals and previews. If your cluster is never idle, lower maxReplicas to shrink it.
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 metadata:

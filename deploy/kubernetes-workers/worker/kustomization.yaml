@@ -1,4 +1,6 @@
 # The workers, with their own disruption budget and network policy. Apply the folder above, not this one.
+# For workers with labels, copy this folder, and add the copy to the resources of the folder above. Change its nameSuffix and its
+# app.kubernetes.io/name, set WORKER_LABELS, and give its autoscaler a rule for those labels.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 

@@ -27,12 +27,12 @@ const PROCESS = {
   DATA_SYNC: {
     ifUnset: "`interval`",
     about:
-      "when commits [reach the disk](../operate/backup.md#power-cuts): `interval` within a second, `commit` before they are acknowledged. Not for clusters",
+      "when commits [reach the disk](../operate/backup.md#power-cuts): `interval` within a second, `commit` before they are acknowledged. Not for clusters. Uploads, files that users save, skills, keys, accounts, settings, checkpoints and deletions are always synced first. After a power cut with `interval`, a turn whose end was lost fails with `GATEWAY_RESTARTED`, and one whose start was lost may run again, but is charged once. A turn of the last second may be missing from the journal and the usage",
   },
   REPOSITORY_ROOTS: {
     ifUnset: "any folder in dev mode, else none",
     about:
-      "folders below which tenants may [register repositories](../guides/repositories.md#register-a-repository) and [work in place](../guides/editors.md#your-project), like `acme=/srv/acme,*=/srv/shared`. `*` is every tenant",
+      "folders below which tenants may [register repositories](../guides/repository-setup.md#register-a-repository) and [work in place](../guides/editors.md#your-project), like `acme=/srv/acme,*=/srv/shared`. `*` is every tenant",
   },
   DRAIN_TIME: { default: "600000", about: "time in ms for which a [drain](../operate/service.md#drain) waits for running turns" },
   ENCRYPTION_KEYS: { about: "keys that [encrypt stored secrets](../guides/credentials.md#encryption), separated by commas" },
@@ -50,7 +50,7 @@ const NETWORK = {
   },
   ALLOWED_ORIGINS: {
     about:
-      "origins of other web pages that may connect (CORS), separated by commas. The gateway's own pages always may, and in [dev mode](../operate/security.md#development-mode) those on `localhost`",
+      "origins of other web pages that may connect (CORS), separated by commas. The gateway's own pages always may, and in [dev mode](../operate/security.md#development-mode) those on `localhost`. In dev mode, `Host` has to be `localhost`, an IP address, or a host of this list or of `PUBLIC_URL`. Names such as `app.localhost` need an entry, and a page that is opened from a file cannot connect. The log names each rejected origin",
   },
   PREVIEW_DOMAIN: {
     ifUnset: "localhost in dev mode, else no previews",
@@ -67,7 +67,8 @@ const NETWORK = {
   HTTP_PROXY: { about: "the same for `http` and `ws`" },
   ALL_PROXY: { about: "the same for both, if their variable is not set. Only an `http` or `https` URL counts" },
   NO_PROXY: {
-    about: "[hosts that are reached directly](../operate/company-network.md#exceptions), separated by commas. Also in lower case",
+    about:
+      "[hosts that are reached directly](../operate/company-network.md#exceptions), separated by commas. Also in lower case, which takes precedence. `corp.example`, `.corp.example` and `*.corp.example` match the domain and the names below it. `10.1.2.3`, `10.0.0.0/8` and `10.*` match URLs with such an address, but not names that lead to one. `<local>` matches names without a dot, and `*` everything. An entry can end in `:port`",
   },
   WEBHOOK_ALLOW: {
     about:
@@ -194,12 +195,13 @@ const SANDBOX = {
   },
   SANDBOX_COMMAND: {
     ifUnset: "bubblewrap",
-    about: "command line that starts a sandbox, like `podman run -i …`. Quote words as in a shell; nothing is expanded",
+    about:
+      "command line that starts a sandbox, like `podman run -i …`. Quote words as in a shell; nothing is expanded. See [its placeholders](../operate/sandbox.md#other-launchers). Without those for mounts, sessions have no terminals and share no package caches, and commands run in `sh`. The demonstration agent needs Node.js at `{node}`. Streaming takes less CPU time if the image has `sh`, `cat` and a private `/dev/shm`, and the gateway can open the container's files through `/proc`",
   },
   SANDBOX_HOSTS: {
     ifUnset: "`public`; with `auto` and data of a version without sandboxes, `host`",
     about:
-      "hosts that sessions may reach, separated by commas: `public`, names, `*.example.com`, addresses and ranges, each with an optional `:port`. `none` permits none, and `host` shares the machine's network",
+      "hosts that sessions may reach, separated by commas: `public`, names, `*.example.com`, addresses and ranges, each with an optional `:port`. `none` permits none, and `host` shares the machine's network. [Details](../../generated/reference/gateway/types.md#agentsandboxsettings)",
   },
   SANDBOX_GRANTABLE_HOSTS: {
     default: "none",
@@ -259,22 +261,30 @@ const CLUSTER = {
   },
   DATABASE_PASSWORD_FILE: {
     about:
-      "file whose only line is the password, which `DATABASE_URL` must then omit. It is read for each connection, so the password can be [rotated](../operate/cluster.md#rotate-the-password)",
+      "file whose only line is the password, which `DATABASE_URL` must then omit. It is read for each connection, so the password can be [rotated](../operate/cluster.md#rotate-the-password) without a restart. Spaces are part of the password. While the file is outdated, work that needs a new connection waits, and a gateway that loses all its connections is taken over",
   },
   DATABASE_SCHEMA: {
     ifUnset: "from the role's `search_path`",
-    about: "[schema](../operate/database.md#role-and-schema) for the tables of this cluster",
+    about:
+      "[schema](../operate/database.md#role-and-schema) for the tables of this cluster. The first gateway creates it if it is missing. Without it, or with `public`, accounts are in the schema `identity` if the role can use or create that",
   },
   DATABASE_LISTEN_URL: {
     about: "direct address of the same database for notifications, if `DATABASE_URL` leads to a [pooler](../operate/database.md#poolers)",
   },
-  PGSSLMODE: { ifUnset: "`prefer`", about: "[`sslmode`](../operate/database.md#tls) for a URL that has none" },
-  PGSSLROOTCERT: { about: "`sslrootcert` for a URL that has none: file with the authorities of the database's certificate" },
+  PGSSLMODE: {
+    ifUnset: "`prefer`",
+    about:
+      "[`sslmode`](../operate/database.md#tls) for a URL that has none. Unlike in `psql`, a URL with `ssl=true`, `sslrootcert` or `sslcert` means `verify-full`, and a named file that is missing is an error. `sslcrl`, `sslpassword` and `channel_binding=require` work as there. Files are read for each connection, and default to those in `~/.postgresql/`",
+  },
+  PGSSLROOTCERT: {
+    about:
+      "`sslrootcert` for a URL that has none: file with the authorities of the database's certificate. Without one, `verify-ca` and `verify-full` trust those of Node.js, the system and `NODE_EXTRA_CA_CERTS`, and both verify the host name",
+  },
   PGSSLCERT: { about: "`sslcert` for a URL that has none: file with the client certificate" },
   PGSSLKEY: { about: "`sslkey` for a URL that has none: file with the key of the client certificate" },
   FILES_DIR: {
     about:
-      "folder that all gateways share, for workspaces and uploaded files. Without it, all files are in [the bucket](../operate/workers.md) of `OBJECTS_URL`",
+      "folder that all gateways share, for workspaces and uploaded files. Without it, all files are in [the bucket](../operate/workers.md) of `OBJECTS_URL`. The folder needs hard links, and must not cache missing files (NFS: `lookupcache=positive`). Its speed limits that of the agents. Let gateways write to it, but not to the folder on which it is mounted",
   },
   PEER_KEY: { about: "secret of at least 32 characters with which gateways authenticate to each other. Required outside of dev mode" },
   PEER_HOST: { ifUnset: "`HOST`", about: "address to listen on for other gateways" },
@@ -288,7 +298,11 @@ const CLUSTER = {
     about: "[`front`](../operate/workers.md#roles) only serves clients, `worker` only runs sessions, `all` does both",
   },
   WORKER_LABELS: { about: "comma-separated [labels](../operate/workers.md#placement) that agents and repositories can require" },
-  TAKEOVER_TIME: { default: "6000", about: "time in ms without a heartbeat after which the others take over from this gateway" },
+  TAKEOVER_TIME: {
+    default: "6000",
+    about:
+      "time in ms without a heartbeat after which the others take over from this gateway. Its agents are suspended after two thirds of it. Requests for its sessions wait 4 seconds longer than this, but 10 to 25 seconds, and then fail with `OWNER_UNAVAILABLE`",
+  },
   DRAIN_DELAY: {
     default: "3000",
     about: "time in ms for which a draining gateway still serves while `/ready` fails, so that load balancers notice it",

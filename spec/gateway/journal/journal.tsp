@@ -108,6 +108,14 @@ interface Journal {
    * its position as `id`. Events without data have only an `id`, by which the position moves past entries that the filter omits. After a
    * disconnect, `Last-Event-ID` continues the stream without a gap; 0 starts with the oldest entry. Fails with `COMPACTED` if entries in
    * between were removed, or if the journal was restored from a backup and has other entries from this position on.
+   *
+   * An entry is written in the same transaction as its change, so a failed change has none. The names of branches, credentials and MCP
+   * servers stay in entries.
+   *
+   * - Entries about turns, questions and answers appear up to 5 seconds late while many sessions are busy.
+   * - Repeated rejected requests of a caller are recorded as one entry a minute, with their count.
+   * - Changes of settings, preferences, projects and devices are recorded moments later. If the gateway is killed in between, the entry has
+   *   no IP address. Their values are recorded only if they are numbers, `true`, `false` or `null`.
    */
   @summary("Lists or streams the journal")
   @get

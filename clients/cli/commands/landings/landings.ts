@@ -27,7 +27,9 @@ export const COMMANDS = [
   command({
     name: "land",
     about: "approve the work of sessions, which the gateway then tests, repairs and merges",
-    details: "It exits with 0 if all have landed or are ready, with 5 if one is held or stopped, and with 1 if one cannot start.",
+    details:
+      "It exits with 0 if all have landed or are ready, with 5 if one is held or stopped, and with 1 if one cannot start. The others " +
+      "start all the same. With --no-wait, 0 means that all have started. Ctrl-C ends only the wait.",
     example: "diminuendo land $ID --rounds 2",
     arguments: [{ ...SESSION, isRest: true }],
     options: {

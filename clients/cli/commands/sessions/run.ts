@@ -35,7 +35,9 @@ export const COMMANDS = [
     example: 'diminuendo run "Write a greeting" --approve --json',
     details:
       "Standard output has the agent's text, standard error what it does. Without PROMPT, or with -, the prompt is read from " +
-      "standard input. With PROMPT, piped input is sent with it. Ctrl-C stops the turn. diminuendo --help --all lists the exit codes.",
+      "standard input. With PROMPT, piped input is sent with it. Input that is not text, or that is too long for a prompt, is attached " +
+      "as a file of up to 64 MiB. In a cluster, --json has hasUnstoredFiles if files are only on one disk. Ctrl-C stops the turn. " +
+      "diminuendo --help --all lists the exit codes.",
     arguments: [{ name: "PROMPT", isOptional: true }],
     options: RUN_OPTIONS,
     /** Runs a turn. The agent's text goes to standard output as it arrives, everything else to standard error. */

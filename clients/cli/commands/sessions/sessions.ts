@@ -31,6 +31,9 @@ export const COMMANDS = [
   command({
     name: "sessions list",
     about: "list sessions, the most recently used first",
+    details:
+      "In a pipe, it prints whole IDs and times in UTC. With --json, status is only the state of the agent, so also read failure, " +
+      "reviewState and landing.",
     example: "diminuendo sessions list --limit 5",
     options: {
       search: { type: "string", value: "TEXT", about: "only sessions whose name contains each word of the text" },

@@ -18,7 +18,8 @@ export const COMMANDS = [
     name: "sessions wait",
     about: "wait until a session's agent has finished or needs an answer, and print its last message",
     details:
-      "It exits with 0 if the last turn has succeeded, with 1 if it has failed, with 6 if the agent asks something, and else with 5.",
+      "It exits with 0 if the last turn has succeeded, with 1 if it has failed, with 6 if the agent asks something, and else with 5. " +
+      "It also waits for queued turns and background work. Ctrl-C ends only the wait.",
     example: "diminuendo sessions wait $ID",
     arguments: [SESSION],
     options: COMMON,

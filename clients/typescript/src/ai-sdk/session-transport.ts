@@ -32,7 +32,13 @@ export interface SyncedChat {
 
 type SendOptions = Parameters<ChatTransport<ChatMessage>["sendMessages"]>[0];
 
-/** Connects one chat of the AI SDK to a session. */
+/**
+ * Connects one chat of the AI SDK to a session.
+ *
+ * While a turn waits for a permission, the chat's status is `ready`, and a prompt fails with `TURN_IN_PROGRESS`. A turn that failed before
+ * the page was loaded sets no `error`, but its answer has `metadata.end`. A request's `body` and `headers` are rejected. Tools run in the
+ * session, so `onToolCall` is never called.
+ */
 export class SessionTransport implements ChatTransport<ChatMessage> {
   readonly resumeStreamIsReplay = true;
   readonly #sessionId: string;

@@ -22,7 +22,13 @@ export type ChatData = {
   terminal: TerminalView;
 };
 
-/** A prompt or the agent's answer to it, as a message of the AI SDK. */
+/**
+ * A prompt or the agent's answer to it, as a message of the AI SDK.
+ *
+ * Tool calls are `dynamic-tool` parts, and permission requests are their `approval`. A `data-question` waits for `answer`. If the `url` of
+ * a `file` begins with `/`, fetch it from the gateway with the token. Your own `metadata` is not stored. A prompt needs text, and its files
+ * are sent inline. To regenerate a prompt whose file the log has only as a link, edit it and attach the file again.
+ */
 export type ChatMessage = UIMessage<ChatMetadata, ChatData>;
 
 /** A part of a message. */
