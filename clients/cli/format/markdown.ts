@@ -1,5 +1,6 @@
 import { Lexer, type MarkedToken, type Token } from "marked";
 import { columns } from "../../../packages/text-files/columns.ts";
+import { underscoredName } from "../../shared/underscored-name.ts";
 import { harmless, type Style, wrapLines } from "../style.ts";
 
 /** Length above which a line is not parsed, because that can take quadratic time. */
@@ -15,8 +16,8 @@ export interface MarkdownStream {
   readonly printed: number;
   /** Rows of a table that has not ended. */
   readonly rows: readonly string[];
-  /** Delimiter of the open code block. */
-  readonly fence: string | null;
+  /** Delimiter of the open code block, and the number of characters by which it is indented. */
+  readonly fence: { readonly mark: string; readonly indent: number } | null;
 }
 
 export const EMPTY_STREAM: MarkdownStream = { line: "", printed: 0, rows: [], fence: null };
@@ -45,10 +46,13 @@ export function streamMarkdown(
       continue;
     }
     text += table(rows.splice(0), style);
-    const [, mark, language] = /^\s*(`{3,}|~{3,}(?!~))([^`]*)$/.exec(each) ?? [];
-    const isFence = mark !== undefined && (fence === null || (mark.startsWith(fence) && !language?.trim()));
-    if (isFence) fence = fence === null ? mark : null;
-    text += `${isFence ? style("dim", each) : fence === null ? proseLine(each, style, width) : each}\n`;
+    const [, indent = "", mark, language] = /^(\s*)(`{3,}|~{3,}(?!~))([^`]*)$/.exec(each) ?? [];
+    const isFence = mark !== undefined && (fence === null || (mark.startsWith(fence.mark) && !language?.trim()));
+    if (isFence) fence = fence === null ? { mark, indent: indent.length } : null;
+    if (isFence) text += `${style("dim", each.trimStart())}\n`;
+    else if (fence === null) text += `${proseLine(each, style, width)}\n`;
+    // The indentation of a list is no part of its code, and would break a copied here-document or Python program.
+    else text += `${each.slice(Math.min(fence.indent, each.length - each.trimStart().length))}\n`;
   }
   if (flushes || plainPrefix(line) !== "") text += table(rows.splice(0), style);
   // The last word waits, because it may grow beyond its row.
@@ -80,8 +84,9 @@ function table(rows: readonly string[], style: Style): string {
 
 /** Formats the parts of a line. Entities stay encoded, because they could stand for control characters. */
 function inline(tokens: readonly Token[], style: Style): string {
-  const parts = (tokens as MarkedToken[]).map((token) => {
+  const parts = (tokens as MarkedToken[]).map((token, index) => {
     if (token.type === "codespan") return style("cyan", token.text);
+    if (underscoredName(token.raw + (tokens[index + 1]?.raw ?? ""))) return token.raw;
     if (token.type === "strong" || token.type === "em") return style(token.type === "em" ? "italic" : "bold", inline(token.tokens, style));
     if (token.type !== "link" || !token.raw.startsWith("[")) return token.raw;
     return `${inline(token.tokens, style)} ${style("dim", `(${harmless(token.href)})`)}`;

@@ -13,6 +13,11 @@ $$
 y ${"+ x ".repeat(30)}
 $$
 
+1. Run:
+   ~~~sh
+   echo ${"word ".repeat(60)}
+   ~~~
+
 > [!WARNING]
 > **注意：**热。
 
@@ -58,6 +63,8 @@ test("formulas, diagrams, alerts, footnotes and the workspace's files are shown 
   expect(await findingsInBothThemes(page)).toEqual([]);
   await page.setViewportSize(PHONE);
   await expectNoOverflow(page);
+  const list = answer.locator("ol", { hasText: "Run:" });
+  expect(await list.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
   expect(await findings(page)).toEqual([]);
   await answer.getByRole("link", { name: "The report" }).click();
   await page.getByText("boiler").filter({ visible: true }).first().waitFor();

@@ -28,6 +28,7 @@ const read = (text: string) => outline(new MarkdownLexer(true).lex(text));
 
 test.each([
   ["$a_1 * b_1$ and $c_2 * d_2$", "inline(a_1 * b_1) and inline(c_2 * d_2)"],
+  ["a/__init__.py, __tests__/b, __main__.py and __c__. _d_", "a/__init__.py, __tests__/b, __main__.py and strong(c). em(d)"],
   ["*see $a*b$ here*", "em(see inline(a*b) here)"],
   ["\\(x\\), $ y^2 $, $`z`$ and $$w$$", "inline(x), inline(y^2), inline(z) and display(w)"],
   ["H$_2$O, 3$\\times$4, the $n$th", "Hinline(_2)O, 3inline(\\times)4, the inline(n)th"],

@@ -1,4 +1,5 @@
 import { Hooks, Lexer, type Token, Tokenizer, type TokenizerExtensionFunction, type Tokens } from "marked";
+import { underscoredName } from "../../../../shared/underscored-name.ts";
 import { BLOCK_OPENER, blockFormula, type FormulaMatch, inlineFormula, replaceFormulas } from "./formula-syntax.ts";
 
 export interface FormulaToken extends FormulaMatch {
@@ -69,7 +70,13 @@ export class MarkdownLexer extends Lexer {
 
 class MarkdownTokenizer extends Tokenizer {
   override emStrong(text: string, masked: string, before = ""): Tokens.Em | Tokens.Strong | undefined {
+    if (underscoredName(text)) return undefined;
     return super.emStrong(text, masked, text.startsWith("*") ? beforeOpener(text, before) : before);
+  }
+
+  override inlineText(text: string): Tokens.Text | undefined {
+    const name = underscoredName(text);
+    return name === undefined ? super.inlineText(text) : { type: "text", raw: name, text: name };
   }
 
   /** A single tilde means "about" or a range more often than deleted text. */
