@@ -10,9 +10,8 @@ import type { Clients } from "./gateway/clients.ts";
 import { guardLocalGateway, userDataFolder, withLocalGateway, workingTreeOf } from "./gateway/local-gateway.ts";
 import { prepareNetwork } from "./gateway/proxy.ts";
 import { helpHint, helpOf, helpOfAll, overview } from "./help.ts";
-import { endAfter, printResult } from "./output.ts";
+import { endAfter, printMessage, printResult } from "./output.ts";
 import { withSessionIds } from "./session-arguments.ts";
-import { wrapLines } from "./style.ts";
 
 const HELP_WORDS: readonly string[] = ["--help", "-h", "help"];
 /** Flags of the command that opens a repository, with the value of `SANDBOX` that it remembers. */
@@ -90,8 +89,7 @@ async function run(command: Command, line: CommandLine): Promise<ExitCode> {
     if (error instanceof UsageError) throw error;
     const { failureOf } = await import("./failure.ts");
     const { message, exitCode } = failureOf(error, gateway);
-    // A command follows a colon, and has to stay on one line to be copied.
-    process.stderr.write(`${message.replace(/^.*?(?=: [a-z]|$)/gm, (prose) => wrapLines(prose, process.stderr.columns))}\n`);
+    printMessage(message);
     return exitCode;
   }
 }

@@ -4,7 +4,7 @@ import { pipeline } from "node:stream/promises";
 import type { ReadableStream } from "node:stream/web";
 import { columns } from "../../packages/text-files/columns.ts";
 import { EXIT, type ExitCode } from "./exit-codes.ts";
-import { coloured, harmless, plain, type Style } from "./style.ts";
+import { coloured, harmless, plain, type Style, wrapMessage } from "./style.ts";
 
 /** Outcome of a command: `json` for programs, the texts for people. */
 export interface Result {
@@ -56,6 +56,11 @@ export function printJson(value: unknown): void {
 /** Prints a line. */
 export function print(text: string): void {
   process.stdout.write(`${text}\n`);
+}
+
+/** Prints a message on standard error. On a terminal, it is wrapped between words. */
+export function printMessage(text: string): void {
+  process.stderr.write(`${wrapMessage(text, process.stderr.columns)}\n`);
 }
 
 /** Ends the process after an error of standard output: quietly if its reader has closed it, as `head` does. */

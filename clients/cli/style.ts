@@ -56,9 +56,20 @@ export function localMinute(instant: string): string {
 export function wrapLines(text: string, width = 0): string {
   if (width === 0) return text;
   return text.replace(
-    /^( *(?:• |\d+[.)] )?)(.+)/gm,
-    (_, lead: string, rest: string) => lead + wrap(rest, width - lead.length).join(`\n${" ".repeat(lead.length)}`),
+    /^( *(?:[•│] |\d+[.)] )?)(.+)/gm,
+    (_, lead: string, rest: string) => lead + wrap(rest, width - lead.length).join(`\n${lead.replace(/[^│]/g, " ")}`),
   );
+}
+
+/** Like `wrapLines`, but keeps a command after a colon on one line, so that it can be copied. */
+export function wrapMessage(text: string, width = 0): string {
+  if (width === 0) return text;
+  return text.replace(/^(.*?)(?:: ([a-z].*))?$/gm, (_, prose: string, command: string | undefined) => {
+    if (command === undefined) return wrapLines(prose, width);
+    const wrapped = wrapLines(`${prose}:`, width);
+    const lastLine = stripVTControlCharacters(`${wrapped} ${command}`).replace(/.*\n/s, "");
+    return `${wrapped}${lastLine.length > width && command.length <= width ? "\n" : " "}${command}`;
+  });
 }
 
 /** Breaks a text into lines of limited length. Words are not divided. */

@@ -117,6 +117,17 @@ test.each<[string, Fields[], string]>([
     ],
     "● Run it\n✓ Run it · ok · 2 s\n",
   ],
+  [
+    "a running command, once the model has written it",
+    [
+      { type: "turn_started", text: "go", userId: "ann" },
+      { type: "tool_call_start", toolCallId: "c", toolName: "Bash", title: "Terminal", kind: "execute" },
+      { type: "tool_call", toolCallId: "c", toolName: "Bash", input: { command: "npm test" } },
+      { type: "tool_call_update", toolCallId: "c", title: "npm test" },
+      { type: "tool_call_update", toolCallId: "c", title: "npm test" },
+    ],
+    "> go  ann\n● npm test\n",
+  ],
   ["a tool call without a title by its name", [{ type: "tool_call_start", toolCallId: "c", toolName: "run" }], "● run\n"],
   [
     "a tool call that was not announced, and where it is at work",

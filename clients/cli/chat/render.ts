@@ -1,13 +1,10 @@
 import type { SessionItem, TerminalStream } from "#sdk";
 import { advance, EMPTY_VIEW, type SessionView } from "#sdk/view";
 import { accountText } from "../../shared/account-text.ts";
-import { formatEvent, subagentMargin } from "../format/format-event.ts";
+import { formatEvent, subagentMargin, wrapEvent } from "../format/format-event.ts";
 import { EMPTY_STREAM, type MarkdownStream, streamMarkdown } from "../format/markdown.ts";
-import { harmless, type Style, wrapLines } from "../style.ts";
+import { harmless, type Style } from "../style.ts";
 import { printedPart, unprintedEnd } from "./terminal-output.ts";
-
-/** Events that are wrapped. Others may show code or commands, which a line break would change. */
-const PROSE = /^(turn_|question_|conversation\.)/;
 
 /** State of the output that affects how the next event is printed. */
 export interface RenderState {
@@ -96,7 +93,7 @@ function renderEvent(before: RenderState, event: SessionItem, options: RenderOpt
       return line(state, `${style("bold", `> ${harmless(event.text)}`)}${style("dim", `  ${harmless(event.userId)}`)}`);
     default: {
       const formatted = formatEvent(event, before.view, style, cwd, isInteractive);
-      return formatted === "" ? { text: "", state } : line(state, PROSE.test(event.type) ? wrapLines(formatted, options.width) : formatted);
+      return formatted === "" ? { text: "", state } : line(state, wrapEvent(event, formatted, options.width));
     }
   }
 }

@@ -24,7 +24,7 @@ import { type DiffLine, diffLines } from "../../shared/line-diff.ts";
 import { pauseText } from "../../shared/pause-text.ts";
 import { readableTitle, subjectOf } from "../../shared/request-subject.ts";
 import { answerText, backgroundText, failureText, lossText, RETRY_REASONS, withoutFence } from "../../shared/turn-text.ts";
-import { fewLines, harmless, oneLine, type Style } from "../style.ts";
+import { fewLines, harmless, oneLine, type Style, wrapLines, wrapMessage } from "../style.ts";
 
 const TITLE_LENGTH = 200;
 const SUBAGENT_LENGTH = 30;
@@ -33,6 +33,8 @@ const OUTPUT_LENGTH = 1000;
 const RESULT_LINES = 12;
 const DIFF_LINES = 40;
 const NOTICE_COLORS = { info: "dim", warning: "yellow", error: "red" } as const;
+/** Events that are wrapped. Others may show code or commands, which a line break would change. */
+const PROSE = /^(turn_|question_|conversation\.)/;
 
 /**
  * Formats an event as complete lines; empty if it is not shown. Pure.
@@ -52,6 +54,17 @@ export function formatEvent(
   const lines = eventLines(event, view, style, cwd, isBrief);
   const parentId = parentToolCallId(event, view.activeTurn);
   return parentId === undefined || lines === "" ? lines : lines.replace(/^/gm, () => subagentMargin(parentId, view.activeTurn, style));
+}
+
+/** Wraps the lines of an event between words, if they are prose. Pure. @param width columns of the terminal */
+export function wrapEvent({ type }: SessionItem, lines: string, width?: number): string {
+  if (type === "agent.notice") return wrapMessage(lines, width);
+  return PROSE.test(type) ? wrapLines(lines, width) : lines;
+}
+
+/** Whether a call has the title that Claude Code uses until the model has written the command. */
+function lacksCommand({ kind, title }: Partial<Pick<ToolItem, "kind" | "title">> = {}): boolean {
+  return kind === "execute" && title === "Terminal";
 }
 
 /** Whether an event only names a read or an edit that the end of its tool call shows. */
@@ -102,16 +115,18 @@ function eventLines(
   const titled = (title: string) => oneLine(readableTitle(title, [], { cwd }), TITLE_LENGTH);
   switch (event.type) {
     case "tool_call_start":
-      return `${style("cyan", "●")} ${titled(event.title ?? event.toolName)}`;
+      return lacksCommand(event) ? "" : `${style("cyan", "●")} ${titled(event.title ?? event.toolName)}`;
     case "tool_call": {
       const places = (event.locations ?? []).map(({ path, line }) => (line === undefined ? path : `${path}:${line}`));
       const start = titleIn(turn, event.toolCallId) !== undefined ? [] : [`${style("cyan", "●")} ${oneLine(event.toolName, TITLE_LENGTH)}`];
       return [...start, ...(places.length === 0 ? [] : [style("dim", `  ${oneLine(places.join(", "), RESULT_LENGTH)}`)])].join("\n");
     }
-    case "tool_call_update":
-      return progressLines(event.output, toolIn(turn, event.toolCallId)?.output)
-        .map((line) => style("dim", line))
-        .join("\n");
+    case "tool_call_update": {
+      const tool = toolIn(turn, event.toolCallId);
+      const { title = tool?.title } = event;
+      const start = lacksCommand(tool) && title && title !== tool?.title ? [`${style("cyan", "●")} ${titled(title)}`] : [];
+      return [...start, ...progressLines(event.output, tool?.output).map((line) => style("dim", line))].join("\n");
+    }
     case "tool_result":
     case "tool_error":
       return endLines(event, turn, style, cwd, isBrief).join("\n");

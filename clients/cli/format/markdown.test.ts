@@ -9,9 +9,15 @@ test.each([
   ["## Done\n- **a** *b* `c<d`\n> e_f_g & h", "<bold Done>\n• <bold a> <italic b> <cyan c<d>\n│ e_f_g & h"],
   ["[docs](https://a.example)", "docs <dim (https://a.example)>"],
   ["````sh\n# *a*\n```\n````\n*b*", "<dim ````sh>\n# *a*\n```\n<dim ````>\n<italic b>"],
+  ["1. Run:\n   ```\n   if a:\n     b\n c\n   ```", "1. Run:\n<dim ```>\nif a:\n  b\nc\n<dim ```>"],
+  ["a/__init__.py, __tests__/b and __c__. _d_", "a/__init__.py, __tests__/b and <bold c>. <italic d>"],
   ["| a |\n| - |\n| b | c |", "| a |\n| - |\n| b | c |"],
 ])("renders %j", (text, expected) => {
   expect(formatMarkdown(text, tagged)).toBe(expected);
+});
+
+test("each row of a wrapped quotation has its bar", () => {
+  expect(formatMarkdown("> one two three", plain, 10)).toBe("│ one two\n│ three");
 });
 
 test("a table has aligned columns", () => {

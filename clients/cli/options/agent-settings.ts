@@ -2,6 +2,7 @@ import type { RestClient, SettingValues } from "#sdk";
 import { type AgentChoice, actsUnasked, lacksSandbox, SANDBOX_SWITCH, unsandboxedText } from "../../shared/sandbox-notes.ts";
 import type { Options } from "../arguments.ts";
 import { UsageError } from "../errors.ts";
+import { printMessage } from "../output.ts";
 import { harmless } from "../style.ts";
 
 /** Options that choose the settings of an agent. */
@@ -39,7 +40,7 @@ export async function noteMissingSandbox(rest: RestClient, choices: readonly Age
   const agents = await Array.fromAsync(rest.agents.list()).catch(() => []);
   const unasked = agents.filter((agent) => lacksSandbox(agent) && actsUnasked(agent, choices, approves));
   const remedy = unasked.every(({ sandbox }) => sandbox?.cause === undefined) ? SANDBOX_SWITCH : "To get one, see: diminuendo agents";
-  if (unasked.length > 0) process.stderr.write(`${harmless(unsandboxedText(unasked, "unasked"))} ${remedy}\n`);
+  if (unasked.length > 0) printMessage(`${harmless(unsandboxedText(unasked, "unasked"))} ${remedy}`);
 }
 
 function readOption(written: string): readonly [string, string | boolean] {

@@ -5,6 +5,7 @@ import { upstreamText } from "../../shared/upstream-text.ts";
 import { isInteractive } from "../confirmation.ts";
 import { CommandError, UsageError } from "../errors.ts";
 import { workingTreeOf } from "../gateway/local-gateway.ts";
+import { printMessage } from "../output.ts";
 import { harmless } from "../style.ts";
 
 /** A registered repository. `worktreeBranch` is set if it was found by another of its worktrees, and is empty for a detached HEAD. */
@@ -60,7 +61,7 @@ export async function readTaskSource(rest: RestClient, values: SourceValues): Pr
   const upstream = (await rest.repositories.upstream({ repositoryId }).catch(() => null))?.body.upstream;
   if (upstream === undefined) return { source };
   const text = upstreamText(upstream);
-  if (text !== "") process.stderr.write(`${harmless(text)}\n`);
+  if (text !== "") printMessage(harmless(text));
   return { source: { ...source, preferUpstream: true } };
 }
 
@@ -90,19 +91,18 @@ export async function withCurrentSource<Values extends SourceValues & { readonly
   if ((values.source ?? values.repository ?? values.project) !== undefined) return values;
   const current = await currentRepository(rest).catch((error) => (isInteractive() ? Promise.reject(error) : null));
   if (current === null && isInteractive() && workingTreeOf(process.cwd()) !== null) {
-    process.stderr.write(`The agent starts in an empty folder, without this git repository.\n${REGISTER}\n`);
+    printMessage(`The agent starts in an empty folder, without this git repository.\n${REGISTER}`);
   }
   if (current === null) return values;
   const name = harmless(current.name);
   if (!isInteractive()) {
-    process.stderr.write(`The agent starts in an empty folder. To give it the repository ${name}, add: --source .\n`);
+    printMessage(`The agent starts in an empty folder. To give it the repository ${name}, add: --source .`);
     return values;
   }
-  if (current.worktreeBranch)
-    process.stderr.write(`Working on a copy of ${name}, at the last commit of ${harmless(current.worktreeBranch)}.\n`);
+  if (current.worktreeBranch) printMessage(`Working on a copy of ${name}, at the last commit of ${harmless(current.worktreeBranch)}.`);
   if (current.worktreeBranch !== undefined) return { ...values, source: "." };
   const omits = !values.uncommitted && (await rest.repositories.read({ repositoryId: current.id })).body.uncommittedFiles;
-  process.stderr.write(`Working on a copy of ${name}.${omits ? " --uncommitted would add your uncommitted files." : ""}\n`);
+  printMessage(`Working on a copy of ${name}.${omits ? " --uncommitted would add your uncommitted files." : ""}`);
   return { ...values, source: current.id };
 }
 

@@ -24,7 +24,7 @@ import { pauseText } from "../../../shared/pause-text.ts";
 import { failureText, lossText } from "../../../shared/turn-text.ts";
 import { EXIT, type ExitCode } from "../../exit-codes.ts";
 import { errorText } from "../../failure.ts";
-import { formatEvent } from "../../format/format-event.ts";
+import { formatEvent, wrapEvent } from "../../format/format-event.ts";
 import { endAfter, printable, printJson, styleOf } from "../../output.ts";
 import { harmless, oneLine } from "../../style.ts";
 import { awaited, eventsOfWork, totalUsage } from "./work-events.ts";
@@ -113,7 +113,10 @@ export class ScriptedTurn {
       const isImportant =
         IMPORTANT.includes(event.type) || (event.type === "agent.notice" && IMPORTANT_NOTICES.includes(event.code)) || next !== null;
       if (isImportant && !process.stderr.isTTY) process.stderr.write(`${formatEvent(event, before, this.#style)}\n`);
-      else if (event.type !== "turn_started") this.report(formatEvent(event, before, this.#style, this.#session.snapshot.session.cwd));
+      else if (event.type !== "turn_started") {
+        const lines = formatEvent(event, before, this.#style, this.#session.snapshot.session.cwd);
+        this.report(wrapEvent(event, lines, process.stderr.columns));
+      }
     }
     const end = last ?? (await turn.ended);
     const failure = failureOf(end);

@@ -14,7 +14,7 @@ import { localFile, saveDownload, showProgress, uploadLocalFile } from "../../lo
 import { VISIBILITY_OPTION } from "../../options/new-session.ts";
 import { COMMON } from "../../options/shared-options.ts";
 import { type Result, styleOf } from "../../output.ts";
-import { harmless } from "../../style.ts";
+import { harmless, wrapLines, wrapMessage } from "../../style.ts";
 import { withImportFile } from "./log-archive.ts";
 
 const PAGE = { limit: 200 };
@@ -179,13 +179,14 @@ async function transferResult(ended: Export | Import, pages: AsyncIterable<Trans
   const style = styleOf(process.stdout);
   const lines = problems.map((problem) => {
     const severity = style(problem.severity === "error" ? "red" : "yellow", problem.severity);
-    return `${severity} ${harmless(`${positionOf(problem)}: ${problem.message}`)}`;
+    return wrapMessage(`${severity} ${harmless(`${positionOf(problem)}: ${problem.message}`)}`, process.stdout.columns);
   });
   if (report === undefined) return { ...result, ...(lines.length === 0 ? {} : { text: lines.join("\n") }), footer: harmless(error) };
   const unlisted = report.errors + report.warnings - problems.length;
   if (unlisted > 0) lines.push(`${unlisted} further problems are not listed.`);
   const hash = report.contentHash === undefined ? [] : [`Content hash: ${report.contentHash}`];
-  return { ...result, text: [...lines, ...[...summaryOf(ended), ...hash, ...notes].map((text) => harmless(text))].join("\n") };
+  const summary = summaryOf(ended).map((text) => wrapLines(text, process.stdout.columns));
+  return { ...result, text: [...lines, ...[...summary, ...hash, ...notes].map((text) => harmless(text))].join("\n") };
 }
 
 /** Returns what an import leaves to its caller. */
