@@ -21,7 +21,8 @@ namespace Diminuendo;
  *
  * - The settings, instructions, hooks, plugins, skills and commands of known agents. Changes are never copied back. Only the developer also
  *   gets MCP servers, imported instructions and managed policy.
- * - The mirrors of package managers with their logins, but not `.netrc` or Cargo's `credentials.toml`. A private mirror needs `hosts`.
+ * - The file `.npmrc`. Only the developer also gets the other mirrors of package managers with their logins, but not `.netrc` or Cargo's
+ *   `credentials.toml`. A private mirror needs `hosts`.
  * - The sign-ins of known agents, unless the session has a model key or a stored sign-in. The keychain of macOS is not copied. The copy
  *   exists while the agent runs, and after a crash until its next start. A key that a known agent has stored is removed when it exits.
  *
@@ -37,6 +38,9 @@ namespace Diminuendo;
  *
  * An agent's package for `npx` is updated daily unless it has an exact version. A global package takes precedence, and `npx --no` selects
  * that of the workspace. Each session installs it itself if the entry names several packages or a URL.
+ *
+ * Refreshed tokens go back from a session's home only to a personal sign-in, and to the developer's own files in development mode. For an
+ * entry with `authMethod`, a key that an agent has stored in the gateway's home is not copied, because it may be another tenant's.
  */
 model AgentSandboxSettings {
   /**

@@ -51,6 +51,10 @@ model ClaimCount {
  * - A sign-out of an agent or a revoked host applies to all workers before the request is answered, with a wait of at most 10 seconds. A
  *   worker that was down removes its copies when it starts.
  * - A worker removes its copy of a session after `workspaceIdle`, or when the session has changed elsewhere.
+ *
+ * An export loads each session that has a repository on a worker, to take a checkpoint. If no worker fits, the archive has the session's
+ * files, and the export reports if their repository is incomplete. An editor that provides files or terminals by ACP loses them when its
+ * front ends. An AG-UI run is not stopped by that, even with `whenDisconnected`.
  */
 union GatewayRole {
   string,
