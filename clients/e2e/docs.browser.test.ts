@@ -106,6 +106,7 @@ test("the search finds messages, fields and close codes, and keeps the query for
     ["upload file", "POST /api/v1/files"],
     ["how do I remove projects?", "DELETE /api/v1/projects/{projectId}"],
     ["post /api/v1/turns", "POST /api/v1/turns"],
+    ["/api/v1/sessions/{sessionId}/turns", "POST /api/v1/sessions/{sessionId}/turns"],
     ["idempot", "Idempotency"],
     ["NewSession", "NewSession"],
     ["run_turn", "run_turn"],

@@ -439,8 +439,8 @@ const (
 //   - `changed`: code has changed for a comment, or somebody else has pushed or edited files.
 //   - `base_fails`: the base fails without the work.
 //   - `limit`: the rounds or credits are used up.
-//   - `checks`: checks are missing, cancelled, or do not end.
-//   - `blocked`: something else prevents the next step, such as a permission or a rule of the server.
+//   - `checks`: checks are missing or cancelled for 10 minutes, or make no progress for 6 hours.
+//   - `blocked`: something else prevents the next step, such as a permission or a rule of the server. It is also the reason if the server is unreachable for 6 hours, or if a required review is missing for 7 days.
 type HoldReason = string
 
 // Known values of [HoldReason].
@@ -568,6 +568,9 @@ const (
 
 // PermissionRuleScope: Extent of a permission rule: `command` for exactly one command, `prefix` for the commands that begin with some words, `tool` for a tool,
 // skill or host, `call` for exactly one call of a tool.
+//
+// A prefix also allows its commands after a `cd` within the workspace, and before `head`, `tail`, `wc` or `grep`. It does not allow them
+// with redirections, substitutions, variables or other commands. Files that an agent writes never create a rule.
 type PermissionRuleScope = string
 
 // Known values of [PermissionRuleScope].
@@ -863,7 +866,19 @@ const (
 	GatewayStateSilent   = "silent"
 )
 
-// GatewayRole: Work of a gateway in a cluster: a `front` serves clients, a `worker` runs sessions, `all` does both. Later versions may add others.
+// GatewayRole: Work of a gateway in a cluster: a `front` serves clients, a `worker` runs sessions, `all` does both. Later versions may add others. The
+// public port of a worker serves only `/health`, `/ready` and `/metrics`.
+//
+//   - A resumable upload continues at any front. The front that gets its last request needs room for the whole file.
+//   - An export runs on any gateway, which needs room for the archive and two sessions.
+//   - While the bucket is unavailable, requests for uploads, skills and exports fail with `OBJECTS_UNAVAILABLE`, and their jobs are retried.
+//   - A preview returns status 503 while its worker does not answer, and 410 once its session has moved.
+//   - A sign-out of an agent or a revoked host applies to all workers before the request is answered, with a wait of at most 10 seconds. A worker that was down removes its copies when it starts.
+//   - A worker removes its copy of a session after `workspaceIdle`, or when the session has changed elsewhere.
+//
+// An export loads each session that has a repository on a worker, to take a checkpoint. If no worker fits, the archive has the session's
+// files, and the export reports if their repository is incomplete. An editor that provides files or terminals by ACP loses them when its
+// front ends. An AG-UI run is not stopped by that, even with `whenDisconnected`.
 type GatewayRole = string
 
 // Known values of [GatewayRole].
@@ -1177,6 +1192,10 @@ func (*ServerShutdown) isJournalStreamEvent() {}
 func (*Unknown) isJournalStreamEvent()        {}
 
 // Attachment: A file sent with a prompt.
+//
+// It becomes a file in the workspace's folder `attachments`. In its name, `_` replaces special characters. The name is shortened to 100
+// characters and 240 bytes, and gets a number if it is taken. If the agent accepts them, the prompt also contains PNG, JPEG, GIF and WebP
+// images, audio, and texts of up to 256 KiB. For other files, an agent program receives the path.
 //
 // It is one of [*InlineAttachment], [*FileAttachment], [*Unknown].
 type Attachment interface {
@@ -1911,6 +1930,18 @@ type SessionUsage struct {
 }
 
 // SessionRepository: The repository that a session began with.
+//
+// Commits name the member who created the session. The gateway's git proxy adds the token of GitHub until the session is archived or
+// deleted. It also serves SSH remotes, because SSH keys are not supported. Other repositories are reached without the token. Those of the
+// same owner are rejected if their names begin with the name of the session's repository.
+//
+// A session can push to, overwrite and delete the branches that it has created, and its own branch. That is `diminuendo/` and the first 8
+// characters of its ID, or a name from its task if the repository is registered. The gateway rejects the whole push if it has another
+// branch, the default branch, a tag, any other ref, push options, or more than 20 branches. A fork does not own the branches of its parent,
+// and an imported session does not own those that it created before the export.
+//
+// A pull request is made from the checked-out branch if that is new at GitHub or the session has created it, and otherwise from the
+// session's own branch. A session that began with a tag has to name a branch as `base`.
 type SessionRepository struct {
 	// Owner of a repository at GitHub: a user or an organization.
 	Owner string `json:"owner"`
@@ -2037,6 +2068,9 @@ type SessionPullRequest struct {
 }
 
 // PullRequestCheck: A check of the newest commit of a pull request, such as a job of CI.
+//
+// GitHub's jobs have the result that the page of the pull request shows. A job with `continue-on-error` still fails, and one that exceeds
+// `timeout-minutes` is cancelled. Runs that were started by hand or by a schedule are left out.
 type PullRequestCheck struct {
 	// Name of the check.
 	Name string `json:"name"`
@@ -2144,6 +2178,9 @@ type NewSession struct {
 	// Custom data of the client. The gateway only stores it.
 	Metadata map[string]any `json:"metadata,omitzero"`
 	// Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later.
+	//
+	// Members who can read the session can see them, and forks and exports keep them. Language models and agents on Podium receive them as a
+	// system message, and ACP agents with their first prompt. The demo agents ignore them.
 	Instructions *string `json:"instructions,omitzero"`
 	// MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
 	// `INVALID_MESSAGE` if the agent cannot use one of them.
@@ -2167,6 +2204,15 @@ type RepositoryReference struct {
 }
 
 // SourceReference: A registered repository that a session begins with.
+//
+// The clone has no stash, and submodules come without their history. Outside of development mode, the only git setting that it gets from a
+// folder is `core.hooksPath`, if that names a folder of the repository. Agents fetch and push through a proxy of the gateway. It lets them
+// reach only their own repository, and push neither tags nor push options. To a folder's remote they can push only HEAD or one of its
+// ancestors. `GH_REPO` names the repository for `gh`, and `gh pr create` needs `--head`.
+//
+// In development mode, the agent also gets what it stores by the path of the folder. For Claude Code, that is the user's trust, MCP
+// servers, plugins, memory, and the instructions in parent folders. A sandbox gets a copy of the memory. For Codex and Gemini CLI, it is
+// the user's trust. `.gemini/.env` is copied only if `copyFiles` names it.
 type SourceReference struct {
 	// ID of a registered repository, assigned by the gateway.
 	RepositoryID string `json:"repositoryId"`
@@ -2179,15 +2225,34 @@ type SourceReference struct {
 	// If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, with
 	// `pullRequest`, and if `ref` is not the branch that is checked out.
 	//
+	// It does not get those within submodules or nested repositories, unreadable files, or untracked files above 100 MiB.
+	//
 	// Default: `false`.
 	IncludeUncommitted *bool `json:"includeUncommitted,omitzero"`
 	// If true, the session begins from the upstream of a folder's branch if the branch is behind it and has no commits of its own. The folder
 	// is not changed. It has no effect outside of development mode, nor with `includeUncommitted` or `pullRequest`.
+	//
+	// Merging the work into the folder then also brings the commits of the upstream. Submodules still come from the folder, so one stays
+	// empty if the folder lacks its new commit.
 	PreferUpstream *bool `json:"preferUpstream,omitzero"`
 }
 
 // SettingValues: Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer. A request with other
 // fields here fails with `INVALID_MESSAGE`.
+//
+// A later change takes precedence over the values of the new session or its automation, these over the project's, and these over the
+// catalogue's. A project's values apply only to sessions that are created afterwards, and not if they have another agent than the project
+// names. A chosen value stays with the session after a restart, a rewind, a fork or an import.
+//
+// Changes by the agent count too, for example when it leaves its plan mode, and a rewind undoes those of the rewound turns. The first
+// answer to a plan of Claude Code returns to the mode from before the plan mode, and so does an approval by a policy.
+//
+// If the agent does not accept a value, turns fail with `AGENT_FAILED` until the value is changed or reset. Not every model has every
+// option, so the gateway skips a missing option that the agent had before, unless it is the mode. It also skips a missing option of the
+// catalogue in a session with its own model.
+//
+// In development mode, the agent's own mode follows the user's `permissions.defaultMode` for Claude Code, and `~/.codex/config.toml` for
+// Codex. If Codex has no mode for those permissions, it starts in the closest one that permits no more.
 type SettingValues struct {
 	// ID of the mode.
 	ModeID *string `json:"modeId,omitzero"`
@@ -2548,6 +2613,11 @@ func (v *TextDelta) GetType() string { return v.Type }
 func (v *TextDelta) GetSeq() int64 { return v.Seq }
 
 // TurnComplete: The agent ended the turn.
+//
+// With an `emptyReason`, `diminuendo run` exits with 1, and automations, reviews, comparisons and calls of a turn fail with
+// `OUTPUT_INVALID`.
+//
+// A slash command needs no answer, so its turn has no `emptyReason`.
 type TurnComplete struct {
 	// Always `turn_complete`.
 	Type string `json:"type" zero:"turn_complete"`
@@ -2589,6 +2659,16 @@ func (v *TurnComplete) GetType() string { return v.Type }
 func (v *TurnComplete) GetSeq() int64 { return v.Seq }
 
 // BackgroundWork: A command or sub-agent that an agent has started in the background, and after which it may continue by itself.
+//
+// Another turn always follows pending work. It completes when the agent has finished, or with a notice after `backgroundWait`, in which
+// case the work keeps running. `stop_turn` stops that turn, and the agent exits with all its commands. The turn fails if the agent exits or
+// the gateway shuts down. A prompt that is sent during this turn runs after it.
+//
+// If another prompt is stopped while work is pending, the earlier work counts as stopped. If that prompt fails and nothing is pending any
+// more, the earlier work counts as failed.
+//
+// Output that a command of Codex writes between turns appears in the next turn. Gemini CLI and OpenCode do not report their background
+// commands, so nothing waits for these.
 type BackgroundWork struct {
 	// Whether the work is a shell command, or another agent. Values: `command`, `subagent`.
 	Kind string `json:"kind"`
@@ -2665,6 +2745,16 @@ func (v *TurnError) GetType() string { return v.Type }
 func (v *TurnError) GetSeq() int64 { return v.Seq }
 
 // SessionPause: The reason why a session holds its queue.
+//
+// The session waits for a person if the agent reports a limit without a time, because the gateway never guesses one. It also does so after
+// three attempts to continue, a minute apart, have failed before the agent has called a tool. With `signIn` or `credits`, it pauses only if
+// other turns are queued, and resuming repeats the prompt unless the agent had begun to work on it. Other failures, such as a passing 429,
+// cause no pause.
+//
+// Unless a reset is still ahead, a new prompt resumes the session, and runs after the turns that wait. A turn with `whenBusy: "interrupt"`
+// starts at once and replaces the interrupted work. A rewind, a new conversation, archiving, and the removal of the member withdraw that
+// work, and a fork does not inherit it. The pause survives a move to another worker. The notification `turnEnded` follows only the real end
+// of the work.
 type SessionPause struct {
 	// `usageLimit`: a subscription's limit is reached. `signIn`: the agent's sign-in has failed. `credits`: the provider's credits are used up.
 	Reason string `json:"reason"`
@@ -3239,6 +3329,8 @@ func (v *SandboxRemoved) GetSeq() int64 { return v.Seq }
 
 // SandboxLimitExceeded: The programs of a session have exceeded a limit of its sandbox. The turn continues unless its agent was killed: it then fails with
 // `AGENT_FAILED` or `AGENT_UNAVAILABLE` and this `message`, and the next turn starts the agent again.
+//
+// The whole sandbox is killed if temporary files are the cause, or at the fourth time within 10 seconds.
 type SandboxLimitExceeded struct {
 	// Always `sandbox.limit_exceeded`.
 	Type string `json:"type" zero:"sandbox.limit_exceeded"`
@@ -3547,6 +3639,18 @@ type AgentStarting struct {
 	Output *string `json:"output,omitzero"`
 	// True if the start has not begun, because the gateway runs its maximum number of agents, or because the session has no worker.
 	// `output` then says so. Another event of this type follows when the reason changes, and when the start begins.
+	//
+	// A waiting turn can be stopped, and its session is `activating`. Drains, restarts and the time limits of automations treat it as a
+	// running turn, but `startMs` begins after the wait. The gateway shares its agents by these rules:
+	//
+	//   - Agent programs count towards the limit, also when they are tested or draft a text. Language models, agents on Podium, demo agents, sign-ins and terminals do not count.
+	//   - The least recently used idle agent is stopped first, unless it has background work.
+	//   - The tenant with the fewest working agents is next. Within a tenant, people come first, and among them the one with the fewest agents.
+	//   - Comparisons, reviews and automations together get at most three quarters of the limit, and at least one agent.
+	//   - Between two of its queued turns, a session gives way to a tenant that has no agent, or at least two fewer.
+	//   - An agent that has waited 30 minutes for an answer, or has had only background work for that long, is stopped if another one needs its place. Its turn then fails. A comparison, review or automation never ends a person's turn.
+	//   - If an agent calls another session on the same gateway, that turn runs beyond the limit once a result of the agent's tools has named its `turnId`. Such turns run one at a time, and so do the turns that they call. Deeper calls wait.
+	//   - If no agent could start for an hour, the turns that have waited so long fail with `AGENT_UNAVAILABLE`.
 	IsWaiting *bool `json:"isWaiting,omitzero"`
 	// Labels of the worker for which the turn waits, because the cluster has no such worker; empty if any would do. Absent if it waits for
 	// another agent to finish, or does not wait.
@@ -3706,6 +3810,13 @@ func (v *AgentNotice) GetType() string { return v.Type }
 func (v *AgentNotice) GetSeq() int64 { return v.Seq }
 
 // TrustRequest: The parts of a repository that stay unused until somebody accepts them. To accept, update the repository with `acceptance`.
+//
+// Without consent, the first turn has an `agent.notice` with the code `LEFT_OUT`, whose `consent` is such a request. The gateway keeps the
+// files out of the working tree with a sparse checkout.
+//
+// A pull request gets the settings of its base, or those of the default branch if the gateway cannot ask the server for the base. In a
+// fork's pull request, `package.json` keeps the base's version if the base's hooks or MCP servers use npm, and likewise for `make` and
+// `uv`. A symlink in the place of a folder of settings stays out even after the rest was accepted.
 type TrustRequest struct {
 	// ID of a registered repository, assigned by the gateway.
 	RepositoryID string `json:"repositoryId"`
@@ -3921,6 +4032,10 @@ func (v *ConversationStarted) GetSeq() int64 { return v.Seq }
 
 // CheckpointCreated: The gateway has stored the state of the workspace's repository: HEAD, branch, index, and all files that git does not ignore. Only sent
 // for workspaces that are git repositories.
+//
+// Taking a checkpoint adds nothing to the repository, and runs none of its hooks or filters. It includes an unfinished merge, whose
+// prepared message becomes `Merge commit 'ID'` when it is restored. LFS content that the repository already has is not stored, but fetched
+// again. Edits of files marked `assume-unchanged` or `skip-worktree` stay out of the changes and of commits, but a fork gets them.
 type CheckpointCreated struct {
 	// Always `checkpoint.created`.
 	Type string `json:"type" zero:"checkpoint.created"`
@@ -3966,6 +4081,9 @@ type SkippedPath struct {
 
 // CheckpointFailed: A checkpoint could not be taken, or a rewind could not restore one. The turn is not affected. A rewind to this point restores the
 // versions of files only. Also sent if a rewind has replaced a damaged repository.
+//
+// For example, a repository with SHA-256 or a reftable cannot have checkpoints. A damaged `.git` moves to `.git/damaged-TIME`, with its
+// branches and its stash.
 type CheckpointFailed struct {
 	// Always `checkpoint.failed`.
 	Type string `json:"type" zero:"checkpoint.failed"`
@@ -3988,6 +4106,13 @@ func (v *CheckpointFailed) GetSeq() int64 { return v.Seq }
 // FilesLost: The session has lost its worker, which may have had changes that were not stored yet, or its database. It continues with what was stored.
 // File versions and checkpoints of the events between `afterSeq` and this one may be missing. No event is lost, unless there is `lostEvents`.
 // A session also reports this if it was restored from a backup that lacks such changes.
+//
+// A worker stores changes before a turn ends, before it answers a request that changes files, and before it releases or archives the
+// session. It also does so every 30 seconds during a turn, every 10 seconds while a terminal runs, and otherwise every minute. It never
+// stores owners, extended attributes, git's locks, paths above 3,500 bytes, or files above 1 GiB that are 99 % holes. Hard links become
+// copies.
+//
+// If the effect of a request was lost, such as a commit or a rewind, repeating its `Idempotency-Key` executes it again, and can fail.
 type FilesLost struct {
 	// Always `files_lost`.
 	Type string `json:"type" zero:"files_lost"`
@@ -4013,6 +4138,9 @@ func (v *FilesLost) GetSeq() int64 { return v.Seq }
 // FilesUnstored: Changes to the session's files are only on the disk of its worker, because the bucket has failed or has not answered in time. Work
 // continues, and the worker keeps trying. The event precedes the end of each turn, and the reply to each change, whose files are not stored.
 // The warning lasts until `files_stored` or `files_lost`.
+//
+// The worker waits 10 seconds for the bucket before the first warning, and 2 seconds before further ones. It retries every 5 seconds. While
+// a gateway of version 0.3.0 is in the cluster, turns warn with an `agent.notice` instead of this event.
 type FilesUnstored struct {
 	// Always `files_unstored`.
 	Type string `json:"type" zero:"files_unstored"`
@@ -4374,6 +4502,14 @@ type StateSnapshot struct {
 	Session Session `json:"session"`
 	// Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch, and so does a crash of
 	// the machine that may have lost events.
+	//
+	// After a power cut, clients may have seen events whose numbers are now assigned again. Every session and room that was opened since the
+	// gateway's last start therefore gets a new epoch. A mere `kill -9` does not cause that.
+	//
+	//   - A client that resumes with the old epoch gets `resume: "reset"` and all events.
+	//   - A client that joins or streams with only `afterSeq` or `Last-Event-ID` gets the same whenever that number is beyond the last event that survived, also on later reconnects. So always send `epoch`.
+	//   - A request for a page of JSON gets the events after `afterSeq`. Compare the `epoch` of the page.
+	//   - A reader of the journal whose entry was lost gets `COMPACTED`.
 	Epoch string `json:"epoch"`
 	// `seq` of the newest event of the log; 0 if the log is empty.
 	LastSeq int64 `json:"lastSeq"`
@@ -4546,6 +4682,19 @@ type SessionsExportParams struct {
 }
 
 // Fork: Request body for forking a session.
+//
+// With a repository, the fork gets its own branch and no pull request. A fork of the whole session includes changes made since the last
+// turn. A fork at an event without a checkpoint gets the commit of that time, with the stored versions of files. Newer commits of the
+// origin, other branches, the stash, and changes inside submodules are not forked. With another agent, the fork keeps the files,
+// instructions and MCP servers, but has the settings and credentials of a new session.
+//
+// A fork of the whole conversation of Claude Code or Codex continues from the agent's own copy, with all tool calls. That requires that the
+// original has had no further turn when the fork's agent starts, and that a personal session is forked by its creator. In all other cases,
+// the first prompt includes the conversation as text.
+//
+// A private home is deleted with its session, and a rewind removes the conversations of a known agent from it. The job
+// `agent.delete_copies` deletes the other copies that are no longer needed. Codex keeps a copy for as long as a fork uses it. The copies of
+// OpenCode are deleted only if `acp` is among the `args` of its entry.
 type Fork struct {
 	// Sequence number of the last event to copy. By default, the whole log is copied. Among several turns from one run of the agent's
 	// terminal interface, the copy continues to the end of the last one.
@@ -4591,6 +4740,9 @@ type TurnRequest struct {
 	// Custom data of the client. The gateway only stores it.
 	Metadata map[string]any `json:"metadata,omitzero"`
 	// Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later.
+	//
+	// Members who can read the session can see them, and forks and exports keep them. Language models and agents on Podium receive them as a
+	// system message, and ACP agents with their first prompt. The demo agents ignore them.
 	Instructions *string `json:"instructions,omitzero"`
 	// MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
 	// `INVALID_MESSAGE` if the agent cannot use one of them.
@@ -5153,6 +5305,23 @@ type PrivateSessionPage struct {
 }
 
 // PrivateSession: A private session as administrators see it: without its name and its content.
+//
+// The tenant's setting `sessions.defaultVisibility` applies to new sessions that name no `visibility`. Over `/acp`, a client sets
+// `visibility` in the `_meta` of `session/new`. While the configuration store is unavailable, the value that the gateway read last applies.
+// If it has read none, new sessions are private. These sessions ignore the setting:
+//
+//   - Forks and imports of a private session, and imported logs of agents, are private.
+//   - A direct message to the bot in Slack is private. Its thread shows nothing while its member lacks `session:read`.
+//   - A thread in a Slack channel or in Linear is visible to the tenant, and cannot become private.
+//   - The session of an agent in a private room is private. If it becomes visible to the tenant, the next turn starts a new session.
+//   - The session of an automation, or of an agent in a public room, is visible to the tenant. If it becomes private, a running turn publishes no answer or pull request, and the next one starts a new session.
+//
+// An API key sees what its member sees. Of a private session, webhooks get only `session.opened`, and the audit log omits the entries that
+// have names or texts. Runs of automations in it show others only their status and cost. After it is deleted, administrators see its
+// uploaded files under their IDs, so that they can delete them. The audit log has the type, size and hash of every upload.
+//
+// An attempt that was restricted separately gains no readers from its session until it is made visible to the tenant, but still loses them.
+// When the session is deleted, or exported and imported, its attempts become independent sessions with the readers that they had.
 type PrivateSession struct {
 	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
 	ID string `json:"id"`
@@ -5199,6 +5368,9 @@ type PauseEnd struct {
 }
 
 // LimitChoice: A member's standing choice for the case that a usage limit of an agent pauses one of their turns.
+//
+// After a `switch`, the session keeps the other agent. It waits instead if that agent is at its own limit, or cannot take over. The choice
+// also applies to a review's fixes in the member's own session.
 type LimitChoice struct {
 	// `wait`: continue when the limit resets. `ask`: continue only on request. `switch`: let another agent take over.
 	Action string `json:"action"`
@@ -5369,16 +5541,30 @@ type SessionRewindsPreviewParams struct {
 }
 
 // RewindPreview: Effects that a rewind would have on the workspace as it is now.
+//
+// The ignore rules from before the turn decide which folders stay untouched. If a rewound turn has created a nested repository, its `.git`
+// stays. Private files and folders get their permissions back, and files in read-only folders are restored like any others. A large file
+// that was only moved is moved back. If the gateway is killed during a rewind, the next rewind completes it.
 type RewindPreview struct {
 	// Files that it would delete. `.git` is the repository that a rewound turn has created.
 	Deleted AffectedFiles `json:"deleted"`
 	// Files that would get their earlier content or mode, or be created again.
 	Restored AffectedFiles `json:"restored"`
 	// Files that would stay as they are, because their earlier state is unknown or not stored.
+	//
+	// These are:
+	//
+	//   - Files that had no version, because they were placed between turns, moved out of an ignored folder, unreadable, or beyond `workspaceFiles`.
+	//   - Files that a turn has written in a folder which it no longer ignores.
+	//   - Files that only the last turn has changed, if a crash of the gateway has ended that turn.
+	//   - Files above 100 MiB that were changed or deleted. Other files of that size then stay too, because one of them may be an archive of it.
+	//   - For turns whose `file_changed` events have no `earlier`: files that were ignored before the turn or are older than it, and all files if versions were skipped.
 	Left AffectedFiles `json:"left"`
 	// Commits that would no longer be checked out, newest first, at most `rewindPreviewCommits`.
 	Commits []CommitSummary `json:"commits" zero:"[]"`
 	// Commits of `commits` that were pushed or delivered. They stay where they went.
+	//
+	// The push of an agent is known only after the repository's mirror has fetched it.
 	DeliveredCommits []string `json:"deliveredCommits" zero:"[]"`
 	// Branch that would be checked out. Present if it is another one than now.
 	Branch *string `json:"branch,omitzero"`
@@ -5408,6 +5594,9 @@ type NewConversation struct {
 	Summary *string `json:"summary,omitzero"`
 	// Agent type of the session from now on. By default it keeps its agent, mode and options. Another agent starts with the settings of a new
 	// session. Choosing one needs `session:create`, and in a tenant that restricts approvals the right to approve.
+	//
+	// The home folder stays, without the former agent's conversations and sign-in. A personal session stays personal. A session never uses
+	// personal keys if others have directed it, or if its first agent takes none.
 	AgentType *string `json:"agentType,omitzero"`
 	// Mode, model and other options of another agent, as in `NewSession`. Fails with `INVALID_MESSAGE` if the agent stays.
 	Settings *SettingValues `json:"settings,omitzero"`
@@ -5447,6 +5636,8 @@ type NewSessionPreview struct {
 	// With `port`: the path to which the link leads, with its query and fragment. By default `/`.
 	Page *string `json:"page,omitzero"`
 	// File to show, relative to the workspace. Its page can load the other files of the workspace, except for hidden ones.
+	//
+	// An address that ends with `/` leads to `index.html`. Symlinks that leave the workspace are not served.
 	Path *string `json:"path,omitzero"`
 }
 
@@ -5511,6 +5702,11 @@ type NewSessionProcess struct {
 	// Fails with `FORBIDDEN` unless the session's creator calls a single gateway in development mode from its machine, and with
 	// `TURN_IN_PROGRESS` if a turn is running or queued. Fails with `INVALID_STATE` during a landing, with prices or restrictions, and for
 	// agents other than Claude Code and Codex.
+	//
+	// After a rewind, a fork or an import, the screen starts empty, and the agent receives the end of the conversation as text. Trusting the
+	// folder in the agent does not bring back files that lack consent. The session gets only the names of pasted images. In an editor's
+	// folder, it does not get a conversation that was started with `/clear` or `/new`. If the gateway is stopped or killed, the session gets
+	// the turns after the next start. A paired device cannot open this process, but can type into one that is open.
 	IsAgent *bool `json:"isAgent,omitzero"`
 	// Width of a terminal, in characters. Default: `80`.
 	Columns *int64 `json:"columns,omitzero"`
@@ -5557,6 +5753,16 @@ type Repository struct {
 	OwnLoginAccount *string `json:"ownLoginAccount,omitzero"`
 	// False until somebody agrees that agents and git use the repository's own hooks, MCP servers and similar settings. Meanwhile only an
 	// agent uses them in which the gateway's user has trusted the folder. Absent means true.
+	//
+	// An agent in which the user has marked the folder as untrusted never uses them. OpenCode records no trust.
+	//
+	// Until then, git uses the user's global settings and hooks, but only the harmless settings of a folder's own `.git/config`. This has the
+	// following effects:
+	//
+	//   - A push fails if the folder sets `core.sshCommand`, a credential helper, a proxy or a URL rewrite, because it could reach another server or use another account. The same holds for a remote that needs a helper such as `ext::`, or whose path is relative or inside the folder.
+	//   - A commit, a push or an update fails if one of its hooks was left out, unless the request has `skipHooks`.
+	//   - Signing fails if the folder names a signing program, unless the request has `skipSigning`.
+	//   - A delivery by `merge` or `apply` fails if settings other than aliases and `core.hooksPath` were left out. A branch can still be delivered.
 	IsTrusted *bool `json:"isTrusted,omitzero"`
 	// Versions of pull requests that people have accepted, newest first.
 	AcceptedVersions []string `json:"acceptedVersions,omitzero"`
@@ -5574,7 +5780,17 @@ type Repository struct {
 	TestPaths []string `json:"testPaths,omitzero"`
 	// Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes.
 	TestTimeLimitMs *int64 `json:"testTimeLimitMs,omitzero"`
-	// Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself.
+	// Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Otherwise it fails
+	// with `AGENT_UNAVAILABLE`.
+	//
+	// A new session goes to a worker that has the labels, a free slot and room on its disk. The gateway that was asked comes first, then the
+	// least loaded one, and of those the one with the fewest labels. Forks, attempts and reviewers begin beside their original if they can, and
+	// their tests run on any worker with the labels. Once its agent has run, a session waits for a slot of that worker. Before that, it moves
+	// to any worker that gets a free slot. Changed labels count from the next start of the agent.
+	//
+	// While no worker fits, a session can be created, read, renamed, archived, deleted and given turns, which wait. Requests for files, git,
+	// terminals, previews or forks fail with `OWNER_UNAVAILABLE`. Imports, comparisons and reviews wait too, and tests and sign-ins of agents
+	// fail with `AGENT_UNAVAILABLE`.
 	WorkerLabels []string `json:"workerLabels,omitzero"`
 	// Present if finished work is reviewed automatically.
 	AutoReview *AutoReview `json:"autoReview,omitzero"`
@@ -5597,6 +5813,10 @@ type Repository struct {
 }
 
 // AutoReview: Settings by which a session is reviewed whenever a turn completes with new changes, and no other turn follows.
+//
+// No findings are sent if a person has continued the work meanwhile. Neither are they sent if only one person has directed the session and
+// somebody else directs its reviewer, because that would direct an agent with the first person's accounts. Sessions of automations, rooms
+// and integrations get a review but no rounds, and the turns of a comparison get neither. With `maxCost`, the author needs a price too.
 type AutoReview struct {
 	// Agent that reviews.
 	AgentType string `json:"agentType"`
@@ -5634,7 +5854,17 @@ type NewRepository struct {
 	TestPaths []string `json:"testPaths,omitzero"`
 	// Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes.
 	TestTimeLimitMs *int64 `json:"testTimeLimitMs,omitzero"`
-	// Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself.
+	// Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Otherwise it fails
+	// with `AGENT_UNAVAILABLE`.
+	//
+	// A new session goes to a worker that has the labels, a free slot and room on its disk. The gateway that was asked comes first, then the
+	// least loaded one, and of those the one with the fewest labels. Forks, attempts and reviewers begin beside their original if they can, and
+	// their tests run on any worker with the labels. Once its agent has run, a session waits for a slot of that worker. Before that, it moves
+	// to any worker that gets a free slot. Changed labels count from the next start of the agent.
+	//
+	// While no worker fits, a session can be created, read, renamed, archived, deleted and given turns, which wait. Requests for files, git,
+	// terminals, previews or forks fail with `OWNER_UNAVAILABLE`. Imports, comparisons and reviews wait too, and tests and sign-ins of agents
+	// fail with `AGENT_UNAVAILABLE`.
 	WorkerLabels []string `json:"workerLabels,omitzero"`
 }
 
@@ -5644,16 +5874,24 @@ type RepositoryPatch struct {
 	Name *string `json:"name,omitzero"`
 	// New path or URL, which is checked like that of a new repository of the same kind. Existing sessions then fetch from it, and push and
 	// deliver to it. If the repository keeps a credential, the caller also needs `credential:manage`.
+	//
+	// In existing clones, the last 20 former URLs lead to the new location too. The gateway keeps following a pull request if it has the same
+	// number there.
 	Location *string `json:"location,omitzero"`
 	// New credential. The caller also needs `credential:manage`.
 	Credential Nullable[string] `json:"credential,omitzero"`
 	// Web address of a remote of the folder, such as `https://github.com/acme/shop`. It agrees that pull requests there use the token that the
 	// gateway's user has in `gh`, `glab` or git's credential helper, until the remote or `location` changes. Null withdraws that. The caller
 	// also needs `credential:manage`. Fails with `FORBIDDEN` outside of development mode.
+	//
+	// Set it also if the web address of the server differs from its SSH host. If the login of `glab` has expired, it gets one attempt to
+	// refresh it. Without `ownLogin`, pull requests use the token of the GitHub integration, or of a registered repository at that server.
 	OwnLogin Nullable[string] `json:"ownLogin,omitzero"`
 	// Account of `gh` for the folder's pull requests, and for its pushes and fetches over HTTPS, at the host of `ownLogin`. Null selects the
 	// active account. It requires `ownLogin` and the same rights, and ends with it. If the host denies a push or a pull request, the error has
 	// a detail `may be NAME` for `/body/ownLoginAccount` for each other account.
+	//
+	// SSH keeps using the user's key, and the active account of `gh` does not change.
 	OwnLoginAccount Nullable[string] `json:"ownLoginAccount,omitzero"`
 	// New command for new clones, and for sessions in which none has succeeded.
 	SetupCommand Nullable[string] `json:"setupCommand,omitzero"`
@@ -5766,6 +6004,11 @@ type SetupProposal struct {
 	// Alternatives to `settings`.
 	Choices []SetupChoice `json:"choices" zero:"[]"`
 	// The first of `diminuendo.json`, `.conductor/settings.toml`, `conductor.json`, `paseo.json` and `.worktreeinclude` that exists.
+	//
+	// `diminuendo.json` replaces all settings. From Conductor, the gateway uses the set-up and run scripts and `file_include_globs`, also
+	// those of `settings.local.toml`. From Paseo, it uses `worktree.setup`, the services and the script `test`. `.worktreeinclude` names the
+	// files to copy, also beside the files of these two tools. Their scripts get the `CONDUCTOR_` and `PASEO_` variables for paths, names and
+	// the port. In a sandbox and outside of development mode, the root path in these variables has only the copied files.
 	File *string `json:"file,omitzero"`
 	// Reason why `file` is invalid, with the line and the column if they are known.
 	Problem *string `json:"problem,omitzero"`
@@ -5781,6 +6024,19 @@ type SetupProposal struct {
 }
 
 // RepositorySetup: Settings by which the clones of a repository are prepared, started and tested.
+//
+// The set-up command runs in bash, or in `sh` if there is no bash. If a turn is stopped during the command, the next turn runs it again.
+// After a failure, it also runs again once somebody permits a host in that session. A session without a command gets the repository's new
+// one when its agent next starts.
+//
+// The result of a single `npm ci` or `npm install` is saved, once for each user and repository. The command runs again after a day or a
+// restart of the machine. It also runs again if a `package.json`, the lock file, an `.npmrc`, the variables of npm and Node.js, the version
+// of Node.js or the sandbox's hosts differ. Nothing is saved if the command changes the lock file, installs a local archive, or writes the
+// workspace's path into a package. Nothing is saved either in a session that is from a pull request, or has edited files or an open
+// terminal.
+//
+// `copyFiles` copies at most 1,000 files and 100 MiB, and no symlink that leaves the folder. The copies stay out of commits and
+// checkpoints.
 type RepositorySetup struct {
 	// Command that runs in each new clone before its first turn, such as `npm ci`.
 	SetupCommand *string `json:"setupCommand,omitzero"`
@@ -5844,6 +6100,9 @@ type PermissionRule struct {
 	AgentType string `json:"agentType"`
 	// Extent of a permission rule: `command` for exactly one command, `prefix` for the commands that begin with some words, `tool` for a tool,
 	// skill or host, `call` for exactly one call of a tool.
+	//
+	// A prefix also allows its commands after a `cd` within the workspace, and before `head`, `tail`, `wc` or `grep`. It does not allow them
+	// with redirections, substitutions, variables or other commands. Files that an agent writes never create a rule.
 	Scope PermissionRuleScope `json:"scope"`
 	// The command, prefix, tool or call. `.` stands for the workspace.
 	Pattern string `json:"pattern"`
@@ -5967,6 +6226,10 @@ type ChangedFilePage struct {
 	// Paths that the checkpoint does not contain. Absent if there are none.
 	Skipped []SkippedPath `json:"skipped,omitzero"`
 	// Reason why the changes may be outdated, for example a server that cannot be reached.
+	//
+	// If fetching the base fails or takes more than 22 seconds, the files are compared with the base as it was last fetched. The gateway
+	// waits only 2 seconds if the session has no commits beyond the base. If the base was deleted, the files are compared with the default
+	// branch. If it has no commit in common with the session, they are compared with the start of the session.
 	Warning *string `json:"warning,omitzero"`
 }
 
@@ -6338,6 +6601,8 @@ type PullRequestProposal struct {
 }
 
 // PullRequestFeedback: Reviewers' comments and failed checks of a pull request. Other people have written all their texts.
+//
+// Comments that the token cannot read are left out. A reviewer's reply makes a thread new again.
 type PullRequestFeedback struct {
 	// The threads, including resolved ones.
 	Threads []PullRequestThread `json:"threads" zero:"[]"`
@@ -6523,6 +6788,14 @@ type ComparisonBase struct {
 }
 
 // TestRun: One run of the test command, on one combination of code and tests.
+//
+// Runs share the result of the set-up command, unless they differ in a file that it has read. They also share the tenant's downloads of
+// npm, pnpm and pip. Before a run reuses a workspace, all changes of the previous run are undone, also in dependencies, `.git` and the home
+// folder.
+//
+// A combination that passes runs once. One that fails runs twice, and up to six times if that fits into ten seconds and the runner names
+// its failed tests. A missing name counts as `failed` instead of `incompatible` if it only reads as `undefined`, or if the output is too
+// long to be stored whole.
 type TestRun struct {
 	// ID of a test run, unique within its comparison.
 	ID string `json:"id"`
@@ -6802,10 +7075,24 @@ type Finding struct {
 	//   - `still_failing`: the reviewer's test still fails.
 	Status string `json:"status"`
 	// The reviewer's test of a finding, with its results.
+	//
+	// A test is one new file of at most 16,000 characters. The failure of another test does not count. The file runs alone if the test command
+	// calls a known runner, directly or through a script of the root's `package.json`. The whole command runs instead if the file gives no
+	// result alone. With Mocha, one whole run also checks each failure, because other files can have hooks that the test needs.
+	//
+	// A test runs up to six times. One that takes more than 30 seconds runs less often, but at least twice. The whole command runs only twice,
+	// unless its output names the test as failed. A test that a linter rejects before the runner starts has no result.
 	Test *FindingTest `json:"test,omitzero"`
 }
 
 // FindingTest: The reviewer's test of a finding, with its results.
+//
+// A test is one new file of at most 16,000 characters. The failure of another test does not count. The file runs alone if the test command
+// calls a known runner, directly or through a script of the root's `package.json`. The whole command runs instead if the file gives no
+// result alone. With Mocha, one whole run also checks each failure, because other files can have hooks that the test needs.
+//
+// A test runs up to six times. One that takes more than 30 seconds runs less often, but at least twice. The whole command runs only twice,
+// unless its output names the test as failed. A test that a linter rejects before the runner starts has no result.
 type FindingTest struct {
 	// Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the
 	// path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a symlink.
@@ -6818,6 +7105,8 @@ type FindingTest struct {
 	// code. Present only for a reproduced finding.
 	OnBase *FindingRun `json:"onBase,omitzero"`
 	// Result on the files after the author's turn, or at the last retest.
+	//
+	// A rewind of the fix opens the finding again.
 	OnFix *FindingRun `json:"onFix,omitzero"`
 }
 
@@ -6940,11 +7229,17 @@ type NewLanding struct {
 	MaxCost *string `json:"maxCost,omitzero"`
 	// Answer to those requests for permission that the session's mode and rules leave open during a repair. `ask` waits for a person. Values: `ask`, `allow`, `reject`. Default: `"ask"`.
 	Permissions *string `json:"permissions,omitzero"`
-	// Only for a pull request: if true, it stays open once its checks have passed. Default: `false`.
+	// Only for a pull request: if true, it stays open once its checks have passed.
+	//
+	// Such a landing does not need `credential:manage`.
+	//
+	// Default: `false`.
 	StopBeforeMerge *bool `json:"stopBeforeMerge,omitzero"`
 	// Only for a pull request: if true, it is merged even if no check appears. That requires a test command. Default: `false`.
 	AllowNoChecks *bool `json:"allowNoChecks,omitzero"`
 	// Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access.
+	//
+	// If the token may not read the access of a commenter, the landing is held once.
 	Bots []string `json:"bots,omitzero"`
 	// Message of the commits. By default the gateway drafts one without asking the agent, in the style of the repository.
 	CommitMessage *string `json:"commitMessage,omitzero"`
@@ -7312,7 +7607,17 @@ type Agent struct {
 	MeteredByProxy *bool `json:"meteredByProxy,omitzero"`
 	// Names of the personal credentials that the agent uses if a member stores them. Absent if there are none.
 	PersonalCredentials []string `json:"personalCredentials,omitzero"`
-	// Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself.
+	// Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Otherwise it fails
+	// with `AGENT_UNAVAILABLE`.
+	//
+	// A new session goes to a worker that has the labels, a free slot and room on its disk. The gateway that was asked comes first, then the
+	// least loaded one, and of those the one with the fewest labels. Forks, attempts and reviewers begin beside their original if they can, and
+	// their tests run on any worker with the labels. Once its agent has run, a session waits for a slot of that worker. Before that, it moves
+	// to any worker that gets a free slot. Changed labels count from the next start of the agent.
+	//
+	// While no worker fits, a session can be created, read, renamed, archived, deleted and given turns, which wait. Requests for files, git,
+	// terminals, previews or forks fail with `OWNER_UNAVAILABLE`. Imports, comparisons and reviews wait too, and tests and sign-ins of agents
+	// fail with `AGENT_UNAVAILABLE`.
 	WorkerLabels []string `json:"workerLabels,omitzero"`
 	// Requirement that the agent lacks for the caller, for example a key. Absent if nothing is known to be missing.
 	Problem *string `json:"problem,omitzero"`
@@ -7402,6 +7707,13 @@ type SandboxException struct {
 
 // AgentDefinition: An agent that a tenant adds: a language model (`model`), a listed program (`programId`), or another program (`command`). It has exactly
 // one of these fields. The fields have the meaning that they have in `AGENTS_FILE`, but never refer to variables of the gateway.
+//
+// The agent receives only the tenant's credentials. It gets no sign-in, no personal credential, and no settings from the gateway's home.
+// `diminuendo` adds the settings of its user, and without a sandbox also their variables. In development mode, the model may be on
+// loopback. In production, use a program in `PATH`, because paths in `command` and `args` add nothing to the sandbox.
+//
+// The default agent is the one that the tenant marked last. Without one, it is the catalogue's marked entry or first model agent, else an
+// agent of the tenant, else the first entry that is no demonstration. Development mode prefers `coding-agent` to that last entry.
 type AgentDefinition struct {
 	// Provider or protocol of the model's endpoint. Required with `model`. Values: `ensemble`, `openai`, `openai-responses`, `anthropic`, `gemini`, `azure`, `openrouter`, `ollama`, `llama.cpp`.
 	API *string `json:"api,omitzero"`
@@ -7446,13 +7758,27 @@ type AgentDefinition struct {
 	Description *string `json:"description,omitzero"`
 	// Mode, model and other options of sessions for which neither a user nor a project has chosen them.
 	DefaultSettings *SettingValues `json:"defaultSettings,omitzero"`
-	// Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself.
+	// Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Otherwise it fails
+	// with `AGENT_UNAVAILABLE`.
+	//
+	// A new session goes to a worker that has the labels, a free slot and room on its disk. The gateway that was asked comes first, then the
+	// least loaded one, and of those the one with the fewest labels. Forks, attempts and reviewers begin beside their original if they can, and
+	// their tests run on any worker with the labels. Once its agent has run, a session waits for a slot of that worker. Before that, it moves
+	// to any worker that gets a free slot. Changed labels count from the next start of the agent.
+	//
+	// While no worker fits, a session can be created, read, renamed, archived, deleted and given turns, which wait. Requests for files, git,
+	// terminals, previews or forks fail with `OWNER_UNAVAILABLE`. Imports, comparisons and reviews wait too, and tests and sign-ins of agents
+	// fail with `AGENT_UNAVAILABLE`.
 	WorkerLabels []string `json:"workerLabels,omitzero"`
 	// Whether this is the tenant's default agent. If several are marked, the one that was written last is used.
 	Default *bool `json:"default,omitzero"`
 }
 
 // ModelChoice: A model that the sessions of an agent can choose. It inherits `contextTokens`, `outputTokens` and `reasoningEffort` from the entry.
+//
+// A change of the option `model` applies from the next turn. The option `reasoning_effort` has the efforts of the chosen model. The gateway
+// knows them for the models of Anthropic, OpenAI and Google, and asks llama.cpp. Other models have the option only if their entry sets
+// `reasoningEffort`.
 type ModelChoice struct {
 	// Name of the model, as the endpoint knows it.
 	Model string `json:"model"`
@@ -7471,6 +7797,10 @@ type ModelChoice struct {
 }
 
 // UsageLimit: Use of one limit of a subscription.
+//
+// Any agent can report limits by `quota/status_update`. Claude Code may report a share only when it is near the limit. The gateway keeps
+// limits by sign-in, and tenants never share them. Those of a personal key or sign-in apply to its member only. The limit of a single model
+// pauses only the session that reaches it. The gateway forgets a limit when a turn succeeds, or when the key or sign-in is replaced.
 type UsageLimit struct {
 	// Name of a limit of a subscription, as its agent reports it.
 	Name string `json:"name"`
@@ -7540,7 +7870,17 @@ type NewAgent struct {
 	Description *string `json:"description,omitzero"`
 	// Mode, model and other options of sessions for which neither a user nor a project has chosen them.
 	DefaultSettings *SettingValues `json:"defaultSettings,omitzero"`
-	// Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself.
+	// Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Otherwise it fails
+	// with `AGENT_UNAVAILABLE`.
+	//
+	// A new session goes to a worker that has the labels, a free slot and room on its disk. The gateway that was asked comes first, then the
+	// least loaded one, and of those the one with the fewest labels. Forks, attempts and reviewers begin beside their original if they can, and
+	// their tests run on any worker with the labels. Once its agent has run, a session waits for a slot of that worker. Before that, it moves
+	// to any worker that gets a free slot. Changed labels count from the next start of the agent.
+	//
+	// While no worker fits, a session can be created, read, renamed, archived, deleted and given turns, which wait. Requests for files, git,
+	// terminals, previews or forks fail with `OWNER_UNAVAILABLE`. Imports, comparisons and reviews wait too, and tests and sign-ins of agents
+	// fail with `AGENT_UNAVAILABLE`.
 	WorkerLabels []string `json:"workerLabels,omitzero"`
 	// Whether this is the tenant's default agent. If several are marked, the one that was written last is used.
 	Default *bool `json:"default,omitzero"`
@@ -7561,6 +7901,19 @@ type AgentSignInRequest struct {
 }
 
 // AgentSignIn: A sign-in of an agent's program at its provider.
+//
+// An agent can sign in if it sends or prints a link, but not by a method that needs a full terminal. It signs in within its sandbox, so
+// `SANDBOX_HOSTS` has to permit its provider. The gateway stores neither the link nor the code. All operators can see those of a sign-in
+// for all tenants, and everyone in a session sees as whom Claude Code or Codex is signed in.
+//
+// The gateway stores the files of a sign-in for all gateways of a cluster. On a disk, only the gateway's user can read them. For agents
+// other than Claude Code, Codex and Gemini CLI, it stores up to 32 text files from the home folder, with 256 KiB in all. A personal sign-in
+// fails if the agent keeps it elsewhere. Signing out applies from the next turn.
+//
+// Nothing in a session's copy of a shared sign-in goes back to the original. While an agent uses a sign-in of Claude Code or ChatGPT, the
+// gateway refreshes it from 15 minutes before its expiry. If it cannot reach the provider or write to the sign-in's folder, it logs
+// `updating a sign-in failed` and retries each minute. Sign in again if a provider revokes a token early. With Gemini CLI and other
+// providers of OpenCode, each session refreshes its own copy. With other agents, the sessions of a tenant refresh the tenant's copy.
 type AgentSignIn struct {
 	// ID of the sign-in.
 	ID string `json:"id"`
@@ -7613,6 +7966,26 @@ type AgentProgramPage struct {
 }
 
 // AgentProgram: An agent program that is tested with the gateway.
+//
+// The gateway installs the program once, with the npm settings and the proxy of its own user. Afterwards the program starts offline. When a
+// release of the gateway tests a newer version, that one is installed in the background. A replaced version is removed a week after its
+// last start. While an installation fails in production, `npx` runs the entry as it is written.
+//
+// A program is instead installed once for each tenant if its entry names a version or sets `npm_config_registry` in `env`. That also holds
+// with a `SANDBOX_COMMAND`, where the entry's version applies until an operator chooses one.
+//
+// The adapters include the Claude Code and Codex that they are tested with. To run another one, set `CLAUDE_CODE_EXECUTABLE` or
+// `CODEX_PATH` to its path, either in the entry's `env` or before `diminuendo` starts the gateway.
+//
+// If agents can run the user's own `claude`, the gateway installs only the adapter, which takes 25 MiB in place of about 370. It installs
+// the complete package in these cases:
+//
+//   - That `claude` is missing or older than 2.1.328, or the agent fails to start with it. The turn waits for the installation. If `claude` hangs, the turn fails, and the next one installs the package.
+//   - The agent runs in a sandbox.
+//   - An operator chooses a version of the adapter other than the tested one.
+//   - `CLAUDE_CODE_EXECUTABLE` is set to an empty value.
+//
+// From then on, all agents run the complete package. To return to your own `claude`, delete `programs/claude-code` in the data folder.
 type AgentProgram struct {
 	// Identifies the program, for example `claude-code`.
 	ID string `json:"id"`
@@ -7663,6 +8036,8 @@ type ModelListRequest struct {
 }
 
 // ModelList: The language models of a provider.
+//
+// For Azure, these are the models that a resource can deploy, not its deployments.
 type ModelList struct {
 	// Up to 1,000 models, the newest first if the provider lists dates. Omits models that are known not to answer prompts.
 	Items []ListedModel `json:"items" zero:"[]"`
@@ -7697,6 +8072,20 @@ type MCPServerPage struct {
 }
 
 // MCPServer: An MCP server, without the parts of its configuration that may be secret.
+//
+// A server that an editor passes replaces all others of its name, and is not stored. The demonstrations and agents on Podium cannot use
+// servers. For a model agent without the tool `run`, only the agents file and editors can name a program as a server. `--mcp-config`
+// expands placeholders for environment variables, also with a default after `:-`, but the API and the agents file do not. Ordinary values,
+// such as that of `NODE_ENV=production`, are not removed from the agent's output.
+//
+// The gateway speaks version 2026-07-28 of MCP and the earlier ones. An agent program has to support the server's version itself, and
+// manages its own connections. The gateway tests each server before it starts an agent program, so a server's program starts twice. It
+// retries a remote server that has failed with a backoff of up to 15 seconds, unless the server has denied access, and restarts the agent
+// between turns once the server works.
+//
+// A model agent retries a failed server for up to 10 seconds in each turn, and reconnects a lost one at the next call or turn. It repeats a
+// call only if the server has rejected its session with status 404 or 400. It closes the connection to a server whose message exceeds
+// `jsonValues` or `frameBytes`, or 10 MiB for a program.
 type MCPServer struct {
 	// Name of an MCP server. Agents use it as the prefix of the server's tools.
 	Name string `json:"name"`
@@ -7825,6 +8214,18 @@ type MCPConnectionPage struct {
 }
 
 // MCPConnection: A member's connection to an MCP server of the tenant that has `oauth`.
+//
+// The member has 15 minutes to consent. Like the server, its authorization server needs HTTPS except on loopback, and must be public or in
+// `WEBHOOK_ALLOW`. An agent program gets a URL on its loopback, where a proxy adds the token. Its requests wait while the gateway restarts.
+// No connection is used in a session of an API key, an automation, a room or a chat channel, in one that somebody else has directed, or by
+// a reviewer or attempt on the work of others.
+//
+//   - Tokens are encrypted and backed up like personal keys. The gateway renews a token once for all sessions and gateways.
+//   - While the authorization server is down, calls fail once the token has expired, but the connection stays.
+//   - Connecting again replaces the former tokens. They are also revoked, unless the client ID stays the same, because the provider might then end the new tokens too.
+//   - When a member is removed, their sessions lose the tokens at once. The job `member.revoke_mcp_connection` revokes and deletes them. If it still fails after a day, it only deletes them.
+//   - A new client secret keeps the tokens. Existing connections keep using the stored issuer, even if the server names another.
+//   - A server that was connected by version 0.3.0 gets the issuer of its least recently renewed connection.
 type MCPConnection struct {
 	// Name of the server.
 	Name string `json:"name"`
@@ -7957,6 +8358,14 @@ type MemberPage struct {
 }
 
 // Member: A member of a tenant.
+//
+// An address is confirmed by the link in the email at sign-up, by a password reset by email, by an invitation for this address, by an
+// operator's link for an owner, by the company's directory, or by an identity provider that does not report it as unverified. A member who
+// accepts an invitation keeps their role. Commits and exports omit an unconfirmed address.
+//
+// A password reset by email gives the owner of an address the account that has claimed it. Unless that account has two-factor
+// authentication, the reset therefore deletes its passkeys. It also deletes the API keys, devices, preferences and notifications that the
+// account has in tenants where the address is unconfirmed.
 type Member struct {
 	// User ID: the claim `sub` of the access token. A REST request that names a member can have their email address in its place.
 	UserID string `json:"userId"`
@@ -8027,6 +8436,16 @@ type MembersDeleteParams struct {
 }
 
 // NotificationSettings: Notification settings of a person. Stored as the preference `notifications`.
+//
+// A `request` goes to the owners of the tenant if the person who started the turn has left it. Any answer closes all notifications about
+// the request. `turnFailed` is sent after the same delay as a request. The sessions of an automation send it only for pauses, because a
+// failed run has its own notification.
+//
+// `landingHeld` goes to the member who approved the landing last, and is closed when somebody continues or stops the landing. The turns of
+// repairs notify only of requests and pauses.
+//
+// Emails show HTML in the reports and questions of automations as text, and images as links. Like webhooks, push services must be public or
+// in a network of `WEBHOOK_ALLOW`.
 type NotificationSettings struct {
 	// Channels by kind of notification. Default: `{}`.
 	Channels *NotificationChannels `json:"channels,omitzero"`
@@ -8173,6 +8592,14 @@ type RetentionPreviewRequest struct {
 
 // RetentionPolicy: Times after which the gateway archives and deletes unused sessions, once a day. Those of a tenant are its settings
 // `retention.archiveAfterDays` and `retention.deleteAfterDays`. Unknown fields fail with `INVALID_MESSAGE`.
+//
+// Setting a tenant's policy needs `config:manage` and `session:manage`, and also `session:archive` to archive or `session:delete` to
+// delete. An import never sets it, and it does not apply while the tenant is suspended or archived.
+//
+// An automation's policy covers the sessions that its runs have created for its present creator, also while it is paused. It applies only
+// while that creator has `session:archive` or `session:delete_own`, as the policy needs.
+//
+// The audit log shows the actor `system`, with the correlation ID `retention` or the ID of the automation.
 type RetentionPolicy struct {
 	// Days without use after which a session is archived. By default never.
 	ArchiveAfterDays *int64 `json:"archiveAfterDays,omitzero"`
@@ -8871,6 +9298,15 @@ type JobPage struct {
 }
 
 // Job: Work that the gateway does in the background, such as a delivery or the run of an automation.
+//
+// A failed job is retried after 5 seconds, and then with exponential backoff. It is dead at once if further attempts are useless, for
+// example because a resource was deleted. A dead job is retried after 1 minute, 10 minutes and 1 hour, and then the journal gets
+// `job.dead`. If the gateway was killed soon after a job began, four times in a row, the job waits first, so that it cannot cause a crash
+// loop. Jobs are removed 30 days after their end, and recurring ones, such as the clock of an automation, at once.
+//
+// Each gateway runs a limited number of jobs at a time, and one tenant gets at most half of them. Test runs of comparisons and reviews have
+// their own limit of four for each gateway, and two for one tenant. Jobs of the type `turn.call` have no limit and take no slot. A draining
+// gateway takes no more jobs. It hands over the runs of automations at once, and their turns continue.
 type Job struct {
 	// ID of a job, assigned by the gateway.
 	ID string `json:"id"`
@@ -8933,6 +9369,14 @@ type SkillPage struct {
 }
 
 // Skill: A skill: a folder with instructions for agents, in the open Agent Skills format.
+//
+// Its `SKILL.md` requires `name` and `description`. The gateway only keeps `license`, `metadata` and `allowed-tools`, so the last one
+// permits nothing. Symlinks are rejected. Names in an archive may have backslashes, and are read as UTF-8, or else in a Windows code page.
+// If the gateway shortens a text, the complete text precedes the instructions, but agents choose the skill by the shortened description.
+//
+// The gateway places skills in `.claude/skills` for Claude Code, `.agents/skills` for Codex, `.opencode/skills` for OpenCode and
+// `.gemini/skills` for Gemini CLI. For other agents, see `skillsFolder`. It does not replace a skill whose `SKILL.md` was changed in the
+// workspace.
 type Skill struct {
 	// ID of a skill, assigned by the gateway.
 	ID string `json:"id"`
@@ -9051,6 +9495,40 @@ type SearchFindParams struct {
 }
 
 // SearchPage: A page of search results, the best first.
+//
+// A single gateway stops a search after 3 seconds, and reports `truncated`. A prompt is also found by the names and the text of its
+// imported attachments. A part of a word is looked for in the 24 most frequent words that contain it. Chinese, Japanese, Korean, Thai, Lao,
+// Khmer, Burmese and Tibetan need no spaces.
+//
+// Other forms of a word are up to 12 words with the same stem in Arabic, Dutch, English, French, German, Italian, Portuguese, Russian,
+// Spanish, Swedish or Turkish. The language of a text is not detected, so an unrelated word can match. Irregular forms, such as "ran" for
+// "run", do not match.
+//
+// A query that is only a path may be absolute, or end with a position such as `:12:3`. It then also finds up to 100 of the newest changes
+// of the relative path.
+//
+// With `relax`, the gateway uses the first of these changes that has results. `diminuendo search` does not relax a query with a pipe or
+// `--json`.
+//
+//   - It leaves out lines and columns, and then all numbers.
+//   - It corrects one typo in each of up to six words, using only texts that the caller may read.
+//   - It leaves out words that occur nowhere, or else one word of a query that has up to six. More than half of the words without digits stay.
+//
+// A query that matches only by accident is relaxed if the corrected words occur in their order. A relaxed query is stored with its cursor,
+// so that all pages belong together.
+//
+// The newest 200,000 texts of a tenant can be found by their meaning. A text that the embedding model rejects is shortened, and if that
+// fails too, it is found only by its words. While the model is down, the gateway retries every 30 seconds and skips no text. Another
+// `EMBEDDING_MODEL` replaces the vectors in the background. The gateway knows the prefixes of E5, Nomic, EmbeddingGemma, Arctic, mxbai and
+// English BGE models.
+//
+// The index is created by the first search, or when the tenant has 500 sessions or 2,000 entries in its journal. While less than 128 MiB of
+// the disk is free, no messages and files are added to it, and `complete` is false.
+//
+// In a cluster, one gateway at a time writes the index of a tenant. If it is killed, another continues within about two minutes. New
+// gateways, forks and rebuilds embed nothing again. After a migration or an import, texts are embedded once more, and the gateway that
+// indexes them keeps copies of their sessions in `DATA_DIR` for an hour. The vectors of a former model are deleted an hour after their last
+// use. An index in PostgreSQL has the same row security as a tenant's other data. It is larger than one in SQLite, and takes more CPU time.
 type SearchPage struct {
 	// Items of this page.
 	Items []SearchHit `json:"items" zero:"[]"`
@@ -9294,6 +9772,21 @@ type CredentialPage struct {
 }
 
 // Credential: A key, token or password for agents and integrations. Its value can be replaced, but never read.
+//
+// Running agents that use a changed credential are restarted before their next turn. While the configuration store is unavailable, only
+// credentials that the gateway has read before can be used. Redaction also covers the keys of the agent's catalogue entry, and values in
+// JSON and URLs.
+//
+// Personal credentials and sign-ins belong to one tenant. A member can override the credentials and known provider keys of an agent's
+// entry, but no addresses such as `…_BASE_URL`. With a personal key or sign-in, the agent does not receive the tenant's or the operator's
+// keys for the same provider. Imported sessions use no personal credentials, except for logs of agents that members import themselves.
+// Backups contain sign-ins only with `--include-keys`.
+//
+// A session permanently stops being its creator's own work after another member's prompt, guidance, answer, saved file or terminal. The
+// same holds once an API key, an automation, a room or a chat channel has directed it, even in the creator's name. Forks of such a session
+// are never a member's own work, and neither are imports, except for their own logs. A review or comparison of such work keeps the tenant's
+// credentials, even if a member continues in the reviewer's session or keeps an attempt. A turn, a summary or a draft in another member's
+// session also uses the tenant's credentials.
 type Credential struct {
 	// Name of a credential, and of the environment variable by which agents receive it.
 	Name string `json:"name"`
@@ -9320,6 +9813,9 @@ type NewKeyRotation struct {
 }
 
 // KeyRotation: Result of a rotation of the encryption key.
+//
+// A gateway also does not join its cluster if it has a needed key with another value. That check does not cover credentials in the store of
+// `CONCORDANCE_URL`, or a key that has encrypted nothing yet. `LOST_ENCRYPTION_KEYS` exempts keys from it.
 type KeyRotation struct {
 	// ID of the current key.
 	KeyID string `json:"keyId"`
@@ -9414,6 +9910,8 @@ type Invitation struct {
 }
 
 // NewInvitation: Request body for inviting somebody.
+//
+// With an external identity provider, the person's token has to confirm the invited address.
 type NewInvitation struct {
 	// Address of the invited person. The invitation confirms it. By default, everybody with the token can accept the invitation.
 	Email *string `json:"email,omitzero"`
@@ -10021,7 +10519,9 @@ type StorageReadParams struct {
 	Limit *int64 `query:"limit"`
 }
 
-// StorageUsage: The disk space of a tenant, or of the sessions of one member.
+// StorageUsage: The disk space of a tenant, or of the sessions of one member. Sizes are reused for 10 seconds to 10 minutes, depending on how long
+// measuring took, and those of idle sessions for up to a day. They omit the targets of symlinks, and the rest of a session that takes over
+// five minutes to measure.
 type StorageUsage struct {
 	// `tenant` for a caller with `session:manage`. Others get only the sessions that they have created. Values: `tenant`, `own`.
 	Scope string `json:"scope"`
@@ -10128,6 +10628,23 @@ type TenantSize struct {
 }
 
 // CreditBalance: Credits of a tenant.
+//
+// Turns from before the first grant are never charged, even if they are still running or queued. A turn that cannot reserve more credits
+// ends, and is charged for what it has used. The short request that names a session is free.
+//
+// A model agent reserves what each request may cost. It counts the input at 4 bytes a token, at the price of a cache write if that is
+// higher, and an answer of `outputTokens`, or else of 4,000 tokens. If the balance covers only the input, one turn may use the last
+// credits. The balance can thus become negative by the cost of one request, or by more if answers are longer than what was reserved. Set
+// `outputTokens` to prevent the latter. With an unmetered agent program, it can become negative by the cost of all running requests.
+//
+// The key proxy reserves credits as a model agent does, also for the requests of an agent's commands:
+//
+//   - Parallel requests wait if the credits do not cover all of them. While the gateway restarts, a turn continues as far as its reserved credits cover.
+//   - Requests are not counted if they are open when the agent host is killed or loses its session to another gateway. The agent's `cost` is charged only if tokens have no price.
+//   - A turn without an answered request costs no tokens, unless the agent reports usage. It costs `unreported` if the agent uses a sign-in, or if it has sent no request and is not Claude Code, Codex or Gemini CLI, because it may have reached its model in another way.
+//   - Agents ask for the title of a session late. A request that outlasts a completed turn is therefore charged to that turn. So are two further ones within 30 seconds, if the turn's unused reservation would have covered their input. They appear in the ledger and the usage tables, but not in the turn's `usage`, and can make the balance negative.
+//   - Any other request between turns starts a turn of the agent, which is charged. After a stop or a failure, requests are rejected until the next prompt.
+//   - The test of an agent is charged to the member who runs it. It appears in the ledger, but not in the usage tables.
 type CreditBalance struct {
 	// Credits that new turns can reserve. Negative if a turn has used more than was left.
 	Available string `json:"available"`
@@ -10222,6 +10739,19 @@ type UsagePage struct {
 }
 
 // UsageItem: Usage of all turns in a group.
+//
+// The key proxy and model agents count tokens by these rules:
+//
+//   - A complete response counts as reported. Anthropic's compactions, advisors and attempts before a fallback are added, each at the price of its model.
+//   - An HTTP error counts nothing. A failure inside a stream, before any output, counts only the tokens that it reports.
+//   - A request that Anthropic declines before any output counts nothing in the categories `cyber`, `cryptanalysis` and `general_harms`, or without a category. Otherwise it counts as reported.
+//   - A response that is stopped, is cut off, fails after output has begun or has no usage counts as reported, plus an estimate of the rest at 4 bytes a token.
+//
+// Without the key proxy, these figures are inexact:
+//
+//   - An agent reports its cost as a total for the session, and a turn costs the increase. If a restarted agent counts from zero and its first report exceeds the stored total, that turn is undercharged.
+//   - For a sub-agent of Codex, output counts as input, and the previous request as cached.
+//   - Claude Code reports the tokens of its sub-agents only by model. Prices include them, except in the first turn after it has reopened a session.
 type UsageItem struct {
 	// Value that the turns have in common: a day in UTC, the ID of a session, user or project, an agent type, or the name of a model.
 	// Empty for turns without a project, of an unknown model, or that an agent started by itself.
@@ -10277,6 +10807,14 @@ type CreditGrant struct {
 }
 
 // TenantBudget: A budget, with the agents that it does not cover.
+//
+// A price applies from the next turn that is accepted, and running agents are restarted after their turns. A price of 0 marks an agent as
+// free. A model has one price for each kind of token, so the gateway adds no surcharges for a tier, a region, a long context, audio, a
+// longer-lived cache or the provider's tools.
+//
+// A member's own limits replace all of those in `eachMember`. A turn that an agent starts by itself counts for the member who sent the last
+// prompt. A soft limit notifies the owners, or the member whose limit it is, once in each period. With `rejectUncovered`, tests of agents
+// and the demonstrations still run. An automation's agent that has finished when its run exceeds a cost limit keeps its result.
 type TenantBudget struct {
 	// Limits for the tenant as a whole.
 	Tenant *SpendingLimits `json:"tenant,omitzero"`
@@ -10343,6 +10881,30 @@ type AutomationPage struct {
 }
 
 // Automation: Work that an agent does by a schedule, at an event, or on request.
+//
+// If several triggers plan the same time, the automation runs once. The end of a turn triggers no run if the work continues by itself, in
+// the background or after a usage limit. With the session `own`, another agent, project, `settings`, `git` or `hosts` begin a new session.
+//
+// In a prompt, missing values are empty, and placeholders with other names are left alone. Placeholders within the inserted data stay as
+// they are. If a prompt would exceed 100,000 characters, the longest data loses its middle, but the prompt's own text is never shortened.
+//
+// `NOTHING_TO_REPORT` counts as the first or last line of an answer. It does not count below the last of several headings if another
+// section has text.
+//
+// A run shuts down its agents when it ends or waits for a decision, unless somebody has the session open or has queued a turn in it. When
+// the creator leaves the tenant, the runs are cancelled, and results that still wait are not posted at GitHub.
+//
+// At a daily limit, the creator gets one notification, and raising the limit releases the queued runs. Runs that a person starts count too.
+// With `overlap: allow`, each working run reserves its `maxCost`, or without one the rest of the day's credits.
+//
+// An automation does not trigger itself. These start no run of it:
+//
+//   - Entries of the journal about its runs, their sessions and their notifications, even if a webhook of the gateway sends them to its URL.
+//   - Webhooks of GitHub about the results that the gateway has posted for it.
+//   - Webhooks about its agents' pushes to the project's repository, and about the checks of these commits and of its pull requests. A push with the agent's own login is not recognized, and a person's merge of the commit does start a run.
+//   - Its notifications that return from a chat within two days, unless a person has added to the text.
+//
+// Automations can start each other in these ways. Such a chain has each automation once, and ends after three runs.
 type Automation struct {
 	// ID of an automation, assigned by the gateway.
 	ID string `json:"id"`
@@ -10487,6 +11049,18 @@ type AutomationPolicy struct {
 }
 
 // AutomationLanding: Choices for the landings of an automation. Repairs use `permissions` of its policy, and by default the cost limit of the run.
+//
+// A merge at a server requires `credential:manage`. The gateway checks that when the automation is saved, started, resumed or imported, and
+// checks the creator's permissions again when the landing starts and merges. An imported automation that lands is paused. Repairs also use
+// `git` and `hosts` of the run.
+//
+// A run succeeds once its landing has started, or if it has changed no files. If the landing cannot start, the run fails and the work stays
+// in its session. That includes a session in which another member has sent a prompt, steered, answered a question or saved a file. Other
+// changes, such as those in a terminal, are not detected. Removing `land` also applies to runs that are working.
+//
+// The next run does not wait for the landing, and the landing does not wait for an automatic review. The commit has the name of the
+// automation, unless the agent has committed its work. Webhooks about the landing's pull request, checks and merge do not start the
+// automation again. The gateway can miss one that arrives before the server's response, for example from a merge queue.
 type AutomationLanding struct {
 	// Way in which a landing reaches its base.
 	//
@@ -10498,15 +11072,30 @@ type AutomationLanding struct {
 	MaxRounds *int64 `json:"maxRounds,omitzero"`
 	// Credits that these turns may cost together. Fails with `INVALID_MESSAGE` if the agent has no price.
 	MaxCost *string `json:"maxCost,omitzero"`
-	// Only for a pull request: if true, it stays open once its checks have passed. Default: `false`.
+	// Only for a pull request: if true, it stays open once its checks have passed.
+	//
+	// Such a landing does not need `credential:manage`.
+	//
+	// Default: `false`.
 	StopBeforeMerge *bool `json:"stopBeforeMerge,omitzero"`
 	// Only for a pull request: if true, it is merged even if no check appears. That requires a test command. Default: `false`.
 	AllowNoChecks *bool `json:"allowNoChecks,omitzero"`
 	// Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access.
+	//
+	// If the token may not read the access of a commenter, the landing is held once.
 	Bots []string `json:"bots,omitzero"`
 }
 
 // EffectivePolicy: The policy of an automation with its defaults.
+//
+// An automation that was stored or exported without `policy` has `ask`, `ask` and `write`.
+//
+// With `git: read`, the gateway's git proxy rejects every push. Git is also configured not to push elsewhere, but a program can undo that.
+// People can still push the session's work.
+//
+// With `hosts`, the session's repository and the other destinations that need no entry stay reachable, even if the list is empty. An agent
+// with a sign-in needs the hosts of its provider. A run fails if its agent has lost its sandbox. `git` and `hosts` stay with the session
+// after the run, and also apply in its terminals, forks and exports.
 type EffectivePolicy struct {
 	// Answer to the agent's permission requests. Values: `reject`, `allow`, `ask`.
 	Permissions string `json:"permissions"`
@@ -10606,6 +11195,18 @@ type WebhookCondition struct {
 
 // GithubResults: Results that the gateway posts at GitHub when a run has succeeded, as the account of the tenant's integration. Requires `post` or `labels`. The
 // issue or pull request is that of the run's webhook, which must have the scheme `github`, unless `number` names one.
+//
+// The answer mentions nobody outside of code, and is shortened beyond 65,536 characters. It begins with a hidden comment that names its
+// run, so it is posted only once even if the gateway is killed. Results are posted a second apart, and wait for up to a day while GitHub
+// fails. If posting fails, its job is tried again after 1, 10 and 60 minutes. The creator is then notified, and can retry it.
+//
+// `pullRequest` also works with `git: read`. The gateway commits what the agent has left uncommitted, except personal files, and pushes it
+// to a branch of the session. It fails if the work contains uncommitted changes or unpushed commits of a user's folder.
+//
+// GitHub does not repeat a failed webhook by itself. Every 5 minutes, the gateway therefore asks it to repeat the deliveries of the last 3
+// days that got no answer, a 429 or a server error. This covers `repository` and the repositories of the last 100 runs. It needs a webhook
+// of the repository, not of its organization, and the permission Webhooks (read and write). A token's account must be an administrator of
+// the repository. `"catchUp": "none"` turns this off.
 type GithubResults struct {
 	// Form of the answer. `pullRequest` requires `projectId` and a new session for each run, and excludes the other fields.
 	Post *GithubPostKind `json:"post,omitzero"`
@@ -10626,6 +11227,14 @@ type AutomationReview struct {
 }
 
 // RecordedRun: A run of an automation.
+//
+// A run continues after a restart of the gateway, or on another gateway of a cluster. The time and cost limits apply to all steps of a
+// workflow together. A run whose agent waits for an answer holds up the queue until `timeoutMinutes`, but the wait for a usage limit does
+// not count towards that time.
+//
+// If the provider is overloaded, briefly unavailable or limits the rate, the gateway repeats the run with a backoff from 5 seconds to 9
+// minutes. Only the last failure is reported and counted. A repeated workflow keeps the steps that have succeeded, with their approvals. It
+// repeats a changed step and those that follow it, and all steps after a change of how its agents work, for example of `agentType`.
 type RecordedRun struct {
 	// ID of a run of an automation, assigned by the gateway.
 	ID string `json:"id"`
@@ -10720,6 +11329,10 @@ type RecordedStep struct {
 }
 
 // RunError: Reason why a run has failed.
+//
+// A run or step also fails with `OUTPUT_INVALID` if a push to the repository of its project fails. A later successful push makes up for
+// that, except for a tag or a deletion that the gateway has rejected. Pushes to other repositories do not count. No push counts with the
+// post `pullRequest`, where the gateway pushes the work itself.
 type RunError struct {
 	// Code of the turn's error. `UPSTREAM_TIMEOUT` if the run exceeded `timeoutMinutes`, `BUDGET_EXCEEDED` if it exceeded a cost limit,
 	// `OUTPUT_INVALID` if the `stopReason` of its `turn_complete` is not `end_turn`, or that event has an `emptyReason`.
@@ -11106,6 +11719,20 @@ type OmittedParts struct {
 }
 
 // NewImport: Request body for an import.
+//
+// Logs of Claude Code and Codex, and tar archives of them, may be compressed with gzip or Zstandard. The logs of the gateway's own sessions
+// are skipped, and a fork in a log becomes another session. A session includes what precedes a compaction. It lacks tokens and costs,
+// rewound turns, context that the program added, encrypted reasoning, long output that is stored beside the log, and lines that are damaged
+// or above 64 MiB.
+//
+// A log without a title is named after its first request, or after the heading of the plan that it implements. `metadata.importedFrom` has
+// the product, the original ID, the folder and the branch. The session's `instructions` name the changed files, and contain the summary of
+// the last compaction and the first request of a long session. It can use the caller's personal keys and sign-ins, unless an API key has
+// imported it.
+//
+// The session gets the registered repository that contains the agent's folder, which may be one of its worktrees. Otherwise it gets the one
+// at the remote that a log of Codex names, or else the only one with the name of that folder. The next turn clones the log's branch if that
+// existed at the import, else the branch of its worktree, else the default branch.
 type NewImport struct {
 	// An uploaded file: an archive of a gateway, the export of ChatGPT or Claude as ZIP or JSON, or a log of Claude Code or Codex, or a ZIP
 	// or tar archive of such logs.
@@ -11383,6 +12010,9 @@ type PairedDevicePage struct {
 }
 
 // PairedDevice: A browser that may use the gateway's port for tunnels, with the rights of the gateway's user.
+//
+// It cannot pair other devices, or create API keys, invitations, integrations or webhooks. No key or token replaces its cookie. The gateway
+// stores only a hash of that cookie, and backups omit it. Devices and the port stay the same after a restart.
 type PairedDevice struct {
 	// ID of a paired device.
 	ID string `json:"id"`

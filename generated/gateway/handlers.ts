@@ -246,6 +246,16 @@ export interface TurnsHandlers<Call> {
    * Sends guidance to the agent during the running turn. An agent that cannot take guidance while it works is interrupted
    * and continues with the guidance. If the turn ends before the agent has taken it, see `untakenGuidance` of the turn's last event.
    * Fails with `NO_ACTIVE_TURN` if no turn is running.
+   *
+   * - Codex, and other agents that announce `_session/steering`, receive guidance without cancelling a running command or an open question.
+   * The gateway infers from the steps of Codex when its model has read the guidance, so leave its feature `instant_interrupt` on.
+   * - Claude Code receives guidance in the same way, but only when its tool call has ended, so that the session has all output. After
+   * `guidanceHold` it moves the command to the background, whose output appears only if the agent reads it.
+   * - Gemini CLI and OpenCode receive guidance when their tool call has ended, or after `guidanceHold`. An open question is cancelled.
+   *
+   * If an agent answers guidance while its tool call is still open, the turn waits for that call until the agent has been silent for a
+   * minute. If the agent cancels the turn itself, unread guidance is sent as a further prompt of the same turn. If the agent's host was
+   * killed, the gateway sends the guidance again, unless the log shows that a tool call has ended and the model has continued since.
    */
   readonly steer: (message: SteerReceived, call: Call) => Promise<ReplyBody<Ack>>;
 
@@ -302,6 +312,8 @@ export interface RestoringHandlers<Call> {
   /**
    * Restores a stored version of a file. It becomes the newest version, and `file_restored` reports it. The agent is not informed. Fails
    * with `TURN_IN_PROGRESS` while a turn is running or queued, and with `FILE_TOO_LARGE` if the content of the version is not stored.
+   *
+   * It replaces symlinks that are in its way, but no other files. A version without a `mode` gets the permissions of the present file.
    */
   readonly restoreFile: (message: RestoreFileReceived, call: Call) => Promise<ReplyBody<Ack>>;
 
@@ -407,6 +419,13 @@ export interface RoomsHandlers<Call> {
    * receives its own event, before the reply, if it subscribes to it. Fails with `FORBIDDEN` if the connection has not joined the room.
    *
    * These messages count towards `triggersPerWindow` instead of `messagesPerWindow`. The reply to a droppable event does not wait for its commit.
+   *
+   * Droppable events can overtake other events or be overtaken, and missing them causes no `reset`. Only 2 to 256 KiB of them are on their
+   * way to a client, depending on how fast it answers pings or polls. This also holds behind a proxy or another gateway. They pass through
+   * the room's log, so a room that takes more than 64 MiB in two minutes keeps events without a `history` for a shorter time.
+   *
+   * `JoinedRoom` of the SDKs and the client of the rooms package never queue or repeat a droppable event. They drop it and return `seq: 0`
+   * while offline, beyond 54 a second, or with 8 KiB unacknowledged. With `socket.io-client`, use `socket.volatile.emit`.
    */
   readonly trigger: (message: TriggerEventReceived, call: Call) => Promise<ReplyBody<Triggered>>;
 }

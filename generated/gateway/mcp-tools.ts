@@ -211,12 +211,12 @@ export const MCP_TOOLS: readonly McpTool[] = [
                 ]
               },
               "includeUncommitted": {
-                "description": "If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, with\n`pullRequest`, and if `ref` is not the branch that is checked out.",
+                "description": "If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, with\n`pullRequest`, and if `ref` is not the branch that is checked out.\n\nIt does not get those within submodules or nested repositories, unreadable files, or untracked files above 100 MiB.",
                 "type": "boolean",
                 "default": false
               },
               "preferUpstream": {
-                "description": "If true, the session begins from the upstream of a folder's branch if the branch is behind it and has no commits of its own. The folder\nis not changed. It has no effect outside of development mode, nor with `includeUncommitted` or `pullRequest`.",
+                "description": "If true, the session begins from the upstream of a folder's branch if the branch is behind it and has no commits of its own. The folder\nis not changed. It has no effect outside of development mode, nor with `includeUncommitted` or `pullRequest`.\n\nMerging the work into the folder then also brings the commits of the upstream. Submodules still come from the folder, so one stays\nempty if the folder lacks its new commit.",
                 "type": "boolean"
               }
             },
@@ -265,7 +265,7 @@ export const MCP_TOOLS: readonly McpTool[] = [
             "additionalProperties": true
           },
           "instructions": {
-            "description": "Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later.",
+            "description": "Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later.\n\nMembers who can read the session can see them, and forks and exports keep them. Language models and agents on Podium receive them as a\nsystem message, and ACP agents with their first prompt. The demo agents ignore them.",
             "type": "string",
             "minLength": 1,
             "maxLength": 20000
@@ -546,7 +546,7 @@ export const MCP_TOOLS: readonly McpTool[] = [
             "description": "Files sent with the text.",
             "type": "array",
             "items": {
-              "description": "A file sent with a prompt.",
+              "description": "A file sent with a prompt.\n\nIt becomes a file in the workspace's folder `attachments`. In its name, `_` replaces special characters. The name is shortened to 100\ncharacters and 240 bytes, and gets a number if it is taken. If the agent accepts them, the prompt also contains PNG, JPEG, GIF and WebP\nimages, audio, and texts of up to 256 KiB. For other files, an agent program receives the path.",
               "anyOf": [
                 {
                   "description": "A file sent with a prompt, including its content.",
@@ -911,12 +911,12 @@ export const MCP_TOOLS: readonly McpTool[] = [
                 ]
               },
               "includeUncommitted": {
-                "description": "If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, with\n`pullRequest`, and if `ref` is not the branch that is checked out.",
+                "description": "If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, with\n`pullRequest`, and if `ref` is not the branch that is checked out.\n\nIt does not get those within submodules or nested repositories, unreadable files, or untracked files above 100 MiB.",
                 "type": "boolean",
                 "default": false
               },
               "preferUpstream": {
-                "description": "If true, the session begins from the upstream of a folder's branch if the branch is behind it and has no commits of its own. The folder\nis not changed. It has no effect outside of development mode, nor with `includeUncommitted` or `pullRequest`.",
+                "description": "If true, the session begins from the upstream of a folder's branch if the branch is behind it and has no commits of its own. The folder\nis not changed. It has no effect outside of development mode, nor with `includeUncommitted` or `pullRequest`.\n\nMerging the work into the folder then also brings the commits of the upstream. Submodules still come from the folder, so one stays\nempty if the folder lacks its new commit.",
                 "type": "boolean"
               }
             },
@@ -965,7 +965,7 @@ export const MCP_TOOLS: readonly McpTool[] = [
             "additionalProperties": true
           },
           "instructions": {
-            "description": "Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later.",
+            "description": "Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later.\n\nMembers who can read the session can see them, and forks and exports keep them. Language models and agents on Podium receive them as a\nsystem message, and ACP agents with their first prompt. The demo agents ignore them.",
             "type": "string",
             "minLength": 1,
             "maxLength": 20000
@@ -1060,7 +1060,7 @@ export const MCP_TOOLS: readonly McpTool[] = [
             "description": "Files sent with the text.",
             "type": "array",
             "items": {
-              "description": "A file sent with a prompt.",
+              "description": "A file sent with a prompt.\n\nIt becomes a file in the workspace's folder `attachments`. In its name, `_` replaces special characters. The name is shortened to 100\ncharacters and 240 bytes, and gets a number if it is taken. If the agent accepts them, the prompt also contains PNG, JPEG, GIF and WebP\nimages, audio, and texts of up to 256 KiB. For other files, an agent program receives the path.",
               "anyOf": [
                 {
                   "description": "A file sent with a prompt, including its content.",

@@ -90,6 +90,15 @@ export const SCALARS = {
   /**
    * Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch, and so does a crash of
    * the machine that may have lost events.
+   *
+   * After a power cut, clients may have seen events whose numbers are now assigned again. Every session and room that was opened since the
+   * gateway's last start therefore gets a new epoch. A mere `kill -9` does not cause that.
+   *
+   * - A client that resumes with the old epoch gets `resume: "reset"` and all events.
+   * - A client that joins or streams with only `afterSeq` or `Last-Event-ID` gets the same whenever that number is beyond the last event that
+   * survived, also on later reconnects. So always send `epoch`.
+   * - A request for a page of JSON gets the events after `afterSeq`. Compare the `epoch` of the page.
+   * - A reader of the journal whose entry was lost gets `COMPACTED`.
    */
   Epoch: { minLength: 1, maxLength: 64 },
   /** Human-readable error message. Never contains a stack trace, a server path or a secret. */

@@ -7,7 +7,7 @@ import { followTutorial } from "./tutorial.ts";
 
 test("the steps of the tutorial show its pictures, and end with both tasks in the folder", { timeout: 180_000 }, async () => {
   const text = readFileSync(new URL("../../docs/start/tutorial.md", import.meta.url), "utf8");
-  const pictures = [];
+  const pictures: string[] = [];
   const page = await (await (await useBrowser()).newContext()).newPage();
   const shop = await followTutorial(page, await temporaryFolder(), async (name) => void pictures.push(name));
   expect(pictures).toEqual(Array.from(text.matchAll(/images\/(.*?)\.png/g), ([, name]) => name));

@@ -57,8 +57,8 @@ model AgentSandboxSettings {
    * a key, Codex works without `github.com`, `api.github.com` and `chatgpt.com`.
    *
    * A rejected program gets status 403, the TLS alert `access denied`, or a closed connection, and the session reports
-   * `HOST_NOT_PERMITTED`. Rejected telemetry of known agents usually appears only in the log. A connection always opens at first, so `nc
-   * -z` proves nothing. DNS returns only addresses, and uses stand-ins from `198.19.0.0/16` for names that are not permitted or have no
+   * `HOST_NOT_PERMITTED`. Rejected telemetry of known agents usually appears only in the log. A connection always opens at first, so
+   * `nc -z` proves nothing. DNS returns only addresses, and uses stand-ins from `198.19.0.0/16` for names that are not permitted or have no
    * public IPv4 address to themselves. At most 256 connections are open at once, and one without data closes after an hour. Where programs
    * get an HTTP proxy instead, those that ignore it reach only the permitted ports of `localhost` from 1024 on.
    */

@@ -27,6 +27,21 @@ model AgentStarting {
   /**
    * True if the start has not begun, because the gateway runs its maximum number of agents, or because the session has no worker.
    * `output` then says so. Another event of this type follows when the reason changes, and when the start begins.
+   *
+   * A waiting turn can be stopped, and its session is `activating`. Drains, restarts and the time limits of automations treat it as a
+   * running turn, but `startMs` begins after the wait. The gateway shares its agents by these rules:
+   *
+   * - Agent programs count towards the limit, also when they are tested or draft a text. Language models, agents on Podium, demo agents,
+   *   sign-ins and terminals do not count.
+   * - The least recently used idle agent is stopped first, unless it has background work.
+   * - The tenant with the fewest working agents is next. Within a tenant, people come first, and among them the one with the fewest agents.
+   * - Comparisons, reviews and automations together get at most three quarters of the limit, and at least one agent.
+   * - Between two of its queued turns, a session gives way to a tenant that has no agent, or at least two fewer.
+   * - An agent that has waited 30 minutes for an answer, or has had only background work for that long, is stopped if another one needs its
+   *   place. Its turn then fails. A comparison, review or automation never ends a person's turn.
+   * - If an agent calls another session on the same gateway, that turn runs beyond the limit once a result of the agent's tools has named
+   *   its `turnId`. Such turns run one at a time, and so do the turns that they call. Deeper calls wait.
+   * - If no agent could start for an hour, the turns that have waited so long fail with `AGENT_UNAVAILABLE`.
    */
   isWaiting?: boolean;
 

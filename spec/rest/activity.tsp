@@ -34,7 +34,7 @@ interface Activity {
    * `watch_sessions` on `/ws`, and the announcements to the tenant, such as `session_created`. Each stream begins with the current
    * state, so its events have no `id`.
    */
-  @summary("Lists or streams sessions at work")
+  @summary("Lists or streams active sessions")
   @get
   @permission(Permission.sessionRead)
   list(

@@ -534,7 +534,7 @@ interface Automations {
   rotateUrl(@path automationId: AutomationId): Automation | Problem;
 
   /** Returns the times at which an automation will run next, as if it were active. Events and webhooks have no planned times. */
-  @summary("Returns the next times of an automation")
+  @summary("Returns an automation's next run times")
   @get
   @route("/{automationId}/next")
   @permission(Permission.automationRead)

@@ -317,17 +317,17 @@ interface Billing {
   export(...LedgerFilter): Stream<"text/csv"> | Problem;
 
   /**
-   * Sums up the usage of turns, also of deleted sessions. Turns that failed are included with the tokens that their agent had
+   * Returns the total usage of turns, also of deleted sessions. Turns that failed are included with the tokens that their agent had
    * reported. They have no credits, unless the key proxy has counted their tokens, or the credits or the budget ran out.
    */
-  @summary("Sums up the usage of turns")
+  @summary("Returns the total usage of turns")
   @get
   @route("/usage")
   @permission(Permission.billingRead)
   usage(...PageRequest, ...UsageFilter): UsagePage | Problem;
 
   /** Sums up the usage of the turns that the caller has started, like `GET /api/v1/billing/usage`. An API key gets that of its owner. */
-  @summary("Sums up the caller's usage")
+  @summary("Returns the caller's total usage")
   @get
   @route("/usage/own")
   @permission(Permission.billingReadOwn)

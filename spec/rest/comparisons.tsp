@@ -440,7 +440,7 @@ interface Comparisons {
   @raises(ErrorCode.NOT_FOUND, ErrorCode.INVALID_STATE)
   changes(@path comparisonId: ComparisonId, ...ComparedSides, ...PageRequest): ComparedFilePage | Problem;
 
-  /** Returns the difference of one file between two attempts, or between the base and an attempt. */
+  /** Returns the diff of one file between two attempts, or between the base and an attempt. */
   @summary("Compares a file between attempts")
   @get
   @route("/comparisons/{comparisonId}/changes/diff")
@@ -458,7 +458,7 @@ interface Comparisons {
   ): FileDiff | Problem;
 
   /**
-   * Sends an attempt its failures. Its next prompt has the output and the source of the existing tests and the others' tests that it fails.
+   * Sends failed tests to an attempt. Its next prompt has the output and the source of the existing tests and the others' tests that it fails.
    * The attempts are then compared again. Fails with `INVALID_STATE` if it has no such failures.
    */
   @post

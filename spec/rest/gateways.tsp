@@ -255,7 +255,7 @@ interface Gateways {
     @body body: GatewayStatus;
   } | Problem;
 
-  /** Lists what the gateways own. */
+  /** Lists the claims of the gateways. */
   @get
   @route("/api/v1/claims")
   @forOperators

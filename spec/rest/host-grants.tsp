@@ -136,7 +136,7 @@ interface SessionHostGrants {
 @tag("Repositories")
 interface HostGrants {
   /** Lists the host grants of all repositories. */
-  @summary("Lists the hosts of repositories")
+  @summary("Lists repositories' permitted hosts")
   @get
   @permission(Permission.sessionRead)
   list(...PageRequest): HostGrantPage | Problem;

@@ -101,7 +101,7 @@ interface Invitations {
   list(...PageRequest): InvitationPage | Problem;
 
   /**
-   * Invites somebody. Emails the link if the invitation is for an email address and the gateway has an SMTP server. The response is not
+   * Invites a person to the tenant. Emails the link if the invitation is for an email address and the gateway has an SMTP server. The response is not
    * stored, so a repeated request creates another invitation. Fails with `CONFLICT` beyond `openInvitations`.
    */
   @post

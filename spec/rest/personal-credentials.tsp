@@ -139,7 +139,7 @@ interface PersonalSignIns {
 @tag("Agents")
 interface PersonalSignedInAgents {
   /** Lists the agents to which the caller has signed in. */
-  @summary("Lists personally signed-in agents")
+  @summary("Lists the caller's signed-in agents")
   @get
   @permission(Permission.sessionRead)
   list(...PageRequest): SignedInAgentPage | Problem;

@@ -282,7 +282,7 @@ interface SessionChanges {
     @query fetch?: boolean = true,
   ): ChangedFilePage | Problem;
 
-  /** Returns the difference of one file. */
+  /** Returns the diff of one file. */
   @get
   @route("/diff")
   @permission(Permission.sessionRead)

@@ -53,7 +53,7 @@ interface LimitChoices {
    * Sets the caller's standing choice for a usage limit of an agent. It applies to their turns, except in the sessions of automations,
    * rooms, chats, comparisons and reviewers, which always wait.
    */
-  @summary("Sets the choice for a usage limit")
+  @summary("Sets what happens at a usage limit")
   @put
   @permission(Permission.sessionWrite, Permission.sessionCreate)
   @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.AGENT_NOT_FOUND)

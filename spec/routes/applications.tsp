@@ -191,7 +191,7 @@ interface McpDiscovery {
 @customRoutes
 interface Applications {
   /**
-   * Registers a client of MCP. Fails with `invalid_client_metadata` or `invalid_redirect_uri`. A redirect URI needs `https`, `http` on
+   * Registers an MCP client. Fails with `invalid_client_metadata` or `invalid_redirect_uri`. A redirect URI needs `https`, `http` on
    * loopback, or the private scheme of an application, such as `vscode://`, which the consent page shows. Schemes of browsers and common
    * protocols, such as `javascript:` and `ssh:`, are rejected.
    */

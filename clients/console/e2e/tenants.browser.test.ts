@@ -14,7 +14,7 @@ test("an operator adds a tenant and a flag, purges the tenant, and resumes their
     await page.getByRole("button", { name, exact: true }).click();
   };
   await page.getByRole("link", { name: "Gateways" }).click();
-  await page.getByText("This gateway is alone").waitFor();
+  await page.getByText("This gateway is not part of a cluster").waitFor();
   await page.getByRole("link", { name: "Tenants" }).click();
   await page.getByRole("button", { name: "Add a tenant" }).click();
   await dialog.getByLabel("ID", { exact: true }).fill("acme");

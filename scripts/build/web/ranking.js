@@ -53,7 +53,8 @@ export function rank(entries, query) {
     const matched = name.map((term) => matchers.some((match) => match([term]) > 0));
     const coverage = (3 * matched.filter(Boolean).length) / (name.length || 1) + (matched[0] ? 1 : 0);
     const isField = /[^a-z]/.test(query) && names.split(" ").includes(query);
-    const exactness = title === query ? 40 : title.toLowerCase() === query.toLowerCase() || isField ? 8 : 0;
+    const isPath = query.startsWith("/") && title.endsWith(` ${query}`);
+    const exactness = title === query || isPath ? 40 : title.toLowerCase() === query.toLowerCase() || isField ? 8 : 0;
     return (scores.reduce((sum, score) => sum + score, 0) / scores.length + coverage + exactness) * weight;
   };
   const scored = entries.map((entry) => ({ ...entry, score: scoreOf(entry) }));

@@ -58,7 +58,7 @@ const NETWORK = {
   },
   TRUSTED_PROXIES: {
     about:
-      "addresses and ranges (`10.0.0.0/8`, `fd00::/8`) of [reverse proxies](../operate/reverse-proxy.md), separated by commas. Forwarding headers from other addresses are ignored",
+      "addresses and ranges (`10.0.0.0/8`, `fd00::/8`) of [reverse proxies](../operate/reverse-proxy.md), separated by commas. Forwarding headers from other addresses are ignored. X-Forwarded-For or Forwarded names the client for limits and logs: the gateway takes the last address that is not a trusted proxy, or the proxy's address if the two headers disagree. X-Forwarded-Prefix names the path that the proxy removes, which the gateway puts in front of its links. Without that header, the gateway uses the path of PUBLIC_URL, and accepts requests with and without it. X-Forwarded-Proto sets the protocol that the start page and the manual show if there is no PUBLIC_URL",
   },
   HTTPS_PROXY: {
     about:
@@ -301,7 +301,7 @@ const CLUSTER = {
   TAKEOVER_TIME: {
     default: "6000",
     about:
-      "time in ms without a heartbeat after which the others take over from this gateway. Its agents are suspended after two thirds of it. Requests for its sessions wait 4 seconds longer than this, but 10 to 25 seconds, and then fail with `OWNER_UNAVAILABLE`",
+      "time in ms without a heartbeat after which the others take over from this gateway. Without their gateway, agents work for two thirds of this time, and are then stopped. If another gateway takes over, their turns end with `GATEWAY_RESTARTED`, and the next gateway on their machine kills them; otherwise they end after 15 minutes. A turn whose agent had not begun to start also ends with that error. Its agents are suspended after two thirds of it. Requests for its sessions wait 4 seconds longer than this, but 10 to 25 seconds, and then fail with `OWNER_UNAVAILABLE`",
   },
   DRAIN_DELAY: {
     default: "3000",

@@ -20,7 +20,7 @@ const FIELDS: Readonly<Record<string, keyof DirectoryRules>> = {
 export const COMMANDS = [
   command({
     name: "directory show",
-    about: "show what the directory of a single sign-on provider decides, and its URLs",
+    about: "show the rules and the URLs of a single sign-on provider's directory",
     example: "diminuendo directory show acme",
     arguments: [{ name: "PROVIDER" }],
     options: COMMON,

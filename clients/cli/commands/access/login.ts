@@ -48,7 +48,7 @@ export const COMMANDS = [
   }),
   command({
     name: "logout",
-    about: "end the login",
+    about: "sign out of the gateway",
     example: "diminuendo logout",
     options: { url: GATEWAY_OPTIONS.url, ...HELP_OPTION },
     run: ({ gateway }) => logout(gateway.url),

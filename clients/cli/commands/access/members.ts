@@ -50,7 +50,7 @@ export const COMMANDS = [
   }),
   command({
     name: "members holdings",
-    about: "list what acts in the name of a member, and what a removal does to it",
+    about: "list a member's keys, automations and other work, and what a removal does to them",
     example: "diminuendo members holdings jonas@acme.example",
     arguments: [USER],
     options: COMMON,
@@ -60,7 +60,7 @@ export const COMMANDS = [
   }),
   command({
     name: "members remove",
-    about: "remove a member, and stop or transfer what acts in their name",
+    about: "remove a member, and stop or transfer their keys, automations and other work",
     example: "diminuendo members remove jonas@acme.example --successor maria@acme.example",
     arguments: [USER],
     options: {

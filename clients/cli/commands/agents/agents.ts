@@ -32,7 +32,7 @@ function resultText({ ready, message, account }: AgentCheck): string {
 export const COMMANDS = [
   command({
     name: "agents add",
-    about: "add a language model or a listed program to the tenant, or replace it",
+    about: "add a language model or a known agent program to the tenant, or replace it",
     details:
       "With --key, the key is asked for or read from standard input, and stored as that credential. Budgets cover only agents with a price; setting one requires billing:write.",
     example: "diminuendo agents add sonnet --api anthropic --model claude-sonnet-5-5 --key ANTHROPIC_API_KEY",

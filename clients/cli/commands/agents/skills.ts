@@ -78,7 +78,7 @@ export const COMMANDS = [
   }),
   command({
     name: "skills enable",
-    about: "give a skill to the agents of the tenant, a project or a session",
+    about: "enable a skill for the tenant, a project or a session",
     example: "diminuendo skills enable release-notes",
     details: "Agents get it when they start the next time. The setting of a session precedes that of its project and of the tenant.",
     arguments: [SKILL],
@@ -89,7 +89,7 @@ export const COMMANDS = [
   }),
   command({
     name: "skills disable",
-    about: "take a skill from the agents of the tenant, a project or a session",
+    about: "disable a skill for the tenant, a project or a session",
     example: "diminuendo skills disable release-notes",
     arguments: [SKILL],
     options: { ...SKILL_SCOPE_OPTIONS, ...COMMON },
@@ -99,7 +99,7 @@ export const COMMANDS = [
   }),
   command({
     name: "skills reset",
-    about: "remove the setting of a project or session, so that the wider one applies",
+    about: "let a project or a session inherit again whether a skill is enabled",
     example: "diminuendo skills reset release-notes --session 3f2b8c1e-6d4a-4f0b-9a57-2c1d7e8f9a10",
     arguments: [SKILL],
     options: { ...SKILL_SCOPE_OPTIONS, ...COMMON },

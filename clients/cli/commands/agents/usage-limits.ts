@@ -11,7 +11,7 @@ const NONE = "No agent has reported a limit. Claude Code and Codex do so during 
 export const COMMANDS = [
   command({
     name: "agents limits",
-    about: "show how much of each usage limit is used, or choose what follows at a limit",
+    about: "show how much of each usage limit is used, or choose what happens at a limit",
     details: "The figures are those that the agents have reported last. --then applies to your own turns, until you change it.",
     example: "diminuendo agents limits",
     arguments: [{ name: "AGENT", isOptional: true }],

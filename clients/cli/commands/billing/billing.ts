@@ -26,7 +26,7 @@ export const COMMANDS = [
   }),
   command({
     name: "billing ledger",
-    about: "list what was granted and spent, the newest first",
+    about: "list the credits that were granted and spent, newest first",
     example: "diminuendo billing ledger --limit 10",
     options: {
       limit: { type: "string", value: "COUNT", about: "maximum number of entries (default: 50)", isCount: true },

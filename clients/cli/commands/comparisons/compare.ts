@@ -123,7 +123,7 @@ export const COMMANDS = [
   }),
   command({
     name: "compare feedback",
-    about: "send an attempt the tests that it fails as its next prompt, and compare again",
+    about: "send failed tests to an attempt as its next prompt, and compare again",
     details: ATTEMPT_HELP,
     example: "diminuendo compare feedback $ID B",
     arguments: [COMPARISON, ATTEMPT],

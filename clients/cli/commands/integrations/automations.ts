@@ -88,7 +88,7 @@ export const COMMANDS = [
   }),
   command({
     name: "automations create",
-    about: "let an agent work by a schedule, at events or on request, and print the ID of the automation",
+    about: "create an automation that runs on a schedule, at events or on request, and print its ID",
     example: 'diminuendo automations create "Morning report" "Summarize the open issues." --cron "0 9 * * MON-FRI"',
     arguments: [{ name: "NAME" }, { name: "PROMPT" }],
     options: CREATE_OPTIONS,
@@ -110,7 +110,7 @@ export const COMMANDS = [
   }),
   command({
     name: "automations define",
-    about: "create or change an automation by a JSON file, with everything that the REST API knows",
+    about: "create or change an automation from a JSON file, which can have every field of the REST API",
     example: "diminuendo automations define release.json",
     details: "The file has the fields of a new automation, for example steps and webhook triggers. With --id it has those to change.",
     arguments: [{ name: "FILE" }],
@@ -220,7 +220,7 @@ export const COMMANDS = [
   }),
   command({
     name: "automations pause",
-    about: "hold the queued runs of an automation, and let nothing but a request start one",
+    about: "pause the triggers and the queued runs of an automation; you can still start a run yourself",
     example: "diminuendo automations pause $ID",
     arguments: [{ name: "ID" }],
     options: COMMON,
@@ -231,7 +231,7 @@ export const COMMANDS = [
   }),
   command({
     name: "automations resume",
-    about: "let the triggers and the queued runs of an automation start again",
+    about: "resume the triggers and the queued runs of an automation",
     example: "diminuendo automations resume $ID",
     arguments: [{ name: "ID" }],
     options: COMMON,

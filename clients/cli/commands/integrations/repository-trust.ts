@@ -41,7 +41,7 @@ export const COMMANDS = [
   }),
   command({
     name: "sessions trust",
-    about: "show the programs that a session has left out, and accept them",
+    about: "show the untrusted programs that a session does not run, and accept them",
     details: "It asks in a terminal. Otherwise it ends with a code for --accept, which fails if the session has a newer request.",
     example: "diminuendo sessions trust $ID",
     arguments: [SESSION],

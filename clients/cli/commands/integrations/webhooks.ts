@@ -103,7 +103,7 @@ export const COMMANDS = [
   }),
   command({
     name: "webhooks enable",
-    about: "send new entries to a disabled webhook again",
+    about: "enable a webhook, so that it receives new entries again",
     example: "diminuendo webhooks enable $ID",
     arguments: [{ name: "ID" }],
     options: COMMON,
@@ -113,7 +113,7 @@ export const COMMANDS = [
   }),
   command({
     name: "webhooks disable",
-    about: "send nothing more to a webhook",
+    about: "disable a webhook, so that it receives nothing",
     example: "diminuendo webhooks disable $ID",
     arguments: [{ name: "ID" }],
     options: COMMON,

@@ -108,7 +108,7 @@ export const COMMANDS = [
     about: "shut a gateway down after its running turns have ended",
     example: "diminuendo drain gateway-2",
     details:
-      "GATEWAY is a name, a host name, or the prefix of an ID, and requires the token of an operator. Without it, the command drains the gateway of the data folder: run it on that host, as the gateway's user. The drain continues if the command is interrupted. It fails if files of sessions are still only on the disk of the gateway after DRAIN_TIME; the gateway then keeps running.",
+      "GATEWAY is a name, a host name, or the prefix of an ID, and requires the token of an operator. Without it, the command drains the gateway of the data folder: run it on that host, as the gateway's user. The drain continues if the command is interrupted, and SIGTERM ends it early. A turn that waits for a person counts as running. New turns fail with SHUTTING_DOWN, and queued ones wait for the next gateway. A single gateway keeps its clients until it exits; in a cluster they move to the others. It fails if files of sessions are still only on the disk of the gateway after DRAIN_TIME; the gateway then keeps running.",
     arguments: [{ name: "GATEWAY", isOptional: true }],
     options: {
       "no-wait": { type: "boolean", about: "do not wait until the gateway has exited" },

@@ -29,7 +29,7 @@ export const COMMANDS = [
   }),
   command({
     name: "doctor",
-    about: "check the gateway's environment, and say what to do",
+    about: "check the gateway's environment, and explain how to fix each problem",
     example: "PORT=9000 diminuendo doctor",
     details: "Reads the same environment variables as the gateway. Exits with 1 if something has to be repaired.",
     options: {

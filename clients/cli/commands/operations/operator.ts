@@ -57,7 +57,7 @@ export const COMMANDS = [
   command({
     ...HOST_COMMAND,
     name: "operator unlink",
-    about: "let an account be linked to another user of a provider",
+    about: "unlink an account from its single sign-on user, so that another can be linked",
     example: "diminuendo operator unlink mia@acme.example",
     details: `${ON_HOST} Use it if the same person has a new user at their single sign-on provider, or the provider was replaced. The next sign-in with this address gets the account, if the provider has verified the address.`,
     arguments: [{ name: "ADDRESS" }],
@@ -65,7 +65,7 @@ export const COMMANDS = [
   command({
     ...HOST_COMMAND,
     name: "operator release",
-    about: "free the address of an account for somebody else",
+    about: "release the email address of an account, so that somebody else can use it",
     example: "diminuendo operator release j.smith@acme.example",
     details: `${ON_HOST} Use it if the address now belongs to another person, who needs a new account. The former account gets a placeholder for its address, and is signed out.`,
     arguments: [{ name: "ADDRESS" }],

@@ -34,7 +34,7 @@ export const COMMANDS = [
   }),
   command({
     name: "storage free",
-    about: "remove what can be rebuilt from a resting session, or from all",
+    about: "remove the files that can be rebuilt from one idle session, or from all",
     example: "diminuendo storage free --all",
     arguments: [{ ...SESSION, isOptional: true }],
     options: { all: { type: "boolean", about: "all your sessions; for administrators, all of the tenant" }, ...COMMON },

@@ -108,7 +108,7 @@ export function RotateKeyDialog({ apiKey, onDone, onClose }: KeyDialogProps): JS
   };
   return (
     <Dialog title={`Replace the secret of “${apiKey.name}”`} isForm onClose={onClose}>
-      <p>You get a new key with the same permissions. Programs that still use the old one have to change over.</p>
+      <p>You get a new key with the same permissions. Programs that still use the old key have to switch to it.</p>
       <Form action="Create the new key" onSubmit={rotate}>
         <SelectField
           label="The old key works"

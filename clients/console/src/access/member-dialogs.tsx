@@ -76,7 +76,7 @@ export function AddMemberDialog({ roles, onAdded, onClose }: AddMemberProps): JS
       <Form action="Add" onSubmit={add}>
         <Field
           label="User ID"
-          hint="As in the access token (sub). The person signs in at your identity provider."
+          hint="Enter the sub claim of their access token. The person signs in at your identity provider."
           name="userId"
           maxLength={255}
           autoComplete="off"

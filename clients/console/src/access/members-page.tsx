@@ -170,7 +170,7 @@ function MemberRow({ member, members, person, roles, assignable, onChange, onRem
           {isSelf && <span class="soft">(you)</span>}
           <p class="soft hint">
             {state === "last owner"
-              ? "The only owner. To change this, make somebody else an owner first."
+              ? "This is the only owner. To change this, make somebody else an owner first."
               : `since ${formatDate(createdAt)}`}
           </p>
         </div>

@@ -158,7 +158,7 @@ function ApproversSection({ roles }: { roles: readonly string[] }): JSX.Element 
   return (
     <Section
       title="Who approves requests"
-      description="Only those chosen can allow what an agent asks for, or change its mode. If you choose nobody, everybody who can run turns can."
+      description="Only the members that you choose can approve an agent's requests or change its mode. If you choose nobody, everybody who can run turns can."
     >
       {loaded.problem !== null && <p class="bad padded">{loaded.problem.message}</p>}
       {chosen === null && loaded.problem === null && <Skeleton lines={2} />}

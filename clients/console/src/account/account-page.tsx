@@ -184,7 +184,7 @@ export function AccountPage(): JSX.Element {
       {account.applications.length > 0 && (
         <Section
           title="Applications"
-          description="They use sessions in your name. A new password, or signing out all other devices, also revokes them."
+          description="These applications use sessions in your name. A new password, or signing out all other devices, also revokes them."
         >
           {account.applications.map(({ id, name, publisher, destination, tenantId, scopes, updatedAt }) => (
             <Row

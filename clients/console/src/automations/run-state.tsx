@@ -8,8 +8,8 @@ import { Dot } from "../ui/status.tsx";
 /** Reasons why a run waits to start. */
 export const HOLD_REASONS: Record<RunHold, string> = {
   pause: "Starts when the automation is resumed.",
-  dailyLimit: "The daily limit is reached. Starts at midnight UTC, or when the limit is raised.",
-  overload: "The provider of the model was overloaded. Starts after a short wait.",
+  dailyLimit: "The daily limit is reached. The run starts at midnight UTC, or when the limit is raised.",
+  overload: "The provider of the model was overloaded. The run starts after a short wait.",
 };
 
 const STATUSES: Record<RunStatus, string> = {

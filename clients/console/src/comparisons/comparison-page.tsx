@@ -119,7 +119,7 @@ function RunMatrix({ comparison }: { comparison: Comparison }): JSX.Element {
   return (
     <section>
       <h2>All test runs</h2>
-      <p class="soft">Each row's code with each column's tests. Choose a result to read its output.</p>
+      <p class="soft">Each cell shows the code of its row with the tests of its column. Choose a result to read its output.</p>
       <div class="card comparison-scroller">
         <table class="comparison-table" aria-label="All test runs">
           <thead>

@@ -40,7 +40,7 @@ export function CredentialDialog({
         {given === undefined && (
           <Field
             label="Name"
-            hint="Of the environment variable that agents receive, such as GITLAB_TOKEN."
+            hint="Agents receive an environment variable with this name, for example GITLAB_TOKEN."
             name="name"
             class="input mono"
             pattern="[A-Za-z_][A-Za-z0-9_]*"

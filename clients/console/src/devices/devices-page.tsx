@@ -28,7 +28,7 @@ export function DevicesPage(): JSX.Element {
     <SettingsFrame>
       <ListSection
         title="Paired devices"
-        description="They reach your own gateway through a tunnel, and act as you until you revoke them."
+        description="Paired devices reach your own gateway through a tunnel, and act as you until you revoke them."
         list={devices}
         empty="No device is paired."
         action={<Button onClick={() => setPairing(true)}>Pair a phone</Button>}

@@ -51,7 +51,7 @@ export function GatewaysPage(): JSX.Element {
         title="Gateways"
         description={
           isAlone
-            ? "This gateway is alone: it keeps its data in its own folder."
+            ? "This gateway is not part of a cluster. It keeps its data in its own folder."
             : "The gateways that serve this data. Each session runs on one of them. When a gateway is lost, the others take over its sessions."
         }
         list={list}

@@ -45,13 +45,13 @@ export function LinearDialog(properties: IntegrationDialogProps): JSX.Element {
           integration={integration}
           name="workingState"
           label="State while the agent works"
-          hint="Empty: the issue stays where it is."
+          hint="If you leave this empty, the issue keeps its state."
         />
         <SettingField
           integration={integration}
           name="doneState"
           label="State when the work is ready for review"
-          hint="Work in a repository needs an open pull request. Empty: the issue stays where it is."
+          hint="Work in a repository needs an open pull request. If you leave this empty, the issue keeps its state."
         />
         <SettingField integration={integration} name="url" label="URL of the API" hint="Only for an installation of your own." />
       </details>

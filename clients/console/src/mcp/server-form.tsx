@@ -107,14 +107,14 @@ function OAuthFields({ name, oauth }: { name: string; oauth: TenantMcpServer["oa
       <Field label="Client secret (optional)" name="clientSecret" type="password" {...optional} autoComplete="new-password" />
       <Field
         label="Scopes (optional)"
-        hint="Separated by spaces. By default those that the server asks for."
+        hint="Separate the scopes with spaces. By default, the gateway requests those that the server asks for."
         name="scope"
         defaultValue={oauth?.scope}
         {...optional}
       />
       <Field
         label="Issuer (optional)"
-        hint="The only authorization server that may be used. By default that of the first connection."
+        hint="Only this authorization server may be used. By default, it is that of the first connection."
         name="issuer"
         defaultValue={oauth?.issuer}
         {...optional}

@@ -64,8 +64,8 @@ export function ChannelList({ settings, onChange }: { settings: NotificationSett
   const whyPush = canPush
     ? Notification.permission === "denied"
       ? "The browser blocks notifications of this page. Allow them in its settings."
-      : "They arrive while the console is closed, with buttons that answer."
-    : "They need a browser with push messages, and a gateway with HTTPS.";
+      : "Push messages arrive while the console is closed, and have buttons for your answer."
+    : "Push messages need a browser that supports them, and a gateway with HTTPS.";
   return (
     <Section title="Ways to reach you">
       <Row name={CHANNEL_NAMES.inbox} description="The inbox is on every page of the console.">

@@ -117,7 +117,7 @@ function QuietHoursForm({ settings, onChange }: { settings: NotificationSettings
     if (!next && settings.quietHours !== undefined) await onChange({ quietHours: null });
   };
   return (
-    <Section title="Quiet hours" description="Emails, push messages and webhooks wait until they end.">
+    <Section title="Quiet hours" description="Emails, push messages and webhooks wait until the quiet hours end.">
       <Row name="Quiet hours">
         <Toggle label="Quiet hours" isOn={isOn} isDisabled={!may("config:write")} onChange={(next) => void toggle(next)} />
       </Row>

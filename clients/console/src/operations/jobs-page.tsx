@@ -85,7 +85,7 @@ function Jobs(): JSX.Element {
           </Select>
         </div>
       </header>
-      <p class="soft">What the gateway does in the background. A job that fails is tried again by itself, for up to a day.</p>
+      <p class="soft">Jobs are the gateway's work in the background. It retries a failed job for up to a day.</p>
       <Problem message={problem} />
       {failure !== null && <Failure message={failure.message} onRetry={reload} />}
       {failure === null && (

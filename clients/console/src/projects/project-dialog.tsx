@@ -74,7 +74,7 @@ export function ProjectDialog({ project, onDone, onClose }: ProjectDialogProps):
         {repositoryId === "" && (
           <Field
             label="Repository of new sessions (optional)"
-            hint="At GitHub, like acme/website or acme/website@main."
+            hint="Name a repository at GitHub, for example acme/website or acme/website@main."
             name="repository"
             pattern="[^\s\/]+\/[^\s\/@]+(@\S+)?"
             required={false}

@@ -32,7 +32,7 @@ export function ProjectsPage(): JSX.Element {
     <SettingsFrame>
       <ListSection
         title="Projects"
-        description="Projects group sessions, and say what new ones begin with."
+        description="A project groups sessions, and gives new ones their agent and repository."
         list={projects}
         empty="No projects yet."
         searchLabel="Find a project"

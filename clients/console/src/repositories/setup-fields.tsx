@@ -16,7 +16,7 @@ export function SetupFields({ settings, isFolder }: { settings: RepositorySetup;
       {field("setupCommand", "Runs in each new clone before its first turn.")}
       {isFolder && field("copyFiles", "Ignored files, one pattern per line, as in .gitignore. Agents can read them.")}
       {field("runCommand", "Starts the application for a preview.")}
-      {field("testCommand", "Tests work before it lands, the findings of reviews, and the attempts of a comparison against each other.")}
+      {field("testCommand", "The gateway runs this command to test landings, the findings of reviews, and the attempts of comparisons.")}
       <Field
         label={SETUP_LABELS.branchPattern}
         hint="For new sessions, with {user}, {slug} and {id}."

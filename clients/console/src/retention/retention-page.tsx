@@ -26,7 +26,8 @@ function TenantRetention(): JSX.Element {
     <section>
       <h2>Retention</h2>
       <p class="soft">
-        Applies once a day to all sessions, also private ones. Deleting is permanent, and includes work that was not pushed.
+        The policy is applied once a day to all sessions, including private ones. Deleting is permanent, and includes work that was not
+        pushed.
       </p>
       <Problem message={problem} />
       {value !== null && <PolicyForm initial={value} />}

@@ -95,7 +95,7 @@ function NameFields({ draft, onChange, isNew }: FieldsProps & { isNew: boolean }
       {isNew && (
         <TextField
           label="ID"
-          hint="Applications join the room by it. Lower-case letters, digits, dots, hyphens and underscores."
+          hint="Applications use the ID to join the room. It can have lower-case letters, digits, dots, hyphens and underscores."
           value={draft.id}
           onChange={(id) => onChange({ id })}
           input={{ maxLength: 64, pattern: "[a-z0-9._\\-]+", autocapitalize: "none", spellcheck: false }}

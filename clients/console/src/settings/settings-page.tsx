@@ -48,7 +48,7 @@ export function SettingsPage(): JSX.Element {
         </Row>
         <Row
           name="Show everything"
-          description="Demonstration agents, rooms and privacy controls. Otherwise they appear when they are of use."
+          description="This shows the demonstration agents, rooms and privacy controls. Otherwise they appear when you need them."
         >
           <Toggle label="Show everything" isOn={everything} onChange={(isOn) => prefer({ everything: isOn })} />
         </Row>

@@ -39,14 +39,14 @@ export function SharingDialog({ session, onClose }: { session: Session; onClose:
       {mayShare && <Switch label="Who can see this session" value={visibility} choices={VISIBILITIES} onChange={choose} />}
       <p class="soft">
         {visibility === "private"
-          ? "Only these people can see it. Administrators see that it exists and what it costs. One who opens it appears here."
+          ? "Only these people can see it. Administrators see that it exists and what it costs. An administrator who opens it appears here."
           : "All members of the tenant can see this session."}
       </p>
       {attemptOf !== undefined && (
         <p class="soft">
           {isReviewer(session)
             ? "A reviewer follows the session that it reviews."
-            : "An attempt follows the session in which it was compared."}{" "}
+            : "An attempt has the same access as the session in which it was compared."}{" "}
           You can restrict it here; to show it to more people, share that session.
         </p>
       )}

@@ -25,10 +25,10 @@ export const FIELD_NAMES = {
 export const GROUP_ROLES_HINT = "The first group that a person is in sets their role.";
 
 /** Hint of the field `emergencyOwner`. */
-export const EMERGENCY_OWNER_HINT = "Can sign in with a password or passkey while the provider is down.";
+export const EMERGENCY_OWNER_HINT = "This owner can sign in with a password or passkey while the provider is down.";
 
 /** Hint of the field `successor`. */
-export const SUCCESSOR_HINT = "Gets the automations of people whom the directory deactivates.";
+export const SUCCESSOR_HINT = "This member takes over the automations of people whom the directory deactivates.";
 
 /** A single sign-on provider with its directory. */
 export interface Provider extends SignInProvider {

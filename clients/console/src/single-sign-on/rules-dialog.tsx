@@ -86,7 +86,7 @@ export function RulesDialog({ provider, person, members, roles, onClose }: Rules
           />
           <Field
             label={FIELD_NAMES.groupsScope}
-            hint="Only if the provider needs a scope to send groups."
+            hint="Enter this only if the provider needs a scope to send groups."
             name="groupsScope"
             autocapitalize="off"
             required={false}

@@ -101,7 +101,7 @@ function FlagDialog({ flag, onSave, onClose }: FlagDialogProps): JSX.Element {
         {flag === undefined && (
           <Field
             label="Name"
-            hint="Small letters, digits, dots, dashes and underscores, for example new-editor."
+            hint="Use lower-case letters, digits, dots, dashes and underscores, for example new-editor."
             name="name"
             class="input mono"
             maxLength={64}

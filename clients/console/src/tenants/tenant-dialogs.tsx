@@ -73,7 +73,7 @@ export function StopDialog({ action, tenant, onDone, onClose }: TenantDialogProp
       <p>
         {action === "suspend"
           ? "Its people are disconnected, and running turns stop. Queued turns, jobs and automations wait until you resume it."
-          : "Everything in it stops, and its people are told that it is closed. Its data is kept, and you can resume it."}
+          : "Everything in the tenant stops, and its members see that it is closed. Its data is kept, and you can resume it."}
       </p>
       {tenant.id === identity.value?.tenantId && <p class="bad">You are signed in to this tenant. Only this page keeps working for you.</p>}
     </ConfirmDialog>

@@ -17,7 +17,8 @@ const shownKey = (sessionId: string) => `console.terminal ${sessionId}`;
 
 /** The terminals of a session. Fills the height of its container. */
 export function TerminalTab({ session }: { session: Session }): JSX.Element {
-  if (!mayChange(session)) return <p class="terminal-empty soft">Only those who can direct this session's agent can use its terminals.</p>;
+  if (!mayChange(session))
+    return <p class="terminal-empty soft">Only people who can send prompts to this session can use its terminals.</p>;
   return <Terminals key={session.id} sessionId={session.id} />;
 }
 

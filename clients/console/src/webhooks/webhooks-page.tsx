@@ -33,7 +33,7 @@ function Webhooks(): JSX.Element {
     <>
       <ListSection
         title="Webhooks"
-        description="Other systems learn what happens here: the gateway sends a request to their URL."
+        description="A webhook sends a request to another system when something happens in this tenant."
         list={webhooks}
         empty="There are no webhooks yet."
         searchLabel="Find a webhook"

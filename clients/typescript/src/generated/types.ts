@@ -472,6 +472,13 @@ export interface AgentCommand {
 /**
  * An agent that a tenant adds: a language model (`model`), a listed program (`programId`), or another program (`command`). It has exactly
  * one of these fields. The fields have the meaning that they have in `AGENTS_FILE`, but never refer to variables of the gateway.
+ *
+ * The agent receives only the tenant's credentials. It gets no sign-in, no personal credential, and no settings from the gateway's home.
+ * `diminuendo` adds the settings of its user, and without a sandbox also their variables. In development mode, the model may be on
+ * loopback. In production, use a program in `PATH`, because paths in `command` and `args` add nothing to the sandbox.
+ *
+ * The default agent is the one that the tenant marked last. Without one, it is the catalogue's marked entry or first model agent, else an
+ * agent of the tenant, else the first entry that is no demonstration. Development mode prefers `coding-agent` to that last entry.
  */
 export interface AgentDefinition {
   /** Provider or protocol of the model's endpoint. Required with `model`. */
@@ -611,7 +618,30 @@ export interface AgentPricing {
   unreported?: Decimal;
 }
 
-/** An agent program that is tested with the gateway. */
+/**
+ * An agent program that is tested with the gateway.
+ *
+ * The gateway installs the program once, with the npm settings and the proxy of its own user. Afterwards the program starts offline. When a
+ * release of the gateway tests a newer version, that one is installed in the background. A replaced version is removed a week after its
+ * last start. While an installation fails in production, `npx` runs the entry as it is written.
+ *
+ * A program is instead installed once for each tenant if its entry names a version or sets `npm_config_registry` in `env`. That also holds
+ * with a `SANDBOX_COMMAND`, where the entry's version applies until an operator chooses one.
+ *
+ * The adapters include the Claude Code and Codex that they are tested with. To run another one, set `CLAUDE_CODE_EXECUTABLE` or
+ * `CODEX_PATH` to its path, either in the entry's `env` or before `diminuendo` starts the gateway.
+ *
+ * If agents can run the user's own `claude`, the gateway installs only the adapter, which takes 25 MiB in place of about 370. It installs
+ * the complete package in these cases:
+ *
+ * - That `claude` is missing or older than 2.1.328, or the agent fails to start with it. The turn waits for the installation. If `claude`
+ * hangs, the turn fails, and the next one installs the package.
+ * - The agent runs in a sandbox.
+ * - An operator chooses a version of the adapter other than the tested one.
+ * - `CLAUDE_CODE_EXECUTABLE` is set to an empty value.
+ *
+ * From then on, all agents run the complete package. To return to your own `claude`, delete `programs/claude-code` in the data folder.
+ */
 export interface AgentProgram {
   /** Identifies the program, for example `claude-code`. */
   id: string;
@@ -710,7 +740,22 @@ export interface AgentSettingsPatch {
   reset?: boolean;
 }
 
-/** A sign-in of an agent's program at its provider. */
+/**
+ * A sign-in of an agent's program at its provider.
+ *
+ * An agent can sign in if it sends or prints a link, but not by a method that needs a full terminal. It signs in within its sandbox, so
+ * `SANDBOX_HOSTS` has to permit its provider. The gateway stores neither the link nor the code. All operators can see those of a sign-in
+ * for all tenants, and everyone in a session sees as whom Claude Code or Codex is signed in.
+ *
+ * The gateway stores the files of a sign-in for all gateways of a cluster. On a disk, only the gateway's user can read them. For agents
+ * other than Claude Code, Codex and Gemini CLI, it stores up to 32 text files from the home folder, with 256 KiB in all. A personal sign-in
+ * fails if the agent keeps it elsewhere. Signing out applies from the next turn.
+ *
+ * Nothing in a session's copy of a shared sign-in goes back to the original. While an agent uses a sign-in of Claude Code or ChatGPT, the
+ * gateway refreshes it from 15 minutes before its expiry. If it cannot reach the provider or write to the sign-in's folder, it logs
+ * `updating a sign-in failed` and retries each minute. Sign in again if a provider revokes a token early. With Gemini CLI and other
+ * providers of OpenCode, each session refreshes its own copy. With other agents, the sessions of a tenant refresh the tenant's copy.
+ */
 export interface AgentSignIn {
   /** ID of the sign-in. */
   id: Uuid;
@@ -774,6 +819,21 @@ export interface AgentStarting {
   /**
    * True if the start has not begun, because the gateway runs its maximum number of agents, or because the session has no worker.
    * `output` then says so. Another event of this type follows when the reason changes, and when the start begins.
+   *
+   * A waiting turn can be stopped, and its session is `activating`. Drains, restarts and the time limits of automations treat it as a
+   * running turn, but `startMs` begins after the wait. The gateway shares its agents by these rules:
+   *
+   * - Agent programs count towards the limit, also when they are tested or draft a text. Language models, agents on Podium, demo agents,
+   * sign-ins and terminals do not count.
+   * - The least recently used idle agent is stopped first, unless it has background work.
+   * - The tenant with the fewest working agents is next. Within a tenant, people come first, and among them the one with the fewest agents.
+   * - Comparisons, reviews and automations together get at most three quarters of the limit, and at least one agent.
+   * - Between two of its queued turns, a session gives way to a tenant that has no agent, or at least two fewer.
+   * - An agent that has waited 30 minutes for an answer, or has had only background work for that long, is stopped if another one needs its
+   * place. Its turn then fails. A comparison, review or automation never ends a person's turn.
+   * - If an agent calls another session on the same gateway, that turn runs beyond the limit once a result of the agent's tools has named
+   * its `turnId`. Such turns run one at a time, and so do the turns that they call. Deeper calls wait.
+   * - If no agent could start for an hour, the turns that have waited so long fail with `AGENT_UNAVAILABLE`.
    */
   isWaiting?: boolean;
   /**
@@ -974,7 +1034,13 @@ export interface AttachProcess {
   processId: ProcessId;
 }
 
-/** A file sent with a prompt. */
+/**
+ * A file sent with a prompt.
+ *
+ * It becomes a file in the workspace's folder `attachments`. In its name, `_` replaces special characters. The name is shortened to 100
+ * characters and 240 bytes, and gets a number if it is taken. If the agent accepts them, the prompt also contains PNG, JPEG, GIF and WebP
+ * images, audio, and texts of up to 256 KiB. For other files, an agent program receives the path.
+ */
 export type Attachment = InlineAttachment | FileAttachment;
 
 /** The work of one agent in a comparison. */
@@ -1121,7 +1187,13 @@ export interface Authenticated {
   expiresInMs?: Count;
 }
 
-/** Settings by which a session is reviewed whenever a turn completes with new changes, and no other turn follows. */
+/**
+ * Settings by which a session is reviewed whenever a turn completes with new changes, and no other turn follows.
+ *
+ * No findings are sent if a person has continued the work meanwhile. Neither are they sent if only one person has directed the session and
+ * somebody else directs its reviewer, because that would direct an agent with the first person's accounts. Sessions of automations, rooms
+ * and integrations get a review but no rounds, and the turns of a comparison get neither. With `maxCost`, the author needs a price too.
+ */
 export interface AutoReview {
   /** Agent that reviews. */
   agentType: AgentType;
@@ -1134,7 +1206,34 @@ export interface AutoReview {
   maxCost?: CreditAmount;
 }
 
-/** Work that an agent does by a schedule, at an event, or on request. */
+/**
+ * Work that an agent does by a schedule, at an event, or on request.
+ *
+ * If several triggers plan the same time, the automation runs once. The end of a turn triggers no run if the work continues by itself, in
+ * the background or after a usage limit. With the session `own`, another agent, project, `settings`, `git` or `hosts` begin a new session.
+ *
+ * In a prompt, missing values are empty, and placeholders with other names are left alone. Placeholders within the inserted data stay as
+ * they are. If a prompt would exceed 100,000 characters, the longest data loses its middle, but the prompt's own text is never shortened.
+ *
+ * `NOTHING_TO_REPORT` counts as the first or last line of an answer. It does not count below the last of several headings if another
+ * section has text.
+ *
+ * A run shuts down its agents when it ends or waits for a decision, unless somebody has the session open or has queued a turn in it. When
+ * the creator leaves the tenant, the runs are cancelled, and results that still wait are not posted at GitHub.
+ *
+ * At a daily limit, the creator gets one notification, and raising the limit releases the queued runs. Runs that a person starts count too.
+ * With `overlap: allow`, each working run reserves its `maxCost`, or without one the rest of the day's credits.
+ *
+ * An automation does not trigger itself. These start no run of it:
+ *
+ * - Entries of the journal about its runs, their sessions and their notifications, even if a webhook of the gateway sends them to its URL.
+ * - Webhooks of GitHub about the results that the gateway has posted for it.
+ * - Webhooks about its agents' pushes to the project's repository, and about the checks of these commits and of its pull requests. A push
+ * with the agent's own login is not recognized, and a person's merge of the commit does start a run.
+ * - Its notifications that return from a chat within two days, unless a person has added to the text.
+ *
+ * Automations can start each other in these ways. Such a chain has each automation once, and ends after three runs.
+ */
 export interface Automation {
   id: AutomationId;
   name: AutomationName;
@@ -1198,18 +1297,40 @@ export interface Automation {
 /** ID of an automation, assigned by the gateway. */
 export type AutomationId = string;
 
-/** Choices for the landings of an automation. Repairs use `permissions` of its policy, and by default the cost limit of the run. */
+/**
+ * Choices for the landings of an automation. Repairs use `permissions` of its policy, and by default the cost limit of the run.
+ *
+ * A merge at a server requires `credential:manage`. The gateway checks that when the automation is saved, started, resumed or imported, and
+ * checks the creator's permissions again when the landing starts and merges. An imported automation that lands is paused. Repairs also use
+ * `git` and `hosts` of the run.
+ *
+ * A run succeeds once its landing has started, or if it has changed no files. If the landing cannot start, the run fails and the work stays
+ * in its session. That includes a session in which another member has sent a prompt, steered, answered a question or saved a file. Other
+ * changes, such as those in a terminal, are not detected. Removing `land` also applies to runs that are working.
+ *
+ * The next run does not wait for the landing, and the landing does not wait for an automatic review. The commit has the name of the
+ * automation, unless the agent has committed its work. Webhooks about the landing's pull request, checks and merge do not start the
+ * automation again. The gateway can miss one that arrives before the server's response, for example from a merge queue.
+ */
 export interface AutomationLanding {
   way: LandingWay;
   /** Maximum number of the agent's turns, for conflicts, failures and comments together. */
   maxRounds?: number;
   /** Credits that these turns may cost together. Fails with `INVALID_MESSAGE` if the agent has no price. */
   maxCost?: CreditAmount;
-  /** Only for a pull request: if true, it stays open once its checks have passed. */
+  /**
+   * Only for a pull request: if true, it stays open once its checks have passed.
+   *
+   * Such a landing does not need `credential:manage`.
+   */
   stopBeforeMerge?: boolean;
   /** Only for a pull request: if true, it is merged even if no check appears. That requires a test command. */
   allowNoChecks?: boolean;
-  /** Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access. */
+  /**
+   * Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access.
+   *
+   * If the token may not read the access of a commenter, the landing is held once.
+   */
   bots?: ReviewerName[];
 }
 
@@ -1354,7 +1475,19 @@ export type AutomationTrigger = ScheduleTrigger | IntervalTrigger | EventTrigger
 /** Triggers of an automation. Without any, it runs only on request. */
 export type AutomationTriggers = AutomationTrigger[];
 
-/** A command or sub-agent that an agent has started in the background, and after which it may continue by itself. */
+/**
+ * A command or sub-agent that an agent has started in the background, and after which it may continue by itself.
+ *
+ * Another turn always follows pending work. It completes when the agent has finished, or with a notice after `backgroundWait`, in which
+ * case the work keeps running. `stop_turn` stops that turn, and the agent exits with all its commands. The turn fails if the agent exits or
+ * the gateway shuts down. A prompt that is sent during this turn runs after it.
+ *
+ * If another prompt is stopped while work is pending, the earlier work counts as stopped. If that prompt fails and nothing is pending any
+ * more, the earlier work counts as failed.
+ *
+ * Output that a command of Codex writes between turns appears in the next turn. Gemini CLI and OpenCode do not report their background
+ * commands, so nothing waits for these.
+ */
 export interface BackgroundWork {
   /** Whether the work is a shell command, or another agent. */
   kind: "command" | "subagent";
@@ -1593,7 +1726,13 @@ export interface ChangedFilePage {
   commits: CommitSummary[];
   /** Paths that the checkpoint does not contain. Absent if there are none. */
   skipped?: SkippedPath[];
-  /** Reason why the changes may be outdated, for example a server that cannot be reached. */
+  /**
+   * Reason why the changes may be outdated, for example a server that cannot be reached.
+   *
+   * If fetching the base fails or takes more than 22 seconds, the files are compared with the base as it was last fetched. The gateway
+   * waits only 2 seconds if the session has no commits beyond the base. If the base was deleted, the files are compared with the default
+   * branch. If it has no commit in common with the session, they are compared with the start of the session.
+   */
   warning?: ErrorMessage;
 }
 
@@ -1664,6 +1803,10 @@ export interface Checkout {
 /**
  * The gateway has stored the state of the workspace's repository: HEAD, branch, index, and all files that git does not ignore. Only sent
  * for workspaces that are git repositories.
+ *
+ * Taking a checkpoint adds nothing to the repository, and runs none of its hooks or filters. It includes an unfinished merge, whose
+ * prepared message becomes `Merge commit 'ID'` when it is restored. LFS content that the repository already has is not stored, but fetched
+ * again. Edits of files marked `assume-unchanged` or `skip-worktree` stay out of the changes and of commits, but a fork gets them.
  */
 export interface CheckpointCreated {
   type: "checkpoint.created";
@@ -1692,6 +1835,9 @@ export interface CheckpointCreated {
 /**
  * A checkpoint could not be taken, or a rewind could not restore one. The turn is not affected. A rewind to this point restores the
  * versions of files only. Also sent if a rewind has replaced a damaged repository.
+ *
+ * For example, a repository with SHA-256 or a reftable cannot have checkpoints. A damaged `.git` moves to `.git/damaged-TIME`, with its
+ * branches and its stash.
  */
 export interface CheckpointFailed {
   type: "checkpoint.failed";
@@ -2316,7 +2462,24 @@ export interface CreateSession {
   mcpServerNames?: McpServerName[];
 }
 
-/** A key, token or password for agents and integrations. Its value can be replaced, but never read. */
+/**
+ * A key, token or password for agents and integrations. Its value can be replaced, but never read.
+ *
+ * Running agents that use a changed credential are restarted before their next turn. While the configuration store is unavailable, only
+ * credentials that the gateway has read before can be used. Redaction also covers the keys of the agent's catalogue entry, and values in
+ * JSON and URLs.
+ *
+ * Personal credentials and sign-ins belong to one tenant. A member can override the credentials and known provider keys of an agent's
+ * entry, but no addresses such as `…_BASE_URL`. With a personal key or sign-in, the agent does not receive the tenant's or the operator's
+ * keys for the same provider. Imported sessions use no personal credentials, except for logs of agents that members import themselves.
+ * Backups contain sign-ins only with `--include-keys`.
+ *
+ * A session permanently stops being its creator's own work after another member's prompt, guidance, answer, saved file or terminal. The
+ * same holds once an API key, an automation, a room or a chat channel has directed it, even in the creator's name. Forks of such a session
+ * are never a member's own work, and neither are imports, except for their own logs. A review or comparison of such work keeps the tenant's
+ * credentials, even if a member continues in the reviewer's session or keeps an attempt. A turn, a summary or a draft in another member's
+ * session also uses the tenant's credentials.
+ */
 export interface Credential {
   name: CredentialName;
   /** Paths of what uses the credential, for example `agents/claude`. Empty if nothing does. */
@@ -2343,7 +2506,32 @@ export interface CredentialPage {
 /** Positive amount of credits, exact to a millionth. */
 export type CreditAmount = string;
 
-/** Credits of a tenant. */
+/**
+ * Credits of a tenant.
+ *
+ * Turns from before the first grant are never charged, even if they are still running or queued. A turn that cannot reserve more credits
+ * ends, and is charged for what it has used. The short request that names a session is free.
+ *
+ * A model agent reserves what each request may cost. It counts the input at 4 bytes a token, at the price of a cache write if that is
+ * higher, and an answer of `outputTokens`, or else of 4,000 tokens. If the balance covers only the input, one turn may use the last
+ * credits. The balance can thus become negative by the cost of one request, or by more if answers are longer than what was reserved. Set
+ * `outputTokens` to prevent the latter. With an unmetered agent program, it can become negative by the cost of all running requests.
+ *
+ * The key proxy reserves credits as a model agent does, also for the requests of an agent's commands:
+ *
+ * - Parallel requests wait if the credits do not cover all of them. While the gateway restarts, a turn continues as far as its reserved
+ * credits cover.
+ * - Requests are not counted if they are open when the agent host is killed or loses its session to another gateway. The agent's `cost` is
+ * charged only if tokens have no price.
+ * - A turn without an answered request costs no tokens, unless the agent reports usage. It costs `unreported` if the agent uses a sign-in,
+ * or if it has sent no request and is not Claude Code, Codex or Gemini CLI, because it may have reached its model in another way.
+ * - Agents ask for the title of a session late. A request that outlasts a completed turn is therefore charged to that turn. So are two
+ * further ones within 30 seconds, if the turn's unused reservation would have covered their input. They appear in the ledger and the
+ * usage tables, but not in the turn's `usage`, and can make the balance negative.
+ * - Any other request between turns starts a turn of the agent, which is charged. After a stop or a failure, requests are rejected until
+ * the next prompt.
+ * - The test of an agent is charged to the member who runs it. It appears in the ledger, but not in the usage tables.
+ */
 export interface CreditBalance {
   /** Credits that new turns can reserve. Negative if a turn has used more than was left. */
   available: Decimal;
@@ -2575,7 +2763,18 @@ export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete
  */
 export type EarlierSteps = StepName[];
 
-/** The policy of an automation with its defaults. */
+/**
+ * The policy of an automation with its defaults.
+ *
+ * An automation that was stored or exported without `policy` has `ask`, `ask` and `write`.
+ *
+ * With `git: read`, the gateway's git proxy rejects every push. Git is also configured not to push elsewhere, but a program can undo that.
+ * People can still push the session's work.
+ *
+ * With `hosts`, the session's repository and the other destinations that need no entry stay reachable, even if the list is empty. An agent
+ * with a sign-in needs the hosts of its provider. A run fails if its agent has lost its sandbox. `git` and `hosts` stay with the session
+ * after the run, and also apply in its terminals, forks and exports.
+ */
 export interface EffectivePolicy {
   /** Answer to the agent's permission requests. */
   permissions: "reject" | "allow" | "ask";
@@ -2614,6 +2813,15 @@ export type EntryTypePrefixes = EntryTypePrefix[];
 /**
  * Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch, and so does a crash of
  * the machine that may have lost events.
+ *
+ * After a power cut, clients may have seen events whose numbers are now assigned again. Every session and room that was opened since the
+ * gateway's last start therefore gets a new epoch. A mere `kill -9` does not cause that.
+ *
+ * - A client that resumes with the old epoch gets `resume: "reset"` and all events.
+ * - A client that joins or streams with only `afterSeq` or `Last-Event-ID` gets the same whenever that number is beyond the last event that
+ * survived, also on later reconnects. So always send `epoch`.
+ * - A request for a page of JSON gets the events after `afterSeq`. Compare the `epoch` of the page.
+ * - A reader of the journal whose entry was lost gets `COMPACTED`.
  */
 export type Epoch = string;
 
@@ -3066,6 +3274,13 @@ export interface FileVersion {
  * The session has lost its worker, which may have had changes that were not stored yet, or its database. It continues with what was stored.
  * File versions and checkpoints of the events between `afterSeq` and this one may be missing. No event is lost, unless there is `lostEvents`.
  * A session also reports this if it was restored from a backup that lacks such changes.
+ *
+ * A worker stores changes before a turn ends, before it answers a request that changes files, and before it releases or archives the
+ * session. It also does so every 30 seconds during a turn, every 10 seconds while a terminal runs, and otherwise every minute. It never
+ * stores owners, extended attributes, git's locks, paths above 3,500 bytes, or files above 1 GiB that are 99 % holes. Hard links become
+ * copies.
+ *
+ * If the effect of a request was lost, such as a commit or a rewind, repeating its `Idempotency-Key` executes it again, and can fail.
  */
 export interface FilesLost {
   type: "files_lost";
@@ -3110,6 +3325,9 @@ export interface FilesStored {
  * Changes to the session's files are only on the disk of its worker, because the bucket has failed or has not answered in time. Work
  * continues, and the worker keeps trying. The event precedes the end of each turn, and the reply to each change, whose files are not stored.
  * The warning lasts until `files_stored` or `files_lost`.
+ *
+ * The worker waits 10 seconds for the bucket before the first warning, and 2 seconds before further ones. It retries every 5 seconds. While
+ * a gateway of version 0.3.0 is in the cluster, turns warn with an `agent.notice` instead of this event.
  */
 export interface FilesUnstored {
   type: "files_unstored";
@@ -3171,7 +3389,16 @@ export interface FindingRun {
   output: string;
 }
 
-/** The reviewer's test of a finding, with its results. */
+/**
+ * The reviewer's test of a finding, with its results.
+ *
+ * A test is one new file of at most 16,000 characters. The failure of another test does not count. The file runs alone if the test command
+ * calls a known runner, directly or through a script of the root's `package.json`. The whole command runs instead if the file gives no
+ * result alone. With Mocha, one whole run also checks each failure, because other files can have hooks that the test needs.
+ *
+ * A test runs up to six times. One that takes more than 30 seconds runs less often, but at least twice. The whole command runs only twice,
+ * unless its output names the test as failed. A test that a linter rejects before the runner starts has no result.
+ */
 export interface FindingTest {
   path: WorkspacePath;
   /** Content of the file, as the reviewer wrote it. */
@@ -3183,7 +3410,11 @@ export interface FindingTest {
    * code. Present only for a reproduced finding.
    */
   onBase?: FindingRun;
-  /** Result on the files after the author's turn, or at the last retest. */
+  /**
+   * Result on the files after the author's turn, or at the last retest.
+   *
+   * A rewind of the fix opens the finding again.
+   */
   onFix?: FindingRun;
 }
 
@@ -3250,7 +3481,22 @@ export interface FolderPage {
   nextCursor: Cursor | null;
 }
 
-/** Request body for forking a session. */
+/**
+ * Request body for forking a session.
+ *
+ * With a repository, the fork gets its own branch and no pull request. A fork of the whole session includes changes made since the last
+ * turn. A fork at an event without a checkpoint gets the commit of that time, with the stored versions of files. Newer commits of the
+ * origin, other branches, the stash, and changes inside submodules are not forked. With another agent, the fork keeps the files,
+ * instructions and MCP servers, but has the settings and credentials of a new session.
+ *
+ * A fork of the whole conversation of Claude Code or Codex continues from the agent's own copy, with all tool calls. That requires that the
+ * original has had no further turn when the fork's agent starts, and that a personal session is forked by its creator. In all other cases,
+ * the first prompt includes the conversation as text.
+ *
+ * A private home is deleted with its session, and a rewind removes the conversations of a known agent from it. The job
+ * `agent.delete_copies` deletes the other copies that are no longer needed. Codex keeps a copy for as long as a fork uses it. The copies of
+ * OpenCode are deleted only if `acp` is among the `args` of its entry.
+ */
 export interface Fork {
   /**
    * Sequence number of the last event to copy. By default, the whole log is copied. Among several turns from one run of the agent's
@@ -3338,7 +3584,22 @@ export interface GatewayReference {
   name: string;
 }
 
-/** Work of a gateway in a cluster: a `front` serves clients, a `worker` runs sessions, `all` does both. Later versions may add others. */
+/**
+ * Work of a gateway in a cluster: a `front` serves clients, a `worker` runs sessions, `all` does both. Later versions may add others. The
+ * public port of a worker serves only `/health`, `/ready` and `/metrics`.
+ *
+ * - A resumable upload continues at any front. The front that gets its last request needs room for the whole file.
+ * - An export runs on any gateway, which needs room for the archive and two sessions.
+ * - While the bucket is unavailable, requests for uploads, skills and exports fail with `OBJECTS_UNAVAILABLE`, and their jobs are retried.
+ * - A preview returns status 503 while its worker does not answer, and 410 once its session has moved.
+ * - A sign-out of an agent or a revoked host applies to all workers before the request is answered, with a wait of at most 10 seconds. A
+ * worker that was down removes its copies when it starts.
+ * - A worker removes its copy of a session after `workspaceIdle`, or when the session has changed elsewhere.
+ *
+ * An export loads each session that has a repository on a worker, to take a checkpoint. If no worker fits, the archive has the session's
+ * files, and the export reports if their repository is incomplete. An editor that provides files or terminals by ACP loses them when its
+ * front ends. An AG-UI run is not stopped by that, even with `whenDisconnected`.
+ */
 export type GatewayRole = string | "all" | "front" | "worker";
 
 /** State of a running gateway. */
@@ -3596,6 +3857,18 @@ export interface GithubRepositoryPage {
 /**
  * Results that the gateway posts at GitHub when a run has succeeded, as the account of the tenant's integration. Requires `post` or `labels`. The
  * issue or pull request is that of the run's webhook, which must have the scheme `github`, unless `number` names one.
+ *
+ * The answer mentions nobody outside of code, and is shortened beyond 65,536 characters. It begins with a hidden comment that names its
+ * run, so it is posted only once even if the gateway is killed. Results are posted a second apart, and wait for up to a day while GitHub
+ * fails. If posting fails, its job is tried again after 1, 10 and 60 minutes. The creator is then notified, and can retry it.
+ *
+ * `pullRequest` also works with `git: read`. The gateway commits what the agent has left uncommitted, except personal files, and pushes it
+ * to a branch of the session. It fails if the work contains uncommitted changes or unpushed commits of a user's folder.
+ *
+ * GitHub does not repeat a failed webhook by itself. Every 5 minutes, the gateway therefore asks it to repeat the deliveries of the last 3
+ * days that got no answer, a 429 or a server error. This covers `repository` and the repositories of the last 100 runs. It needs a webhook
+ * of the repository, not of its organization, and the permission Webhooks (read and write). A token's account must be an administrator of
+ * the repository. `"catchUp": "none"` turns this off.
  */
 export interface GithubResults {
   /** Form of the answer. `pullRequest` requires `projectId` and a new session for each run, and excludes the other fields. */
@@ -3714,8 +3987,9 @@ export interface HistoryToolCall {
  * - `changed`: code has changed for a comment, or somebody else has pushed or edited files.
  * - `base_fails`: the base fails without the work.
  * - `limit`: the rounds or credits are used up.
- * - `checks`: checks are missing, cancelled, or do not end.
- * - `blocked`: something else prevents the next step, such as a permission or a rule of the server.
+ * - `checks`: checks are missing or cancelled for 10 minutes, or make no progress for 6 hours.
+ * - `blocked`: something else prevents the next step, such as a permission or a rule of the server. It is also the reason if the server
+ * is unreachable for 6 hours, or if a required review is missing for 7 days.
  */
 export type HoldReason = "tests_changed" | "protected_files" | "repair_failed" | "changed" | "base_fails" | "limit" | "checks" | "blocked";
 
@@ -4110,7 +4384,18 @@ export type IssuerUrl = string;
 /** Version number of a file. Starts at 1, and increases by 1 whenever a turn or a user has changed the file. */
 export type Iteration = number;
 
-/** Work that the gateway does in the background, such as a delivery or the run of an automation. */
+/**
+ * Work that the gateway does in the background, such as a delivery or the run of an automation.
+ *
+ * A failed job is retried after 5 seconds, and then with exponential backoff. It is dead at once if further attempts are useless, for
+ * example because a resource was deleted. A dead job is retried after 1 minute, 10 minutes and 1 hour, and then the journal gets
+ * `job.dead`. If the gateway was killed soon after a job began, four times in a row, the job waits first, so that it cannot cause a crash
+ * loop. Jobs are removed 30 days after their end, and recurring ones, such as the clock of an automation, at once.
+ *
+ * Each gateway runs a limited number of jobs at a time, and one tenant gets at most half of them. Test runs of comparisons and reviews have
+ * their own limit of four for each gateway, and two for one tenant. Jobs of the type `turn.call` have no limit and take no slot. A draining
+ * gateway takes no more jobs. It hands over the runs of automations at once, and their turns continue.
+ */
 export interface Job {
   id: JobId;
   type: JobType;
@@ -4943,7 +5228,12 @@ export type JournalPosition = string;
 /** An event of the journal's stream. */
 export type JournalStreamEvent = JournalEntry | ServerShutdown;
 
-/** Result of a rotation of the encryption key. */
+/**
+ * Result of a rotation of the encryption key.
+ *
+ * A gateway also does not join its cluster if it has a needed key with another value. That check does not cover credentials in the store of
+ * `CONCORDANCE_URL`, or a key that has encrypted nothing yet. `LOST_ENCRYPTION_KEYS` exempts keys from it.
+ */
 export interface KeyRotation {
   /** ID of the current key. */
   keyId: EncryptionKeyId;
@@ -5131,7 +5421,12 @@ export interface LedgerPage {
   nextCursor: Cursor | null;
 }
 
-/** A member's standing choice for the case that a usage limit of an agent pauses one of their turns. */
+/**
+ * A member's standing choice for the case that a usage limit of an agent pauses one of their turns.
+ *
+ * After a `switch`, the session keeps the other agent. It waits instead if that agent is at its own limit, or cannot take over. The choice
+ * also applies to a review's fixes in the member's own session.
+ */
 export interface LimitChoice {
   /** `wait`: continue when the limit resets. `ask`: continue only on request. `switch`: let another agent take over. */
   action: "wait" | "ask" | "switch";
@@ -5232,7 +5527,23 @@ export interface McpAuthorizationResponse {
   iss?: string;
 }
 
-/** A member's connection to an MCP server of the tenant that has `oauth`. */
+/**
+ * A member's connection to an MCP server of the tenant that has `oauth`.
+ *
+ * The member has 15 minutes to consent. Like the server, its authorization server needs HTTPS except on loopback, and must be public or in
+ * `WEBHOOK_ALLOW`. An agent program gets a URL on its loopback, where a proxy adds the token. Its requests wait while the gateway restarts.
+ * No connection is used in a session of an API key, an automation, a room or a chat channel, in one that somebody else has directed, or by
+ * a reviewer or attempt on the work of others.
+ *
+ * - Tokens are encrypted and backed up like personal keys. The gateway renews a token once for all sessions and gateways.
+ * - While the authorization server is down, calls fail once the token has expired, but the connection stays.
+ * - Connecting again replaces the former tokens. They are also revoked, unless the client ID stays the same, because the provider might
+ * then end the new tokens too.
+ * - When a member is removed, their sessions lose the tokens at once. The job `member.revoke_mcp_connection` revokes and deletes them. If
+ * it still fails after a day, it only deletes them.
+ * - A new client secret keeps the tokens. Existing connections keep using the stored issuer, even if the server names another.
+ * - A server that was connected by version 0.3.0 gets the issuer of its least recently renewed connection.
+ */
 export interface McpConnection {
   /** Name of the server. */
   name: McpServerName;
@@ -5308,7 +5619,23 @@ export interface McpResponse {
   error?: Record<string, unknown>;
 }
 
-/** An MCP server, without the parts of its configuration that may be secret. */
+/**
+ * An MCP server, without the parts of its configuration that may be secret.
+ *
+ * A server that an editor passes replaces all others of its name, and is not stored. The demonstrations and agents on Podium cannot use
+ * servers. For a model agent without the tool `run`, only the agents file and editors can name a program as a server. `--mcp-config`
+ * expands placeholders for environment variables, also with a default after `:-`, but the API and the agents file do not. Ordinary values,
+ * such as that of `NODE_ENV=production`, are not removed from the agent's output.
+ *
+ * The gateway speaks version 2026-07-28 of MCP and the earlier ones. An agent program has to support the server's version itself, and
+ * manages its own connections. The gateway tests each server before it starts an agent program, so a server's program starts twice. It
+ * retries a remote server that has failed with a backoff of up to 15 seconds, unless the server has denied access, and restarts the agent
+ * between turns once the server works.
+ *
+ * A model agent retries a failed server for up to 10 seconds in each turn, and reconnects a lost one at the next call or turn. It repeats a
+ * call only if the server has rejected its session with status 404 or 400. It closes the connection to a server whose message exceeds
+ * `jsonValues` or `frameBytes`, or 10 MiB for a program.
+ */
 export interface McpServer {
   name: McpServerName;
   type: McpTransport;
@@ -5408,7 +5735,17 @@ export interface Media {
   fileId?: FileId;
 }
 
-/** A member of a tenant. */
+/**
+ * A member of a tenant.
+ *
+ * An address is confirmed by the link in the email at sign-up, by a password reset by email, by an invitation for this address, by an
+ * operator's link for an owner, by the company's directory, or by an identity provider that does not report it as unverified. A member who
+ * accepts an invitation keeps their role. Commits and exports omit an unconfirmed address.
+ *
+ * A password reset by email gives the owner of an address the account that has claimed it. Unless that account has two-factor
+ * authentication, the reset therefore deletes its passkeys. It also deletes the API keys, devices, preferences and notifications that the
+ * account has in tenants where the address is unconfirmed.
+ */
 export interface Member {
   userId: UserId;
   /** Email address. Absent if unknown. */
@@ -5519,7 +5856,13 @@ export interface MessagePage {
   nextCursor: Cursor | null;
 }
 
-/** A model that the sessions of an agent can choose. It inherits `contextTokens`, `outputTokens` and `reasoningEffort` from the entry. */
+/**
+ * A model that the sessions of an agent can choose. It inherits `contextTokens`, `outputTokens` and `reasoningEffort` from the entry.
+ *
+ * A change of the option `model` applies from the next turn. The option `reasoning_effort` has the efforts of the chosen model. The gateway
+ * knows them for the models of Anthropic, OpenAI and Google, and asks llama.cpp. Other models have the option only if their entry sets
+ * `reasoningEffort`.
+ */
 export interface ModelChoice {
   /** Name of the model, as the endpoint knows it. */
   model: AgentModelName;
@@ -5541,7 +5884,11 @@ export interface ModelChoice {
   title?: string;
 }
 
-/** The language models of a provider. */
+/**
+ * The language models of a provider.
+ *
+ * For Azure, these are the models that a resource can deploy, not its deployments.
+ */
 export interface ModelList {
   /** Up to 1,000 models, the newest first if the provider lists dates. Omits models that are known not to answer prompts. */
   items: ListedModel[];
@@ -5788,6 +6135,9 @@ export interface NewConversation {
   /**
    * Agent type of the session from now on. By default it keeps its agent, mode and options. Another agent starts with the settings of a new
    * session. Choosing one needs `session:create`, and in a tenant that restricts approvals the right to approve.
+   *
+   * The home folder stays, without the former agent's conversations and sign-in. A personal session stays personal. A session never uses
+   * personal keys if others have directed it, or if its first agent takes none.
    */
   agentType?: AgentType;
   /** Mode, model and other options of another agent, as in `NewSession`. Fails with `INVALID_MESSAGE` if the agent stays. */
@@ -5904,7 +6254,23 @@ export interface NewHostGrant {
   scope: HostGrantScope;
 }
 
-/** Request body for an import. */
+/**
+ * Request body for an import.
+ *
+ * Logs of Claude Code and Codex, and tar archives of them, may be compressed with gzip or Zstandard. The logs of the gateway's own sessions
+ * are skipped, and a fork in a log becomes another session. A session includes what precedes a compaction. It lacks tokens and costs,
+ * rewound turns, context that the program added, encrypted reasoning, long output that is stored beside the log, and lines that are damaged
+ * or above 64 MiB.
+ *
+ * A log without a title is named after its first request, or after the heading of the plan that it implements. `metadata.importedFrom` has
+ * the product, the original ID, the folder and the branch. The session's `instructions` name the changed files, and contain the summary of
+ * the last compaction and the first request of a long session. It can use the caller's personal keys and sign-ins, unless an API key has
+ * imported it.
+ *
+ * The session gets the registered repository that contains the agent's folder, which may be one of its worktrees. Otherwise it gets the one
+ * at the remote that a log of Codex names, or else the only one with the name of that folder. The next turn clones the log's branch if that
+ * existed at the import, else the branch of its worktree, else the default branch.
+ */
 export interface NewImport {
   /**
    * An uploaded file: an archive of a gateway, the export of ChatGPT or Claude as ZIP or JSON, or a log of Claude Code or Codex, or a ZIP
@@ -5966,7 +6332,11 @@ export interface NewIntegration {
   doneState?: LinearName;
 }
 
-/** Request body for inviting somebody. */
+/**
+ * Request body for inviting somebody.
+ *
+ * With an external identity provider, the person's token has to confirm the invited address.
+ */
 export interface NewInvitation {
   /** Address of the invited person. The invitation confirms it. By default, everybody with the token can accept the invitation. */
   email?: EmailAddress;
@@ -5994,11 +6364,19 @@ export interface NewLanding {
   maxCost?: CreditAmount;
   /** Answer to those requests for permission that the session's mode and rules leave open during a repair. `ask` waits for a person. */
   permissions?: "ask" | "allow" | "reject";
-  /** Only for a pull request: if true, it stays open once its checks have passed. */
+  /**
+   * Only for a pull request: if true, it stays open once its checks have passed.
+   *
+   * Such a landing does not need `credential:manage`.
+   */
   stopBeforeMerge?: boolean;
   /** Only for a pull request: if true, it is merged even if no check appears. That requires a test command. */
   allowNoChecks?: boolean;
-  /** Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access. */
+  /**
+   * Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access.
+   *
+   * If the token may not read the access of a commenter, the landing is held once.
+   */
   bots?: ReviewerName[];
   /** Message of the commits. By default the gateway drafts one without asking the agent, in the style of the repository. */
   commitMessage?: string;
@@ -6181,7 +6559,12 @@ export interface NewSession {
   settings?: SettingValues;
   /** Custom data of the client. The gateway only stores it. */
   metadata?: Record<string, unknown>;
-  /** Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later. */
+  /**
+   * Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later.
+   *
+   * Members who can read the session can see them, and forks and exports keep them. Language models and agents on Podium receive them as a
+   * system message, and ACP agents with their first prompt. The demo agents ignore them.
+   */
   instructions?: SessionInstructions;
   /**
    * MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
@@ -6206,7 +6589,11 @@ export interface NewSessionPreview {
   port?: TcpPort;
   /** With `port`: the path to which the link leads, with its query and fragment. By default `/`. */
   page?: string;
-  /** File to show, relative to the workspace. Its page can load the other files of the workspace, except for hidden ones. */
+  /**
+   * File to show, relative to the workspace. Its page can load the other files of the workspace, except for hidden ones.
+   *
+   * An address that ends with `/` leads to `index.html`. Symlinks that leave the workspace are not served.
+   */
   path?: string;
 }
 
@@ -6220,6 +6607,11 @@ export interface NewSessionProcess {
    * Fails with `FORBIDDEN` unless the session's creator calls a single gateway in development mode from its machine, and with
    * `TURN_IN_PROGRESS` if a turn is running or queued. Fails with `INVALID_STATE` during a landing, with prices or restrictions, and for
    * agents other than Claude Code and Codex.
+   *
+   * After a rewind, a fork or an import, the screen starts empty, and the agent receives the end of the conversation as text. Trusting the
+   * folder in the agent does not bring back files that lack consent. The session gets only the names of pasted images. In an editor's
+   * folder, it does not get a conversation that was started with `/clear` or `/new`. If the gateway is stopped or killed, the session gets
+   * the turns after the next start. A paired device cannot open this process, but can type into one that is open.
    */
   isAgent?: boolean;
   columns?: TerminalColumns;
@@ -6342,7 +6734,19 @@ export interface NotificationData {
 /** Kinds of events that people are notified of. New versions of the gateway add kinds. */
 export type NotificationKind = string | "request" | "turnEnded" | "turnFailed" | "filesLost" | "jobDead" | "webhookDisabled" | "automationFailed" | "budgetExceeded" | "approval" | "landingHeld" | "report" | "diskLow" | "test";
 
-/** Notification settings of a person. Stored as the preference `notifications`. */
+/**
+ * Notification settings of a person. Stored as the preference `notifications`.
+ *
+ * A `request` goes to the owners of the tenant if the person who started the turn has left it. Any answer closes all notifications about
+ * the request. `turnFailed` is sent after the same delay as a request. The sessions of an automation send it only for pauses, because a
+ * failed run has its own notification.
+ *
+ * `landingHeld` goes to the member who approved the landing last, and is closed when somebody continues or stops the landing. The turns of
+ * repairs notify only of requests and pauses.
+ *
+ * Emails show HTML in the reports and questions of automations as text, and images as links. Like webhooks, push services must be public or
+ * in a network of `WEBHOOK_ALLOW`.
+ */
 export interface NotificationSettings {
   /** Channels by kind of notification. */
   channels?: NotificationChannels;
@@ -6401,7 +6805,12 @@ export interface OwnerInvitation {
   expiresAt: Instant;
 }
 
-/** A browser that may use the gateway's port for tunnels, with the rights of the gateway's user. */
+/**
+ * A browser that may use the gateway's port for tunnels, with the rights of the gateway's user.
+ *
+ * It cannot pair other devices, or create API keys, invitations, integrations or webhooks. No key or token replaces its cookie. The gateway
+ * stores only a hash of that cookie, and backups omit it. Devices and the port stay the same after a restart.
+ */
 export interface PairedDevice {
   id: PairedDeviceId;
   /** Browser and system, for example `Safari on iPhone`. */
@@ -6527,6 +6936,9 @@ export interface PermissionRulePage {
 /**
  * Extent of a permission rule: `command` for exactly one command, `prefix` for the commands that begin with some words, `tool` for a tool,
  * skill or host, `call` for exactly one call of a tool.
+ *
+ * A prefix also allows its commands after a `cd` within the workspace, and before `head`, `tail`, `wc` or `grep`. It does not allow them
+ * with redirections, substitutions, variables or other commands. Files that an agent writes never create a rule.
  */
 export type PermissionRuleScope = string | "command" | "prefix" | "tool" | "call";
 
@@ -6604,7 +7016,27 @@ export interface PreferencesPatch {
   preferences: Record<string, unknown>;
 }
 
-/** A private session as administrators see it: without its name and its content. */
+/**
+ * A private session as administrators see it: without its name and its content.
+ *
+ * The tenant's setting `sessions.defaultVisibility` applies to new sessions that name no `visibility`. Over `/acp`, a client sets
+ * `visibility` in the `_meta` of `session/new`. While the configuration store is unavailable, the value that the gateway read last applies.
+ * If it has read none, new sessions are private. These sessions ignore the setting:
+ *
+ * - Forks and imports of a private session, and imported logs of agents, are private.
+ * - A direct message to the bot in Slack is private. Its thread shows nothing while its member lacks `session:read`.
+ * - A thread in a Slack channel or in Linear is visible to the tenant, and cannot become private.
+ * - The session of an agent in a private room is private. If it becomes visible to the tenant, the next turn starts a new session.
+ * - The session of an automation, or of an agent in a public room, is visible to the tenant. If it becomes private, a running turn
+ * publishes no answer or pull request, and the next one starts a new session.
+ *
+ * An API key sees what its member sees. Of a private session, webhooks get only `session.opened`, and the audit log omits the entries that
+ * have names or texts. Runs of automations in it show others only their status and cost. After it is deleted, administrators see its
+ * uploaded files under their IDs, so that they can delete them. The audit log has the type, size and hash of every upload.
+ *
+ * An attempt that was restricted separately gains no readers from its session until it is made visible to the tenant, but still loses them.
+ * When the session is deleted, or exported and imported, its attempts become independent sessions with the readers that they had.
+ */
 export interface PrivateSession {
   id: SessionId;
   agentType: AgentType;
@@ -6865,7 +7297,12 @@ export interface ProviderDirectory {
   hasScimToken: boolean;
 }
 
-/** A check of the newest commit of a pull request, such as a job of CI. */
+/**
+ * A check of the newest commit of a pull request, such as a job of CI.
+ *
+ * GitHub's jobs have the result that the page of the pull request shows. A job with `continue-on-error` still fails, and one that exceeds
+ * `timeout-minutes` is cancelled. Runs that were started by hand or by a schedule are left out.
+ */
 export interface PullRequestCheck {
   /** Name of the check. */
   name: string;
@@ -6891,7 +7328,11 @@ export interface PullRequestComment {
   body: string;
 }
 
-/** Reviewers' comments and failed checks of a pull request. Other people have written all their texts. */
+/**
+ * Reviewers' comments and failed checks of a pull request. Other people have written all their texts.
+ *
+ * Comments that the token cannot read are left out. A reviewer's reply makes a thread new again.
+ */
 export interface PullRequestFeedback {
   /** The threads, including resolved ones. */
   threads: PullRequestThread[];
@@ -7151,7 +7592,17 @@ export interface Readiness {
 /** Amount of reasoning that a model does before it answers. */
 export type ReasoningEffort = "none" | "minimal" | "low" | "medium" | "high" | "xhigh" | "max";
 
-/** A run of an automation. */
+/**
+ * A run of an automation.
+ *
+ * A run continues after a restart of the gateway, or on another gateway of a cluster. The time and cost limits apply to all steps of a
+ * workflow together. A run whose agent waits for an answer holds up the queue until `timeoutMinutes`, but the wait for a usage limit does
+ * not count towards that time.
+ *
+ * If the provider is overloaded, briefly unavailable or limits the rate, the gateway repeats the run with a backoff from 5 seconds to 9
+ * minutes. Only the last failure is reported and counted. A repeated workflow keeps the steps that have succeeded, with their approvals. It
+ * repeats a changed step and those that follow it, and all steps after a change of how its agents work, for example of `agentType`.
+ */
 export interface RecordedRun {
   id: AutomationRunId;
   automationId: AutomationId;
@@ -7261,6 +7712,18 @@ export interface Repository {
   /**
    * False until somebody agrees that agents and git use the repository's own hooks, MCP servers and similar settings. Meanwhile only an
    * agent uses them in which the gateway's user has trusted the folder. Absent means true.
+   *
+   * An agent in which the user has marked the folder as untrusted never uses them. OpenCode records no trust.
+   *
+   * Until then, git uses the user's global settings and hooks, but only the harmless settings of a folder's own `.git/config`. This has the
+   * following effects:
+   * - A push fails if the folder sets `core.sshCommand`, a credential helper, a proxy or a URL rewrite, because it could reach another
+   * server or use another account. The same holds for a remote that needs a helper such as `ext::`, or whose path is relative or inside
+   * the folder.
+   * - A commit, a push or an update fails if one of its hooks was left out, unless the request has `skipHooks`.
+   * - Signing fails if the folder names a signing program, unless the request has `skipSigning`.
+   * - A delivery by `merge` or `apply` fails if settings other than aliases and `core.hooksPath` were left out. A branch can still be
+   * delivered.
    */
   isTrusted?: boolean;
   /** Versions of pull requests that people have accepted, newest first. */
@@ -7348,6 +7811,9 @@ export interface RepositoryPatch {
   /**
    * New path or URL, which is checked like that of a new repository of the same kind. Existing sessions then fetch from it, and push and
    * deliver to it. If the repository keeps a credential, the caller also needs `credential:manage`.
+   *
+   * In existing clones, the last 20 former URLs lead to the new location too. The gateway keeps following a pull request if it has the same
+   * number there.
    */
   location?: string;
   /** New credential. The caller also needs `credential:manage`. */
@@ -7356,12 +7822,17 @@ export interface RepositoryPatch {
    * Web address of a remote of the folder, such as `https://github.com/acme/shop`. It agrees that pull requests there use the token that the
    * gateway's user has in `gh`, `glab` or git's credential helper, until the remote or `location` changes. Null withdraws that. The caller
    * also needs `credential:manage`. Fails with `FORBIDDEN` outside of development mode.
+   *
+   * Set it also if the web address of the server differs from its SSH host. If the login of `glab` has expired, it gets one attempt to
+   * refresh it. Without `ownLogin`, pull requests use the token of the GitHub integration, or of a registered repository at that server.
    */
   ownLogin?: RemoteAddress | null;
   /**
    * Account of `gh` for the folder's pull requests, and for its pushes and fetches over HTTPS, at the host of `ownLogin`. Null selects the
    * active account. It requires `ownLogin` and the same rights, and ends with it. If the host denies a push or a pull request, the error has
    * a detail `may be NAME` for `/body/ownLoginAccount` for each other account.
+   *
+   * SSH keeps using the user's key, and the active account of `gh` does not change.
    */
   ownLoginAccount?: GhAccount | null;
   /** New command for new clones, and for sessions in which none has succeeded. */
@@ -7398,7 +7869,22 @@ export interface RepositoryReference {
   ref?: GitReference;
 }
 
-/** Settings by which the clones of a repository are prepared, started and tested. */
+/**
+ * Settings by which the clones of a repository are prepared, started and tested.
+ *
+ * The set-up command runs in bash, or in `sh` if there is no bash. If a turn is stopped during the command, the next turn runs it again.
+ * After a failure, it also runs again once somebody permits a host in that session. A session without a command gets the repository's new
+ * one when its agent next starts.
+ *
+ * The result of a single `npm ci` or `npm install` is saved, once for each user and repository. The command runs again after a day or a
+ * restart of the machine. It also runs again if a `package.json`, the lock file, an `.npmrc`, the variables of npm and Node.js, the version
+ * of Node.js or the sandbox's hosts differ. Nothing is saved if the command changes the lock file, installs a local archive, or writes the
+ * workspace's path into a package. Nothing is saved either in a session that is from a pull request, or has edited files or an open
+ * terminal.
+ *
+ * `copyFiles` copies at most 1,000 files and 100 MiB, and no symlink that leaves the folder. The copies stay out of commits and
+ * checkpoints.
+ */
 export interface RepositorySetup {
   /** Command that runs in each new clone before its first turn, such as `npm ci`. */
   setupCommand?: SetupCommand;
@@ -7461,6 +7947,8 @@ export interface ResizeProcess {
 /**
  * Restores a stored version of a file. It becomes the newest version, and `file_restored` reports it. The agent is not informed. Fails
  * with `TURN_IN_PROGRESS` while a turn is running or queued, and with `FILE_TOO_LARGE` if the content of the version is not stored.
+ *
+ * It replaces symlinks that are in its way, but no other files. A version without a `mode` gets the permissions of the present file.
  */
 export interface RestoreFile {
   type: "restore_file";
@@ -7501,12 +7989,23 @@ export interface ResumableUploadPage {
   nextCursor: Cursor | null;
 }
 
-/** Number of days since the last use of a session, which is the latest `updatedAt` of it, its attempts and its reviewers. */
+/**
+ * Number of days since the last use of a session, which is the latest `updatedAt` of it, its attempts and its reviewers. A turn, a rename,
+ * and archiving or unarchiving by hand count as use. Reading, and archiving by a policy, do not.
+ */
 export type RetentionDays = number;
 
 /**
  * Times after which the gateway archives and deletes unused sessions, once a day. Those of a tenant are its settings
  * `retention.archiveAfterDays` and `retention.deleteAfterDays`. Unknown fields fail with `INVALID_MESSAGE`.
+ *
+ * Setting a tenant's policy needs `config:manage` and `session:manage`, and also `session:archive` to archive or `session:delete` to
+ * delete. An import never sets it, and it does not apply while the tenant is suspended or archived.
+ *
+ * An automation's policy covers the sessions that its runs have created for its present creator, also while it is paused. It applies only
+ * while that creator has `session:archive` or `session:delete_own`, as the policy needs.
+ *
+ * The audit log shows the actor `system`, with the correlation ID `retention` or the ID of the automation.
  */
 export interface RetentionPolicy {
   /** Days without use after which a session is archived. By default never. */
@@ -7664,17 +8163,39 @@ export interface Rewind {
   confirm?: boolean;
 }
 
-/** Effects that a rewind would have on the workspace as it is now. */
+/**
+ * Effects that a rewind would have on the workspace as it is now.
+ *
+ * The ignore rules from before the turn decide which folders stay untouched. If a rewound turn has created a nested repository, its `.git`
+ * stays. Private files and folders get their permissions back, and files in read-only folders are restored like any others. A large file
+ * that was only moved is moved back. If the gateway is killed during a rewind, the next rewind completes it.
+ */
 export interface RewindPreview {
   /** Files that it would delete. `.git` is the repository that a rewound turn has created. */
   deleted: AffectedFiles;
   /** Files that would get their earlier content or mode, or be created again. */
   restored: AffectedFiles;
-  /** Files that would stay as they are, because their earlier state is unknown or not stored. */
+  /**
+   * Files that would stay as they are, because their earlier state is unknown or not stored.
+   *
+   * These are:
+   * - Files that had no version, because they were placed between turns, moved out of an ignored folder, unreadable, or beyond
+   * `workspaceFiles`.
+   * - Files that a turn has written in a folder which it no longer ignores.
+   * - Files that only the last turn has changed, if a crash of the gateway has ended that turn.
+   * - Files above 100 MiB that were changed or deleted. Other files of that size then stay too, because one of them may be an archive of
+   * it.
+   * - For turns whose `file_changed` events have no `earlier`: files that were ignored before the turn or are older than it, and all files
+   * if versions were skipped.
+   */
   left: AffectedFiles;
   /** Commits that would no longer be checked out, newest first, at most `rewindPreviewCommits`. */
   commits: CommitSummary[];
-  /** Commits of `commits` that were pushed or delivered. They stay where they went. */
+  /**
+   * Commits of `commits` that were pushed or delivered. They stay where they went.
+   *
+   * The push of an agent is known only after the repository's mirror has fetched it.
+   */
   deliveredCommits: GitObjectId[];
   /** Branch that would be checked out. Present if it is another one than now. */
   branch?: string;
@@ -8067,7 +8588,13 @@ export type RoomVisibility = "public" | "private";
 /** Cause of a run: a trigger, or a user who has started it. */
 export type RunCause = "schedule" | "interval" | "event" | "webhook" | "user";
 
-/** Reason why a run has failed. */
+/**
+ * Reason why a run has failed.
+ *
+ * A run or step also fails with `OUTPUT_INVALID` if a push to the repository of its project fails. A later successful push makes up for
+ * that, except for a tag or a deletion that the gateway has rejected. Pushes to other repositories do not count. No push counts with the
+ * post `pullRequest`, where the gateway pushes the work itself.
+ */
 export interface RunError {
   /**
    * Code of the turn's error. `UPSTREAM_TIMEOUT` if the run exceeded `timeoutMinutes`, `BUDGET_EXCEEDED` if it exceeded a cost limit,
@@ -8181,6 +8708,8 @@ export interface SandboxInit {
 /**
  * The programs of a session have exceeded a limit of its sandbox. The turn continues unless its agent was killed: it then fails with
  * `AGENT_FAILED` or `AGENT_UNAVAILABLE` and this `message`, and the next turn starts the agent again.
+ *
+ * The whole sandbox is killed if temporary files are the cause, or at the fourth time within 10 seconds.
  */
 export interface SandboxLimitExceeded {
   type: "sandbox.limit_exceeded";
@@ -8325,7 +8854,44 @@ export interface SearchHit {
   userId?: UserId;
 }
 
-/** A page of search results, the best first. */
+/**
+ * A page of search results, the best first.
+ *
+ * A single gateway stops a search after 3 seconds, and reports `truncated`. A prompt is also found by the names and the text of its
+ * imported attachments. A part of a word is looked for in the 24 most frequent words that contain it. Chinese, Japanese, Korean, Thai, Lao,
+ * Khmer, Burmese and Tibetan need no spaces.
+ *
+ * Other forms of a word are up to 12 words with the same stem in Arabic, Dutch, English, French, German, Italian, Portuguese, Russian,
+ * Spanish, Swedish or Turkish. The language of a text is not detected, so an unrelated word can match. Irregular forms, such as "ran" for
+ * "run", do not match.
+ *
+ * A query that is only a path may be absolute, or end with a position such as `:12:3`. It then also finds up to 100 of the newest changes
+ * of the relative path.
+ *
+ * With `relax`, the gateway uses the first of these changes that has results. `diminuendo search` does not relax a query with a pipe or
+ * `--json`.
+ *
+ * - It leaves out lines and columns, and then all numbers.
+ * - It corrects one typo in each of up to six words, using only texts that the caller may read.
+ * - It leaves out words that occur nowhere, or else one word of a query that has up to six. More than half of the words without digits
+ * stay.
+ *
+ * A query that matches only by accident is relaxed if the corrected words occur in their order. A relaxed query is stored with its cursor,
+ * so that all pages belong together.
+ *
+ * The newest 200,000 texts of a tenant can be found by their meaning. A text that the embedding model rejects is shortened, and if that
+ * fails too, it is found only by its words. While the model is down, the gateway retries every 30 seconds and skips no text. Another
+ * `EMBEDDING_MODEL` replaces the vectors in the background. The gateway knows the prefixes of E5, Nomic, EmbeddingGemma, Arctic, mxbai and
+ * English BGE models.
+ *
+ * The index is created by the first search, or when the tenant has 500 sessions or 2,000 entries in its journal. While less than 128 MiB of
+ * the disk is free, no messages and files are added to it, and `complete` is false.
+ *
+ * In a cluster, one gateway at a time writes the index of a tenant. If it is killed, another continues within about two minutes. New
+ * gateways, forks and rebuilds embed nothing again. After a migration or an import, texts are embedded once more, and the gateway that
+ * indexes them keeps copies of their sessions in `DATA_DIR` for an hour. The vectors of a former model are deleted an hour after their last
+ * use. An index in PostgreSQL has the same row security as a tenant's other data. It is larger than one in SQLite, and takes more CPU time.
+ */
 export interface SearchPage {
   /** Items of this page. */
   items: SearchHit[];
@@ -8643,7 +9209,19 @@ export interface SessionPatch {
   metadata?: Record<string, unknown>;
 }
 
-/** The reason why a session holds its queue. */
+/**
+ * The reason why a session holds its queue.
+ *
+ * The session waits for a person if the agent reports a limit without a time, because the gateway never guesses one. It also does so after
+ * three attempts to continue, a minute apart, have failed before the agent has called a tool. With `signIn` or `credits`, it pauses only if
+ * other turns are queued, and resuming repeats the prompt unless the agent had begun to work on it. Other failures, such as a passing 429,
+ * cause no pause.
+ *
+ * Unless a reset is still ahead, a new prompt resumes the session, and runs after the turns that wait. A turn with `whenBusy: "interrupt"`
+ * starts at once and replaces the interrupted work. A rewind, a new conversation, archiving, and the removal of the member withdraw that
+ * work, and a fork does not inherit it. The pause survives a move to another worker. The notification `turnEnded` follows only the real end
+ * of the work.
+ */
 export interface SessionPause {
   /** `usageLimit`: a subscription's limit is reached. `signIn`: the agent's sign-in has failed. `credits`: the provider's credits are used up. */
   reason: "usageLimit" | "signIn" | "credits";
@@ -8728,7 +9306,21 @@ export interface SessionPullRequest {
   merge?: MergeStatus;
 }
 
-/** The repository that a session began with. */
+/**
+ * The repository that a session began with.
+ *
+ * Commits name the member who created the session. The gateway's git proxy adds the token of GitHub until the session is archived or
+ * deleted. It also serves SSH remotes, because SSH keys are not supported. Other repositories are reached without the token. Those of the
+ * same owner are rejected if their names begin with the name of the session's repository.
+ *
+ * A session can push to, overwrite and delete the branches that it has created, and its own branch. That is `diminuendo/` and the first 8
+ * characters of its ID, or a name from its task if the repository is registered. The gateway rejects the whole push if it has another
+ * branch, the default branch, a tag, any other ref, push options, or more than 20 branches. A fork does not own the branches of its parent,
+ * and an imported session does not own those that it created before the export.
+ *
+ * A pull request is made from the checked-out branch if that is new at GitHub or the session has created it, and otherwise from the
+ * session's own branch. A session that began with a tag has to name a branch as `base`.
+ */
 export interface SessionRepository {
   owner: RepositoryOwner;
   name: RepositoryName;
@@ -8980,6 +9572,20 @@ export interface SetOption {
 /**
  * Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer. A request with other
  * fields here fails with `INVALID_MESSAGE`.
+ *
+ * A later change takes precedence over the values of the new session or its automation, these over the project's, and these over the
+ * catalogue's. A project's values apply only to sessions that are created afterwards, and not if they have another agent than the project
+ * names. A chosen value stays with the session after a restart, a rewind, a fork or an import.
+ *
+ * Changes by the agent count too, for example when it leaves its plan mode, and a rewind undoes those of the rewound turns. The first
+ * answer to a plan of Claude Code returns to the mode from before the plan mode, and so does an approval by a policy.
+ *
+ * If the agent does not accept a value, turns fail with `AGENT_FAILED` until the value is changed or reset. Not every model has every
+ * option, so the gateway skips a missing option that the agent had before, unless it is the mode. It also skips a missing option of the
+ * catalogue in a session with its own model.
+ *
+ * In development mode, the agent's own mode follows the user's `permissions.defaultMode` for Claude Code, and `~/.codex/config.toml` for
+ * Codex. If Codex has no mode for those permissions, it starts in the closest one that permits no more.
  */
 export interface SettingValues {
   /** ID of the mode. */
@@ -9054,7 +9660,14 @@ export interface SetupProposal {
   settings: RepositorySetup;
   /** Alternatives to `settings`. */
   choices: SetupChoice[];
-  /** The first of `diminuendo.json`, `.conductor/settings.toml`, `conductor.json`, `paseo.json` and `.worktreeinclude` that exists. */
+  /**
+   * The first of `diminuendo.json`, `.conductor/settings.toml`, `conductor.json`, `paseo.json` and `.worktreeinclude` that exists.
+   *
+   * `diminuendo.json` replaces all settings. From Conductor, the gateway uses the set-up and run scripts and `file_include_globs`, also
+   * those of `settings.local.toml`. From Paseo, it uses `worktree.setup`, the services and the script `test`. `.worktreeinclude` names the
+   * files to copy, also beside the files of these two tools. Their scripts get the `CONDUCTOR_` and `PASEO_` variables for paths, names and
+   * the port. In a sandbox and outside of development mode, the root path in these variables has only the copied files.
+   */
   file?: string;
   /** Reason why `file` is invalid, with the line and the column if they are known. */
   problem?: string;
@@ -9129,7 +9742,17 @@ export interface SignedInAgentPage {
   nextCursor: Cursor | null;
 }
 
-/** A skill: a folder with instructions for agents, in the open Agent Skills format. */
+/**
+ * A skill: a folder with instructions for agents, in the open Agent Skills format.
+ *
+ * Its `SKILL.md` requires `name` and `description`. The gateway only keeps `license`, `metadata` and `allowed-tools`, so the last one
+ * permits nothing. Symlinks are rejected. Names in an archive may have backslashes, and are read as UTF-8, or else in a Windows code page.
+ * If the gateway shortens a text, the complete text precedes the instructions, but agents choose the skill by the shortened description.
+ *
+ * The gateway places skills in `.claude/skills` for Claude Code, `.agents/skills` for Codex, `.opencode/skills` for OpenCode and
+ * `.gemini/skills` for Gemini CLI. For other agents, see `skillsFolder`. It does not replace a skill whose `SKILL.md` was changed in the
+ * workspace.
+ */
 export interface Skill {
   id: SkillId;
   /** Unique in the tenant. */
@@ -9246,7 +9869,18 @@ export interface SkippedPath {
  */
 export type SkippedReason = string | "files" | "bytes" | "unreadable" | "storage" | "stopped";
 
-/** A registered repository that a session begins with. */
+/**
+ * A registered repository that a session begins with.
+ *
+ * The clone has no stash, and submodules come without their history. Outside of development mode, the only git setting that it gets from a
+ * folder is `core.hooksPath`, if that names a folder of the repository. Agents fetch and push through a proxy of the gateway. It lets them
+ * reach only their own repository, and push neither tags nor push options. To a folder's remote they can push only HEAD or one of its
+ * ancestors. `GH_REPO` names the repository for `gh`, and `gh pr create` needs `--head`.
+ *
+ * In development mode, the agent also gets what it stores by the path of the folder. For Claude Code, that is the user's trust, MCP
+ * servers, plugins, memory, and the instructions in parent folders. A sandbox gets a copy of the memory. For Codex and Gemini CLI, it is
+ * the user's trust. `.gemini/.env` is copied only if `copyFiles` names it.
+ */
 export interface SourceReference {
   repositoryId: RepositoryId;
   /**
@@ -9262,11 +9896,16 @@ export interface SourceReference {
   /**
    * If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, with
    * `pullRequest`, and if `ref` is not the branch that is checked out.
+   *
+   * It does not get those within submodules or nested repositories, unreadable files, or untracked files above 100 MiB.
    */
   includeUncommitted?: boolean;
   /**
    * If true, the session begins from the upstream of a folder's branch if the branch is behind it and has no commits of its own. The folder
    * is not changed. It has no effect outside of development mode, nor with `includeUncommitted` or `pullRequest`.
+   *
+   * Merging the work into the folder then also brings the commits of the upstream. Submodules still come from the folder, so one stays
+   * empty if the folder lacks its new commit.
    */
   preferUpstream?: boolean;
 }
@@ -9299,6 +9938,9 @@ export interface StartConversation {
   /**
    * Agent type of the session from now on. By default it keeps its agent, mode and options. Another agent starts with the settings of a new
    * session. Choosing one needs `session:create`, and in a tenant that restricts approvals the right to approve.
+   *
+   * The home folder stays, without the former agent's conversations and sign-in. A personal session stays personal. A session never uses
+   * personal keys if others have directed it, or if its first agent takes none.
    */
   agentType?: AgentType;
   /** Mode, model and other options of another agent, as in `NewSession`. Fails with `INVALID_MESSAGE` if the agent stays. */
@@ -9348,6 +9990,16 @@ export interface StateSnapshot {
  * Sends guidance to the agent during the running turn. An agent that cannot take guidance while it works is interrupted
  * and continues with the guidance. If the turn ends before the agent has taken it, see `untakenGuidance` of the turn's last event.
  * Fails with `NO_ACTIVE_TURN` if no turn is running.
+ *
+ * - Codex, and other agents that announce `_session/steering`, receive guidance without cancelling a running command or an open question.
+ * The gateway infers from the steps of Codex when its model has read the guidance, so leave its feature `instant_interrupt` on.
+ * - Claude Code receives guidance in the same way, but only when its tool call has ended, so that the session has all output. After
+ * `guidanceHold` it moves the command to the background, whose output appears only if the agent reads it.
+ * - Gemini CLI and OpenCode receive guidance when their tool call has ended, or after `guidanceHold`. An open question is cancelled.
+ *
+ * If an agent answers guidance while its tool call is still open, the turn waits for that call until the agent has been silent for a
+ * minute. If the agent cancels the turn itself, unread guidance is sent as a further prompt of the same turn. If the agent's host was
+ * killed, the gateway sends the guidance again, unless the log shows that a tool call has ended and the model has continued since.
  */
 export interface Steer {
   type: "steer";
@@ -9444,7 +10096,11 @@ export interface StorageToFree {
   sessionId?: SessionId;
 }
 
-/** The disk space of a tenant, or of the sessions of one member. */
+/**
+ * The disk space of a tenant, or of the sessions of one member. Sizes are reused for 10 seconds to 10 minutes, depending on how long
+ * measuring took, and those of idle sessions for up to a day. They omit the targets of symlinks, and the rest of a session that takes over
+ * five minutes to measure.
+ */
 export interface StorageUsage {
   /** `tenant` for a caller with `session:manage`. Others get only the sessions that they have created. */
   scope: "tenant" | "own";
@@ -9573,7 +10229,17 @@ export interface Tenant {
   stateChangedAt: Instant;
 }
 
-/** A budget, with the agents that it does not cover. */
+/**
+ * A budget, with the agents that it does not cover.
+ *
+ * A price applies from the next turn that is accepted, and running agents are restarted after their turns. A price of 0 marks an agent as
+ * free. A model has one price for each kind of token, so the gateway adds no surcharges for a tier, a region, a long context, audio, a
+ * longer-lived cache or the provider's tools.
+ *
+ * A member's own limits replace all of those in `eachMember`. A turn that an agent starts by itself counts for the member who sent the last
+ * prompt. A soft limit notifies the owners, or the member whose limit it is, once in each period. With `rejectUncovered`, tests of agents
+ * and the demonstrations still run. An automation's agent that has finished when its run exceeds a cost limit keeps its result.
+ */
 export interface TenantBudget {
   /** Limits for the tenant as a whole. */
   tenant?: SpendingLimits;
@@ -9763,7 +10429,17 @@ export interface TestChange {
 /** Patterns of test files, written like the lines of `.gitignore`. */
 export type TestPaths = CopyFilePattern[];
 
-/** One run of the test command, on one combination of code and tests. */
+/**
+ * One run of the test command, on one combination of code and tests.
+ *
+ * Runs share the result of the set-up command, unless they differ in a file that it has read. They also share the tenant's downloads of
+ * npm, pnpm and pip. Before a run reuses a workspace, all changes of the previous run are undone, also in dependencies, `.git` and the home
+ * folder.
+ *
+ * A combination that passes runs once. One that fails runs twice, and up to six times if that fits into ten seconds and the runner names
+ * its failed tests. A missing name counts as `failed` instead of `incompatible` if it only reads as `undefined`, or if the output is too
+ * long to be stored whole.
+ */
 export interface TestRun {
   id: TestRunId;
   /** Origin of the tests: `base` for the existing ones, or the session ID of an attempt. */
@@ -10103,6 +10779,13 @@ export type TransferState = "queued" | "running" | "done" | "failed" | "cancelle
  * receives its own event, before the reply, if it subscribes to it. Fails with `FORBIDDEN` if the connection has not joined the room.
  *
  * These messages count towards `triggersPerWindow` instead of `messagesPerWindow`. The reply to a droppable event does not wait for its commit.
+ *
+ * Droppable events can overtake other events or be overtaken, and missing them causes no `reset`. Only 2 to 256 KiB of them are on their
+ * way to a client, depending on how fast it answers pings or polls. This also holds behind a proxy or another gateway. They pass through
+ * the room's log, so a room that takes more than 64 MiB in two minutes keeps events without a `history` for a shorter time.
+ *
+ * `JoinedRoom` of the SDKs and the client of the rooms package never queue or repeat a droppable event. They drop it and return `seq: 0`
+ * while offline, beyond 54 a second, or with 8 KiB unacknowledged. With `socket.io-client`, use `socket.volatile.emit`.
  */
 export interface TriggerEvent {
   type: "trigger";
@@ -10141,7 +10824,16 @@ export interface Triggered {
   duplicate: boolean;
 }
 
-/** The parts of a repository that stay unused until somebody accepts them. To accept, update the repository with `acceptance`. */
+/**
+ * The parts of a repository that stay unused until somebody accepts them. To accept, update the repository with `acceptance`.
+ *
+ * Without consent, the first turn has an `agent.notice` with the code `LEFT_OUT`, whose `consent` is such a request. The gateway keeps the
+ * files out of the working tree with a sparse checkout.
+ *
+ * A pull request gets the settings of its base, or those of the default branch if the gateway cannot ask the server for the base. In a
+ * fork's pull request, `package.json` keeps the base's version if the base's hooks or MCP servers use npm, and likewise for `make` and
+ * `uv`. A symlink in the place of a folder of settings stays out even after the rest was accepted.
+ */
 export interface TrustRequest {
   repositoryId: RepositoryId;
   /** The most important files: settings first, then the scripts that they run. */
@@ -10159,7 +10851,14 @@ export interface TrustRequest {
   };
 }
 
-/** The agent ended the turn. */
+/**
+ * The agent ended the turn.
+ *
+ * With an `emptyReason`, `diminuendo run` exits with 1, and automations, reviews, comparisons and calls of a turn fail with
+ * `OUTPUT_INVALID`.
+ *
+ * A slash command needs no answer, so its turn has no `emptyReason`.
+ */
 export interface TurnComplete {
   type: "turn_complete";
   sessionId: SessionId;
@@ -10317,7 +11016,12 @@ export interface TurnRequest {
   settings?: SettingValues;
   /** Custom data of the client. The gateway only stores it. */
   metadata?: Record<string, unknown>;
-  /** Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later. */
+  /**
+   * Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later.
+   *
+   * Members who can read the session can see them, and forks and exports keep them. Language models and agents on Podium receive them as a
+   * system message, and ACP agents with their first prompt. The demo agents ignore them.
+   */
   instructions?: SessionInstructions;
   /**
    * MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
@@ -10605,7 +11309,27 @@ export interface UpstreamBranch {
 /** Dimension by which usage is summed up. */
 export type UsageGroup = "day" | "session" | "user" | "project" | "agent" | "model";
 
-/** Usage of all turns in a group. */
+/**
+ * Usage of all turns in a group.
+ *
+ * The key proxy and model agents count tokens by these rules:
+ *
+ * - A complete response counts as reported. Anthropic's compactions, advisors and attempts before a fallback are added, each at the price
+ * of its model.
+ * - An HTTP error counts nothing. A failure inside a stream, before any output, counts only the tokens that it reports.
+ * - A request that Anthropic declines before any output counts nothing in the categories `cyber`, `cryptanalysis` and `general_harms`, or
+ * without a category. Otherwise it counts as reported.
+ * - A response that is stopped, is cut off, fails after output has begun or has no usage counts as reported, plus an estimate of the rest
+ * at 4 bytes a token.
+ *
+ * Without the key proxy, these figures are inexact:
+ *
+ * - An agent reports its cost as a total for the session, and a turn costs the increase. If a restarted agent counts from zero and its
+ * first report exceeds the stored total, that turn is undercharged.
+ * - For a sub-agent of Codex, output counts as input, and the previous request as cached.
+ * - Claude Code reports the tokens of its sub-agents only by model. Prices include them, except in the first turn after it has reopened a
+ * session.
+ */
 export interface UsageItem {
   /**
    * Value that the turns have in common: a day in UTC, the ID of a session, user or project, an agent type, or the name of a model.
@@ -10630,7 +11354,13 @@ export interface UsageItem {
   unchargedCredits?: Decimal;
 }
 
-/** Use of one limit of a subscription. */
+/**
+ * Use of one limit of a subscription.
+ *
+ * Any agent can report limits by `quota/status_update`. Claude Code may report a share only when it is near the limit. The gateway keeps
+ * limits by sign-in, and tenants never share them. Those of a personal key or sign-in apply to its member only. The limit of a single model
+ * pauses only the session that reaches it. The gateway forgets a limit when a turn succeeds, or when the key or sign-in is replaced.
+ */
 export interface UsageLimit {
   name: LimitName;
   /** Absent if the agent does not report it. */
@@ -10824,7 +11554,13 @@ export type WebhookDescription = string;
 /** ID of a webhook, assigned by the gateway. */
 export type WebhookId = string;
 
-/** Body of the requests to a person's `webhookUrl`. */
+/**
+ * Body of the requests to a person's `webhookUrl`.
+ *
+ * The gateway shortens a message to 5,000 characters for Rocket.Chat. Discord also gets the field `content`, with 2,000 characters. A
+ * workflow of Teams also gets an Adaptive Card, with 8,000. Google Chat gets only `text`, with 4,000. Programs should read `title` and
+ * `message`, in which mentions are not broken by zero-width spaces.
+ */
 export interface WebhookNotification {
   /** The whole notification as text, with its URL. Many chats show this field. */
   text: string;
@@ -10935,7 +11671,19 @@ export interface WithdrawTurn {
 /** Property of a worker in a cluster, for example `gpu` or `zone=eu`. */
 export type WorkerLabel = string;
 
-/** Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. */
+/**
+ * Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Otherwise it fails
+ * with `AGENT_UNAVAILABLE`.
+ *
+ * A new session goes to a worker that has the labels, a free slot and room on its disk. The gateway that was asked comes first, then the
+ * least loaded one, and of those the one with the fewest labels. Forks, attempts and reviewers begin beside their original if they can, and
+ * their tests run on any worker with the labels. Once its agent has run, a session waits for a slot of that worker. Before that, it moves
+ * to any worker that gets a free slot. Changed labels count from the next start of the agent.
+ *
+ * While no worker fits, a session can be created, read, renamed, archived, deleted and given turns, which wait. Requests for files, git,
+ * terminals, previews or forks fail with `OWNER_UNAVAILABLE`. Imports, comparisons and reviews wait too, and tests and sign-ins of agents
+ * fail with `AGENT_UNAVAILABLE`.
+ */
 export type WorkerLabels = WorkerLabel[];
 
 /** Number of the workspaces in one state. */

@@ -276,7 +276,7 @@ function PolicyFields({ policy, triggers, onChange }: PolicyFieldsProps): JSX.El
   return (
     <section>
       <h2>What may the agent do?</h2>
-      {isExposed && <p class="soft">Calls and events carry text of strangers, so the defaults are read-only.</p>}
+      {isExposed && <p class="soft">Calls and events can contain text from strangers, so the agent is read-only by default.</p>}
       <FieldRow>
         <Choice
           label="If it asks for permission"
@@ -299,7 +299,7 @@ function PolicyFields({ policy, triggers, onChange }: PolicyFieldsProps): JSX.El
       </FieldRow>
       <TextField
         label="Only these hosts (optional)"
-        hint="Such as github.com, *.npmjs.org, or none. Needs a sandbox."
+        hint="For example github.com, *.npmjs.org, or none. This limit needs a sandbox."
         value={policy.hosts}
         onChange={(hosts) => onChange({ ...policy, hosts })}
         input={{ required: false, autocapitalize: "off", spellcheck: false }}

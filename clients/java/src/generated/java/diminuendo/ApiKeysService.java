@@ -39,6 +39,8 @@ public final class ApiKeysService {
   /**
    * Creates an API key. The response is not stored, so a repeated request creates another key. Fails with {@code CONFLICT} if the caller
    * has {@code apiKeys} keys already.
+   * <p>A key cannot accept invitations, permit hosts, or do anything that needs a recent sign-in, such as storing a credential, adding an
+   * agent or connecting an integration.
    * <p>{@code POST /api/v1/api-keys}. Requires {@code config:write}.
    */
   public ApiKeyWithSecret create(NewApiKey body, CallOption... options) {

@@ -62,7 +62,7 @@ public final class BillingService {
   }
 
   /**
-   * Sums up the usage of turns, also of deleted sessions. Turns that failed are included with the tokens that their agent had
+   * Returns the total usage of turns, also of deleted sessions. Turns that failed are included with the tokens that their agent had
    * reported. They have no credits, unless the key proxy has counted their tokens, or the credits or the budget ran out.
    * <p>{@code GET /api/v1/billing/usage}. Requires {@code billing:read}.
    */
@@ -71,7 +71,7 @@ public final class BillingService {
   }
 
   /**
-   * Sums up the usage of turns, also of deleted sessions. Turns that failed are included with the tokens that their agent had
+   * Returns the total usage of turns, also of deleted sessions. Turns that failed are included with the tokens that their agent had
    * reported. They have no credits, unless the key proxy has counted their tokens, or the credits or the budget ran out.
    * <p>{@code GET /api/v1/billing/usage}. Requires {@code billing:read}.
    */

@@ -13,6 +13,8 @@ public final class ComparisonsService {
   /**
    * Starts a comparison. Each attempt is a fork of the session that receives the prompt. For a new task, create a session without turns
    * first. If an agent is unknown, or credits or a budget do not cover all attempts together, nothing is created.
+   * <p>A comparison continues after a restart of the gateway. Changes are compared only in a git repository, and without the files that
+   * checkpoints skip. If a later turn or a rewind changes the files of an attempt, its results are outdated until a retest.
    * <p><code>POST /api/v1/sessions/{sessionId}/comparisons</code>. Requires {@code session:create} and {@code session:write}.
    */
   public Comparison create(String sessionId, NewComparison body, CallOption... options) {
@@ -83,7 +85,7 @@ public final class ComparisonsService {
   }
 
   /**
-   * Returns the difference of one file between two attempts, or between the base and an attempt.
+   * Returns the diff of one file between two attempts, or between the base and an attempt.
    * <p><code>GET /api/v1/comparisons/{comparisonId}/changes/diff</code>. Requires {@code session:read}.
    */
   public FileDiff diff(String comparisonId, ComparisonsDiffParams params, CallOption... options) {
@@ -91,7 +93,7 @@ public final class ComparisonsService {
   }
 
   /**
-   * Sends an attempt its failures. Its next prompt has the output and the source of the existing tests and the others' tests that it fails.
+   * Sends failed tests to an attempt. Its next prompt has the output and the source of the existing tests and the others' tests that it fails.
    * The attempts are then compared again. Fails with {@code INVALID_STATE} if it has no such failures.
    * <p><code>POST /api/v1/comparisons/{comparisonId}/feedback</code>. Requires {@code session:write}.
    */

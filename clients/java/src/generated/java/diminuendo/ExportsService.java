@@ -39,6 +39,16 @@ public final class ExportsService {
   /**
    * Starts an export. A whole tenant also requires the permissions to read files, configuration, projects, skills, automations, members
    * and credentials. Fails with {@code CONFLICT} if the caller has {@code openTransfers} exports and imports that have not ended.
+   * <p>Downloading the archive requires {@code file:read}, and that of a tenant also the permissions to export it. The export fails if it would
+   * exceed a limit. A gateway runs one export at a time, and retries it later if less than 256 MiB are free on the disk.
+   * <ul>
+   * <li>A workspace keeps its symlinks, executable bits and private permissions, but not permissions such as {@code 0444} or {@code 0666}.
+   * <li>The export warns of sockets, pipes, unreadable files, names with a backslash, and names or targets of symlinks that are not UTF-8. It leaves them out unless the checkpoint has them.
+   * <li>A repository is exported as a checkpoint with HEAD, branch, index and files. Of a submodule, the archive has only the files, and of git's settings only the author and the remotes. A checkpoint with more than 500,000 files or 2 GiB is left out and reported.
+   * <li>Folders that the set-up command or a build creates again are left out. Without a set-up command, nothing could rebuild dependencies such as {@code node_modules}, so the archive has them.
+   * <li>A running turn is ended in the archive, and continues in the original. The provider's messages of a model agent are left out.
+   * <li>Uploaded files that only private sessions use are left out, and so are the secrets and URLs of automations' webhooks.
+   * </ul>
    * <p>{@code POST /api/v1/exports}. Requires {@code session:read}.
    */
   public Export create(NewExport body, CallOption... options) {

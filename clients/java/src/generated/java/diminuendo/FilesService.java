@@ -40,6 +40,10 @@ public final class FilesService {
 
   /**
    * Returns the tenant's quota for files, and how much of it is used.
+   * <p>Each file counts with its full size, although files with equal content share one object within a tenant. Tenants never share objects.
+   * To free space, delete files permanently, discard unfinished uploads, delete imported sessions or rooms, or lower a room's
+   * {@code history.limit}. Inboxes do not count. The history of rooms is measured up to 30 seconds late, and can exceed the quota meanwhile.
+   * <p>At its start and once a day, the gateway removes expired files and uploads, and content that no file has had for a day.
    * <p>{@code GET /api/v1/files/usage}. Requires {@code file:read}.
    */
   public FileUsage usage(CallOption... options) {
@@ -51,6 +55,15 @@ public final class FilesService {
    * files, at most {@code uploadedFiles}; other fields are ignored. Fails with {@code FILE_TOO_LARGE} if a file exceeds {@code uploadBytes}, or all
    * together exceed {@code uploadFormBytes}. If the request fails or is cut off, nothing is stored; {@code /api/v1/uploads} can resume instead. A
    * file that no prompt has used is deleted {@code unusedUploadTime} after its upload, unless {@code keep} is set.
+   * <p>The form has to arrive within an hour. The SDKs send one form, except that {@code uploadFile} of the TypeScript SDK uses a resumable upload
+   * above 16 MiB, or above 1 MiB with {@code onProgress}. With its {@code resumeKey}, another process can continue that upload.
+   * <p>Model agents and search read the text of these formats, which the gateway recognizes by content and not by name:
+   * <ul>
+   * <li>The text of a PDF has its pages, comments and the values of form fields. There is no OCR.
+   * <li>The text of a Word file has headings, list numbers, tables, links, text boxes, footnotes, comments, headers and footers. Tracked changes appear as <code>{++new++}</code> and <code>{--old--}</code>. Images, charts and the layout of equations are missing.
+   * <li>The text of an Excel file has all sheets, with cell addresses, stored values, formulas, comments, and dates in ISO 8601. Charts, shapes and currency symbols are missing. A formula that was filled across cells may appear only in the first.
+   * <li>A text file may be in UTF-8, UTF-16, Windows-1250 to 1258 and 874, most of ISO 8859, KOI8, CP866, Shift JIS, EUC-JP, GBK, Big5 or EUC-KR. The gateway guesses a legacy encoding, and can be wrong.
+   * </ul>
    * <p>{@code POST /api/v1/files}. Requires {@code file:write}.
    */
   public Upload create(List<FileUpload> body, FilesCreateParams params, CallOption... options) {
@@ -62,6 +75,15 @@ public final class FilesService {
    * files, at most {@code uploadedFiles}; other fields are ignored. Fails with {@code FILE_TOO_LARGE} if a file exceeds {@code uploadBytes}, or all
    * together exceed {@code uploadFormBytes}. If the request fails or is cut off, nothing is stored; {@code /api/v1/uploads} can resume instead. A
    * file that no prompt has used is deleted {@code unusedUploadTime} after its upload, unless {@code keep} is set.
+   * <p>The form has to arrive within an hour. The SDKs send one form, except that {@code uploadFile} of the TypeScript SDK uses a resumable upload
+   * above 16 MiB, or above 1 MiB with {@code onProgress}. With its {@code resumeKey}, another process can continue that upload.
+   * <p>Model agents and search read the text of these formats, which the gateway recognizes by content and not by name:
+   * <ul>
+   * <li>The text of a PDF has its pages, comments and the values of form fields. There is no OCR.
+   * <li>The text of a Word file has headings, list numbers, tables, links, text boxes, footnotes, comments, headers and footers. Tracked changes appear as <code>{++new++}</code> and <code>{--old--}</code>. Images, charts and the layout of equations are missing.
+   * <li>The text of an Excel file has all sheets, with cell addresses, stored values, formulas, comments, and dates in ISO 8601. Charts, shapes and currency symbols are missing. A formula that was filled across cells may appear only in the first.
+   * <li>A text file may be in UTF-8, UTF-16, Windows-1250 to 1258 and 874, most of ISO 8859, KOI8, CP866, Shift JIS, EUC-JP, GBK, Big5 or EUC-KR. The gateway guesses a legacy encoding, and can be wrong.
+   * </ul>
    * <p>{@code POST /api/v1/files}. Requires {@code file:write}.
    */
   public Upload create(List<FileUpload> body, CallOption... options) {
@@ -107,6 +129,10 @@ public final class FilesService {
 
   /**
    * Downloads an uploaded file. Browsers show only images and plain text, and never run anything in it.
+   * <p>The {@code ETag} is the SHA-256 hash of the file. The gateway streams the content itself, also from a bucket. Files stay readable while they
+   * are moved into a new bucket; if that move fails, it continues at the next start or a day later.
+   * <p>While the bucket is unreachable, uploads, downloads and prompts with a {@code fileId} fail with {@code OBJECTS_UNAVAILABLE}, and the log has the
+   * cause. Sessions continue, and resumable uploads keep their bytes. {@code /ready} reports {@code object store} as failed, but does not fail itself.
    * <p><code>GET /api/v1/files/{fileId}/content</code>. Requires {@code file:read}.
    */
   public InputStream content(String fileId, FilesContentParams params, CallOption... options) {
@@ -115,6 +141,10 @@ public final class FilesService {
 
   /**
    * Downloads an uploaded file. Browsers show only images and plain text, and never run anything in it.
+   * <p>The {@code ETag} is the SHA-256 hash of the file. The gateway streams the content itself, also from a bucket. Files stay readable while they
+   * are moved into a new bucket; if that move fails, it continues at the next start or a day later.
+   * <p>While the bucket is unreachable, uploads, downloads and prompts with a {@code fileId} fail with {@code OBJECTS_UNAVAILABLE}, and the log has the
+   * cause. Sessions continue, and resumable uploads keep their bytes. {@code /ready} reports {@code object store} as failed, but does not fail itself.
    * <p><code>GET /api/v1/files/{fileId}/content</code>. Requires {@code file:read}.
    */
   public InputStream content(String fileId, CallOption... options) {
@@ -124,6 +154,7 @@ public final class FilesService {
   /**
    * Creates a link by which anybody can download a file without a token. The link stops working when it expires, when the file is
    * deleted, and when the caller may no longer read the file.
+   * <p>The link also fails if the signer's API key loses {@code file:read}, and while the tenant is suspended. The journal records each link.
    * <p><code>POST /api/v1/files/{fileId}/sign</code>. Requires {@code file:read}.
    */
   public FileLink sign(String fileId, NewFileLink body, CallOption... options) {

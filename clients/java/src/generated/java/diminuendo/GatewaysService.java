@@ -67,7 +67,7 @@ public final class GatewaysService {
   }
 
   /**
-   * Lists what the gateways own.
+   * Lists the claims of the gateways.
    * <p>{@code GET /api/v1/claims}.
    */
   public GatewayClaimPage listClaims(GatewaysListClaimsParams params, CallOption... options) {
@@ -75,7 +75,7 @@ public final class GatewaysService {
   }
 
   /**
-   * Lists what the gateways own.
+   * Lists the claims of the gateways.
    * <p>{@code GET /api/v1/claims}.
    */
   public GatewayClaimPage listClaims(CallOption... options) {

@@ -37,7 +37,7 @@ public final class InvitationsService {
   }
 
   /**
-   * Invites somebody. Emails the link if the invitation is for an email address and the gateway has an SMTP server. The response is not
+   * Invites a person to the tenant. Emails the link if the invitation is for an email address and the gateway has an SMTP server. The response is not
    * stored, so a repeated request creates another invitation. Fails with {@code CONFLICT} beyond {@code openInvitations}.
    * <p>{@code POST /api/v1/invitations}. Requires {@code member:write}.
    */

@@ -18,6 +18,13 @@ public final class JournalService {
    * its position as {@code id}. Events without data have only an {@code id}, by which the position moves past entries that the filter omits. After a
    * disconnect, {@code Last-Event-ID} continues the stream without a gap; 0 starts with the oldest entry. Fails with {@code COMPACTED} if entries in
    * between were removed, or if the journal was restored from a backup and has other entries from this position on.
+   * <p>An entry is written in the same transaction as its change, so a failed change has none. The names of branches, credentials and MCP
+   * servers stay in entries.
+   * <ul>
+   * <li>Entries about turns, questions and answers appear up to 5 seconds late while many sessions are busy.
+   * <li>Repeated rejected requests of a caller are recorded as one entry a minute, with their count.
+   * <li>Changes of settings, preferences, projects and devices are recorded moments later. If the gateway is killed in between, the entry has no IP address. Their values are recorded only if they are numbers, {@code true}, {@code false} or {@code null}.
+   * </ul>
    * <p>{@code GET /api/v1/journal}. Requires {@code session:read}.
    */
   public JournalPage list(JournalListParams params, CallOption... options) {
@@ -32,6 +39,13 @@ public final class JournalService {
    * its position as {@code id}. Events without data have only an {@code id}, by which the position moves past entries that the filter omits. After a
    * disconnect, {@code Last-Event-ID} continues the stream without a gap; 0 starts with the oldest entry. Fails with {@code COMPACTED} if entries in
    * between were removed, or if the journal was restored from a backup and has other entries from this position on.
+   * <p>An entry is written in the same transaction as its change, so a failed change has none. The names of branches, credentials and MCP
+   * servers stay in entries.
+   * <ul>
+   * <li>Entries about turns, questions and answers appear up to 5 seconds late while many sessions are busy.
+   * <li>Repeated rejected requests of a caller are recorded as one entry a minute, with their count.
+   * <li>Changes of settings, preferences, projects and devices are recorded moments later. If the gateway is killed in between, the entry has no IP address. Their values are recorded only if they are numbers, {@code true}, {@code false} or {@code null}.
+   * </ul>
    * <p>{@code GET /api/v1/journal}. Requires {@code session:read}.
    */
   public JournalPage list(CallOption... options) {

@@ -16,6 +16,10 @@ public final class LandingsService {
    * <p>Writing the base at a server also requires {@code credential:manage}, which is checked again at the merge. Fails with {@code CONFLICT} if the files
    * differ from {@code tree}. Fails with {@code INVALID_STATE} if the session has an open landing, no changes or no way to land, or if the way needs
    * a test command that the repository lacks.
+   * <p>Guidance during a repair and archiving stop it too. It waits through a usage limit. If the work builds on commits of a folder that are
+   * not pushed, push those before you land at the server. Outside of development mode, the base has to be checked out in the folder.
+   * <p>If the base of a pull request has moved, the test command tests the new merge. Without a test command, or if the server demands it, the
+   * branch is updated and the checks run again. If the server has a merge queue, that queue tests and merges the work.
    * <p><code>POST /api/v1/sessions/{sessionId}/landings</code>. Requires {@code session:write} and {@code session:read}.
    */
   public Landing create(String sessionId, NewLanding body, CallOption... options) {

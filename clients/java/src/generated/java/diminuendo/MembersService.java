@@ -89,6 +89,17 @@ public final class MembersService {
   /**
    * Removes a member. Closes their connections, and stops, deletes or transfers everything that acts in their name. Turns and terminals end
    * within seconds, also if the gateway is restarted meanwhile. Sessions and files stay.
+   * <p>The same happens when the company's directory removes a member:
+   * <ul>
+   * <li>Their turns, runs of automations and terminals are stopped, also in the sessions of others.
+   * <li>Their automations are paused and their webhooks are disabled. The successor gets both, and needs {@code automation:write}, {@code session:create} and {@code session:write}. Resumed automations act in the successor's name.
+   * <li>Their API keys, personal credentials, sign-ins of agents and "always allow" rules are deleted. So are open invitations by them, or for their confirmed address.
+   * <li>Their connections to MCP servers are deleted and revoked at the provider, and the applications that they have allowed are revoked.
+   * <li>Their messages in Slack and Linear count as those of a stranger. If strangers acted with their permissions, strangers are rejected.
+   * <li>Agents that they have added to rooms stop answering until somebody changes the room's agents.
+   * <li>Integrations, the tenant's credentials, projects and skills stay. All members still see which prompts and answers the person wrote.
+   * <li>Their built-in account stays until it is erased. They can sign in, but not to this tenant.
+   * </ul>
    * <p><code>DELETE /api/v1/members/{userId}</code>. Requires {@code member:delete}.
    */
   public void delete(String userId, MembersDeleteParams params, CallOption... options) {
@@ -98,6 +109,17 @@ public final class MembersService {
   /**
    * Removes a member. Closes their connections, and stops, deletes or transfers everything that acts in their name. Turns and terminals end
    * within seconds, also if the gateway is restarted meanwhile. Sessions and files stay.
+   * <p>The same happens when the company's directory removes a member:
+   * <ul>
+   * <li>Their turns, runs of automations and terminals are stopped, also in the sessions of others.
+   * <li>Their automations are paused and their webhooks are disabled. The successor gets both, and needs {@code automation:write}, {@code session:create} and {@code session:write}. Resumed automations act in the successor's name.
+   * <li>Their API keys, personal credentials, sign-ins of agents and "always allow" rules are deleted. So are open invitations by them, or for their confirmed address.
+   * <li>Their connections to MCP servers are deleted and revoked at the provider, and the applications that they have allowed are revoked.
+   * <li>Their messages in Slack and Linear count as those of a stranger. If strangers acted with their permissions, strangers are rejected.
+   * <li>Agents that they have added to rooms stop answering until somebody changes the room's agents.
+   * <li>Integrations, the tenant's credentials, projects and skills stay. All members still see which prompts and answers the person wrote.
+   * <li>Their built-in account stays until it is erased. They can sign in, but not to this tenant.
+   * </ul>
    * <p><code>DELETE /api/v1/members/{userId}</code>. Requires {@code member:delete}.
    */
   public void delete(String userId, CallOption... options) {
@@ -108,6 +130,8 @@ public final class MembersService {
    * Erases the personal data of a former member. The tenant forgets their email address at once. A job deletes their preferences, devices and
    * notifications, and their built-in account unless they are an operator or another tenant still knows them. What they wrote stays under their
    * user ID. Fails with {@code CONFLICT} for a current member.
+   * <p>The audit log keeps their IP addresses. Earlier values of their preferences remain in the history of the configuration store, and their
+   * address remains in the registry's {@code -wal} file until that is overwritten. Backups are not changed.
    * <p><code>DELETE /api/v1/members/{userId}/account</code>. Requires {@code member:delete}.
    */
   public void erase(String userId, CallOption... options) {

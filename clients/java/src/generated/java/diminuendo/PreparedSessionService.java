@@ -18,6 +18,9 @@ public final class PreparedSessionService {
    * and one with other fields replaces it. The user's next new session with the same fields takes it over, unless the repository or the
    * tenant's settings have changed meanwhile. That session may have events and a running agent when it is created. {@code name}, {@code branchHint},
    * {@code metadata} and {@code visibility} are only checked here: those of the creation apply.
+   * <p>No clone is made in advance for a pull request or a remote of a folder. Neither the agent nor the set-up command starts if the task has
+   * MCP servers, or if the repository has files that can start programs. A restart of the gateway discards the prepared session. An agent
+   * that has already started may miss a later edit of its settings in the user's home folder.
    * <p>{@code PUT /api/v1/prepared-session}. Requires {@code session:create} and {@code session:write}.
    */
   public void prepare(NewSession body, CallOption... options) {

@@ -40,6 +40,8 @@ public final class RepositoriesService {
    * Registers a repository, and begins to mirror it. A folder requires development mode, or a real path below a root that
    * {@code REPOSITORY_ROOTS} gives to the tenant; otherwise the request fails with {@code FORBIDDEN}. Fails with {@code CONFLICT} if the location is
    * registered already, or if the tenant has {@code repositories} of them.
+   * <p>The first copy may take 5 minutes and have 2 GiB. A folder must neither contain the gateway's data nor be inside it, and cannot be a
+   * sub-folder of a repository. If it is a linked worktree, its repository has to be below a root too.
    * <p>{@code POST /api/v1/repositories}. Requires {@code integration:manage}.
    */
   public Repository create(NewRepository body, CallOption... options) {
@@ -66,6 +68,7 @@ public final class RepositoriesService {
   /**
    * Removes a repository from the gateway. Its folder or server is not changed. Its sessions keep their clones, but can no longer fetch, push
    * or deliver.
+   * <p>Its permission rules are deleted. The mirror is removed within a day after the last of its sessions.
    * <p><code>DELETE /api/v1/repositories/{repositoryId}</code>. Requires {@code integration:manage}.
    */
   public void delete(String repositoryId, CallOption... options) {

@@ -81,6 +81,8 @@ public final class ReviewsService {
 
   /**
    * Dismisses findings. Later reviewers of the session are asked not to repeat them.
+   * <p>A reviewer with a person's own accounts does not get the dismissed findings of a review that somebody else has started or directed,
+   * because their text could direct it.
    * <p><code>POST /api/v1/sessions/{sessionId}/reviews/{reviewId}/dismiss</code>. Requires {@code session:write} and {@code session:read}.
    */
   public Review dismiss(String sessionId, String reviewId, FindingsToDismiss body, CallOption... options) {

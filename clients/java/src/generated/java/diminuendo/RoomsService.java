@@ -39,6 +39,18 @@ public final class RoomsService {
   /**
    * Creates a room. Fails with {@code CONFLICT} if the tenant has {@code rooms} rooms already, and with {@code RATE_LIMITED} if the caller has created
    * {@code roomsPerHour} rooms in the last hour.
+   * <p>The journal records changes of a room, but not its events. So that a check cannot block the gateway, an event fails if its number of
+   * JSON values times that of its schema exceeds 2 million. While the configuration store is unavailable, loaded rooms keep working.
+   * Changes, and the first use of a tenant's rooms or room tokens after a start, then fail with {@code CONFIG_UNAVAILABLE}.
+   * <p>Each of the room's {@code agents} works in one session. Archive that session to reset the agent.
+   * <ul>
+   * <li>The last message of a turn becomes an event with the data <code>{"text": "…"}</code>. Its {@code meta} has {@code sessionId}, {@code turnId}, and as {@code afterSeq} the last event that it answers. If the agent answers {@code NOTHING_TO_REPORT}, no event is sent.
+   * <li>The agent has the permissions and credits that {@code agentsSetBy} has at the time of each turn. In a predefined room, it works for the tenant's first owner. To limit the cost of all rooms together, give that user a budget.
+   * <li>One turn runs at a time. Events that arrive meanwhile share the next turn: the newest 50, up to 75,000 characters. The prompt marks them as data.
+   * <li>After a crash, each event is still answered once. A turn that a restart has ended is started again, up to two times.
+   * <li>The events of a failed turn are not retried. The failure appears in the list of participants. If the room accepts the event {@code agent.failed}, it also receives that, with {@code code} and {@code message}.
+   * <li>Agents do not count towards {@code maxSize}.
+   * </ul>
    * <p>{@code POST /api/v1/rooms}. Requires {@code room:create}.
    */
   public Room create(NewRoom body, CallOption... options) {
@@ -125,6 +137,15 @@ public final class RoomsService {
    * <li>then {@code room_synced}, followed by live events and {@code room_presence},
    * <li>and, before the gateway ends the stream, its reason: {@code room_deleted}, {@code server_shutdown}, or {@code error} if the log cannot be read.
    * </ul>
+   * <p>A browser's {@code EventSource} passes a room token as {@code roomToken}. The gateway does not log it; keep queries out of your proxy's log too.
+   * The stream ends with the token. To continue without a gap, open another one with a new token, the {@code epoch} of {@code room_joined}, and the
+   * last {@code id} as {@code afterSeq}. If {@code resume} is {@code reset}, discard the events that you have.
+   * <p>A client with more than 8 MiB of unread events is disconnected, and can resume. A stream gets at most 16 KiB of droppable events, or
+   * one larger event, every 200 ms. On a slower link, leave them out with {@code event}.
+   * <p>In a cluster, one gateway owns all rooms of a tenant, because Socket.IO cursors, lists, direct messages and invitations span rooms. It
+   * holds a connection for each of their clients. The first gateway that is asked becomes the owner, until it stops, is drained, or has had
+   * no client or request for ten minutes. An agent's turn continues when the owner changes. Gateways that share only a Concordance have the
+   * same definitions, but each has its own events and people.
    * <p><code>GET /api/v1/rooms/{roomId}/events</code>. Requires {@code room:read}.
    */
   public RoomEventPage events(String roomId, RoomsEventsParams params, CallOption... options) {
@@ -141,6 +162,15 @@ public final class RoomsService {
    * <li>then {@code room_synced}, followed by live events and {@code room_presence},
    * <li>and, before the gateway ends the stream, its reason: {@code room_deleted}, {@code server_shutdown}, or {@code error} if the log cannot be read.
    * </ul>
+   * <p>A browser's {@code EventSource} passes a room token as {@code roomToken}. The gateway does not log it; keep queries out of your proxy's log too.
+   * The stream ends with the token. To continue without a gap, open another one with a new token, the {@code epoch} of {@code room_joined}, and the
+   * last {@code id} as {@code afterSeq}. If {@code resume} is {@code reset}, discard the events that you have.
+   * <p>A client with more than 8 MiB of unread events is disconnected, and can resume. A stream gets at most 16 KiB of droppable events, or
+   * one larger event, every 200 ms. On a slower link, leave them out with {@code event}.
+   * <p>In a cluster, one gateway owns all rooms of a tenant, because Socket.IO cursors, lists, direct messages and invitations span rooms. It
+   * holds a connection for each of their clients. The first gateway that is asked becomes the owner, until it stops, is drained, or has had
+   * no client or request for ten minutes. An agent's turn continues when the owner changes. Gateways that share only a Concordance have the
+   * same definitions, but each has its own events and people.
    * <p><code>GET /api/v1/rooms/{roomId}/events</code>. Requires {@code room:read}.
    */
   public RoomEventPage events(String roomId, CallOption... options) {

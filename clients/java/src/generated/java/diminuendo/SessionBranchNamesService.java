@@ -17,6 +17,7 @@ public final class SessionBranchNamesService {
    * <p>A name is taken if it is that of the base, the default branch, a tag, or a branch that the session has not created, in any case of its
    * letters. This request then fails with {@code CONFLICT}, as do a push, a proposal and the delivery of a branch. The message of the detail for
    * {@code /body/freeBranch} is a name to use instead.
+   * <p>A rewind keeps the new name. A fork or an imported session owns none of the branches that the original has created.
    * <p><code>PUT /api/v1/sessions/{sessionId}/branch/name</code>. Requires {@code session:write}.
    */
   public BranchName rename(String sessionId, BranchName body, CallOption... options) {

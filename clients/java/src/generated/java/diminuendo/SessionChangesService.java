@@ -38,7 +38,7 @@ public final class SessionChangesService {
   }
 
   /**
-   * Returns the difference of one file.
+   * Returns the diff of one file.
    * <p><code>GET /api/v1/sessions/{sessionId}/changes/diff</code>. Requires {@code session:read}.
    */
   public FileDiff diff(String sessionId, SessionChangesDiffParams params, CallOption... options) {

@@ -24,6 +24,7 @@ public final class SessionConversationsService {
   /**
    * Drafts a summary of the current conversation, for the start of the next one. The session's agent writes it outside of the conversation
    * and without tools. Its usage is charged to the caller. If it fails, the response has a plain summary and a {@code problem}.
+   * <p>The agent reads the latest 96 KiB of the conversation. A plain summary has excerpts of the last ten messages.
    * <p><code>POST /api/v1/sessions/{sessionId}/conversations/summary</code>. Requires {@code session:write} and {@code session:read}.
    */
   public SummaryDraft summarize(String sessionId, CallOption... options) {

@@ -79,6 +79,7 @@ public final class SessionFilesService {
    * <p>Fails with {@code FILE_TOO_LARGE} above {@code iterationBytes}, with {@code CONFLICT} if no file can be written at the path, with {@code FORBIDDEN} below
    * {@code .git} and in the personal session of another user, and with {@code INVALID_STATE} until the session's repository is cloned, or while a
    * slow change runs, such as a commit.
+   * <p>{@code If-Match: *} replaces any content. Files in ignored folders get versions too. The gateway follows a symlink within the workspace.
    * <p><code>PUT /api/v1/sessions/{sessionId}/files/raw</code>. Requires {@code session:write}.
    */
   public SavedFile save(String sessionId, byte[] body, SessionFilesSaveParams params, CallOption... options) {

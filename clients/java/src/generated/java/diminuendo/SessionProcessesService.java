@@ -23,6 +23,8 @@ public final class SessionProcessesService {
    * It outlives the agent and a restart of the gateway. It ends when the session is rewound, archived or deleted, when its user loses the
    * permission, and after {@code processIdle}. Without a sandbox, fails with {@code FORBIDDEN} unless the gateway is in development mode or the session's
    * agent runs commands. Fails with {@code INVALID_STATE} beyond {@code sessionProcesses} or {@code tenantProcesses}.
+   * <p>Closing a terminal sends SIGHUP. Programs that {@code nohup} has kept end with the session's last terminal, and so do the agent's daemons
+   * that have cleared their environment. All processes end when their tenant is suspended.
    * <p><code>POST /api/v1/sessions/{sessionId}/processes</code>. Requires {@code session:write}.
    */
   public SessionProcess create(String sessionId, NewSessionProcess body, CallOption... options) {

@@ -19,6 +19,10 @@ public final class SessionPullRequestsService {
    * a pull request whose automatic merge is on, the gateway first turns that off.
    * <p>For a folder whose user signs commits, the session's unsigned commits are first replaced by signed copies. Then the hook {@code pre-push} runs
    * in the session's sandbox. If either fails, so does the request, with {@code INVALID_STATE}.
+   * <p>Unsigned commits from other sources fail such a push. Signing runs outside of the sandbox, with no program from the repository's files.
+   * <p>A folder pushes to the remote that {@code branch.BASE.pushRemote} or {@code remote.pushDefault} names. Otherwise it pushes to the remote that the
+   * base tracks, or to {@code origin} if that is {@code upstream} or there is none. A remote's {@code pushurl} applies. Files in Git LFS are uploaded first,
+   * and the push fails if {@code .lfsconfig} names a separate server.
    * <p><code>POST /api/v1/sessions/{sessionId}/push</code>. Requires {@code session:write}.
    */
   public PushReceipt push(String sessionId, NewPush body, CallOption... options) {
@@ -28,6 +32,9 @@ public final class SessionPullRequestsService {
   /**
    * Returns the session's pull request with its current checks. That can also be one that was opened elsewhere for the session's branch, or
    * the one that the session began from. Fails with {@code NOT_FOUND} if it has none.
+   * <p>The gateway also polls it: every 10 seconds at first, and every 10 minutes in a session that has long been idle. Polling stops after a
+   * week without activity or when the session is archived, and this request resumes it. All sessions that share a token wait for its rate
+   * limit.
    * <p><code>GET /api/v1/sessions/{sessionId}/pull-request</code>. Requires {@code session:read}.
    */
   public SessionPullRequest read(String sessionId, CallOption... options) {
@@ -38,6 +45,9 @@ public final class SessionPullRequestsService {
    * Pushes a commit like <code>POST /api/v1/sessions/{sessionId}/push</code>. Then updates the session's open pull request, or creates one. Fails with
    * {@code INVALID_STATE} if the repository has no pull requests, or if the base contains the commit. If the gateway lacks a token for the
    * remote of a folder, a detail for {@code /body/ownLogin} names the URL to set as {@code ownLogin} of the repository once the user has agreed.
+   * <p>If a folder pushes to a fork, the pull request opens in the default repository of {@code gh} or {@code glab}. Without one, it opens at the first of
+   * the remotes {@code upstream}, {@code github}, {@code gitlab} and {@code origin}. The session then keeps both places. At GitLab, lines such as {@code /approve} in a
+   * description or a reply are indented, so that they do not run as quick actions.
    * <p><code>PUT /api/v1/sessions/{sessionId}/pull-request</code>. Requires {@code session:write}.
    */
   public SessionPullRequest propose(String sessionId, PullRequestProposal body, CallOption... options) {
@@ -97,6 +107,7 @@ public final class SessionPullRequestsService {
   /**
    * Asks people to review the session's pull request. Fails with {@code INVALID_STATE} if it is not open, or if the server does not add one
    * of the reviewers.
+   * <p>At GitLab, only users can be asked, and no groups.
    * <p><code>POST /api/v1/sessions/{sessionId}/pull-request/review-requests</code>. Requires {@code session:write}.
    */
   public SessionPullRequest requestReview(String sessionId, ReviewerSelection body, CallOption... options) {

@@ -72,6 +72,9 @@ public final class TenantsService {
   /**
    * Suspends a tenant. Its connections close, its running turns stop, and its agents end. Jobs, automations, webhooks, integrations and
    * queued turns wait until it is resumed. Fails with {@code CONFLICT} once a purge has started.
+   * <p>When the request returns, nothing runs in the tenant at any gateway. API keys, signed links and incoming webhooks fail like all
+   * requests, and retention removes nothing. Operators can still manage tenants if their own is suspended, and {@code diminuendo operator invite}
+   * also works for a suspended or archived tenant.
    * <p><code>POST /api/v1/tenants/{tenantId}/suspend</code>.
    */
   public Tenant suspend(String tenantId, CallOption... options) {
@@ -99,6 +102,14 @@ public final class TenantsService {
    * Permanently removes all data of a tenant. The purge continues in the background, also after a restart, until the state is {@code purged}. Fails
    * with {@code INVALID_MESSAGE} if {@code name} is not that of the tenant. On a gateway with its own accounts, fails with {@code CONFLICT} for the tenant in
    * the caller's token.
+   * <p>The tenant is closed at once. Its data is removed from the data folders, the configuration store, PostgreSQL, the bucket and Podium.
+   * While the embedded Concordance rewrites its files, requests of other tenants for configuration wait, and fail after 30 seconds.
+   * <ul>
+   * <li>The tenant's ID and totals remain, so that nobody can use the ID again. So do the entries about it in the operators' journal.
+   * <li>Backups, the data that a restore has replaced, the gateway's log, and whatever was sent to other services remain.
+   * <li>With {@code DATABASE_URL}, the data folder of a gateway that is not running remains until its next start. Deleted rows remain in PostgreSQL's files until {@code VACUUM} and the write-ahead log have reused the space.
+   * <li>A separate Concordance cluster keeps the names of the deleted keys, and their earlier values until its change log has dropped them. Concordance's command {@code erase} removes both from a single node.
+   * </ul>
    * <p><code>POST /api/v1/tenants/{tenantId}/purge</code>.
    */
   public Tenant purge(String tenantId, TenantPurge body, CallOption... options) {
@@ -107,6 +118,8 @@ public final class TenantsService {
 
   /**
    * Returns whether the caller is an operator.
+   * <p>An invited operator who is removed from the tenant of their link loses the authority, even if they join again. Another role, or the
+   * purge of that tenant, does not end it.
    * <p>{@code GET /api/v1/me/operator}. Requires {@code session:read}.
    */
   public OperatorStatus readOperatorStatus(CallOption... options) {

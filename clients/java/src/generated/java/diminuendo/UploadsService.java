@@ -47,6 +47,8 @@ public final class UploadsService {
 
   /**
    * Returns the progress of an upload, and its {@code Upload-Metadata} if it has any. Clients of the tus protocol send {@code HEAD}.
+   * <p>The gateway implements tus 1.0.0 with the extensions {@code creation}, {@code expiration} and {@code termination}. If all bytes have arrived but the file
+   * is not stored yet, the offset is one byte before the end.
    * <p><code>GET /api/v1/uploads/{uploadId}</code>. Requires {@code file:write}.
    */
   public ResumableUpload read(String uploadId, UploadsReadParams params, CallOption... options) {
@@ -55,6 +57,8 @@ public final class UploadsService {
 
   /**
    * Returns the progress of an upload, and its {@code Upload-Metadata} if it has any. Clients of the tus protocol send {@code HEAD}.
+   * <p>The gateway implements tus 1.0.0 with the extensions {@code creation}, {@code expiration} and {@code termination}. If all bytes have arrived but the file
+   * is not stored yet, the offset is one byte before the end.
    * <p><code>GET /api/v1/uploads/{uploadId}</code>. Requires {@code file:write}.
    */
   public ResumableUpload read(String uploadId, CallOption... options) {

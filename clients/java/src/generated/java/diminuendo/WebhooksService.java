@@ -39,6 +39,8 @@ public final class WebhooksService {
   /**
    * Creates a webhook. It receives entries about the whole tenant. The response is not stored, so a
    * repeated request creates another webhook. Fails with {@code CONFLICT} if the tenant has {@code webhooks} webhooks already.
+   * <p>The gateway follows no redirects, and does not retry a delivery before the time in {@code Retry-After}. After five failures in a row, the
+   * endpoint gets a cooldown, which grows from a minute to an hour. Once it works again, it receives everything that waits.
    * <p>{@code POST /api/v1/webhooks}. Requires {@code integration:manage} and {@code audit:read}.
    */
   public WebhookWithSecret create(NewWebhook body, CallOption... options) {

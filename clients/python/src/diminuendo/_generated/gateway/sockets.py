@@ -24,6 +24,10 @@ message per frame, at most `acpFrameBytes`. The same protocol is available over 
 user sends guidance to the turn or answers one of its requests, the gateway serves them instead.
 - For a user without write permission, a session opens without starting its agent, and `mcpServers` is ignored.
 - Errors carry the name of the error code in `error.data.code`, together with its details.
+- Over HTTP, `session/prompt`, `session/cancel`, `session/set_mode`, `session/set_config_option` and `session/close` need the header
+`Acp-Session-Id`.
+- In a cluster, the `id` of the gateway's requests may be a string. If the gateway that owns an open session is lost, the connection
+closes with 1001. Reconnect, and resume the session.
 - Unknown fields and unknown notifications are ignored. Calls of unknown methods fail with `METHOD_NOT_FOUND`.
 """
 

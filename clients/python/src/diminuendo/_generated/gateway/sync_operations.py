@@ -629,6 +629,14 @@ class SyncJournalOperations:
         disconnect, `Last-Event-ID` continues the stream without a gap; 0 starts with the oldest entry. Fails with `COMPACTED` if entries in
         between were removed, or if the journal was restored from a backup and has other entries from this position on.
 
+        An entry is written in the same transaction as its change, so a failed change has none. The names of branches, credentials and MCP
+        servers stay in entries.
+
+        - Entries about turns, questions and answers appear up to 5 seconds late while many sessions are busy.
+        - Repeated rejected requests of a caller are recorded as one entry a minute, with their count.
+        - Changes of settings, preferences, projects and devices are recorded moments later. If the gateway is killed in between, the entry has
+        no IP address. Their values are recorded only if they are numbers, `true`, `false` or `null`.
+
         `GET /api/v1/journal`. Requires `session:read`.
 
         Arguments:
@@ -841,6 +849,9 @@ class SyncSessionsOperations:
           agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
         - metadata: Custom data of the client. The gateway only stores it.
         - instructions: Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later.
+
+          Members who can read the session can see them, and forks and exports keep them. Language models and agents on Podium receive them as a
+          system message, and ACP agents with their first prompt. The demo agents ignore them.
         - mcp_servers: MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
           `INVALID_MESSAGE` if the agent cannot use one of them.
         - mcp_server_names: Names of the tenant's MCP servers that the session has, in addition to `mcpServers`. Requires the permission `session:write`. Fails
@@ -1628,6 +1639,10 @@ class SyncPreparedSessionOperations:
         tenant's settings have changed meanwhile. That session may have events and a running agent when it is created. `name`, `branchHint`,
         `metadata` and `visibility` are only checked here: those of the creation apply.
 
+        No clone is made in advance for a pull request or a remote of a folder. Neither the agent nor the set-up command starts if the task has
+        MCP servers, or if the repository has files that can start programs. A restart of the gateway discards the prepared session. An agent
+        that has already started may miss a later edit of its settings in the user's home folder.
+
         `PUT /api/v1/prepared-session`. Requires `session:create` and `session:write`.
 
         Arguments:
@@ -1645,6 +1660,9 @@ class SyncPreparedSessionOperations:
           agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
         - metadata: Custom data of the client. The gateway only stores it.
         - instructions: Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later.
+
+          Members who can read the session can see them, and forks and exports keep them. Language models and agents on Podium receive them as a
+          system message, and ACP agents with their first prompt. The demo agents ignore them.
         - mcp_servers: MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
           `INVALID_MESSAGE` if the agent cannot use one of them.
         - mcp_server_names: Names of the tenant's MCP servers that the session has, in addition to `mcpServers`. Requires the permission `session:write`. Fails
@@ -1732,6 +1750,29 @@ class SyncTurnsOperations:
         If the turn fails, so does the request, with the code of `turn_error`, or with `TURN_STOPPED`, `TURN_TIMED_OUT` or `OUTPUT_INVALID`. The field
         `turn` of the error then has the result so far.
 
+        After an error without `turn`, other than `SHUTTING_DOWN`, no turn has run and no new session remains.
+
+        With `outputSchema`, the gateway takes the whole last message as JSON, or else its last code block with JSON, or else its longest text
+        in brackets. It skips reasoning in `<think>`. If several different texts in brackets match, it asks for a correction.
+
+        - `pattern` and common values of `format` are enforced, and `date-time` and `time` need a time zone. Defaults are not filled in. The
+        schema `{}` accepts any JSON.
+        - The JSON Schemas of Zod, Pydantic, msgspec, Valibot, ArkType, TypeBox and Effect work despite their deviations, such as `ge` for
+        `minimum`, a repeated `$id`, or `(?i)` in a pattern. A wrapper such as OpenAI's `{ name, schema }` is rejected.
+        - The request fails if checking the answer needs more than `schemaCheckTime` or 128 MiB.
+        - An integer beyond ±2^53 counts as invalid, because it would be rounded. Ask for it as a string.
+
+        The call is stored as a job of the type `turn.call`, which shows neither the prompt nor the session, and is removed at its end. Time
+        without a running gateway counts towards the time limit.
+
+        - If the gateway is killed before it accepts the turn, the new session is deleted, and the same key starts again.
+        - If the API key is revoked or the caller loses `session:write`, nothing more is answered or corrected in their name. The time limit
+        still applies. Signing out or an expired token does not affect the call.
+        - If the member is removed or loses access to the session, or the session is deleted, the turn is stopped.
+        - A turn that was rewound is not corrected any more.
+
+        An SDK that has never reached a gateway fails after a few retries instead of waiting, because its address may be wrong.
+
         `POST /api/v1/turns`. Requires `session:write` and `session:read`.
 
         Arguments:
@@ -1756,6 +1797,9 @@ class SyncTurnsOperations:
           agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
         - metadata: Custom data of the client. The gateway only stores it.
         - instructions: Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later.
+
+          Members who can read the session can see them, and forks and exports keep them. Language models and agents on Podium receive them as a
+          system message, and ACP agents with their first prompt. The demo agents ignore them.
         - mcp_servers: MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
           `INVALID_MESSAGE` if the agent cannot use one of them.
         - mcp_server_names: Names of the tenant's MCP servers that the session has, in addition to `mcpServers`. Requires the permission `session:write`. Fails
@@ -1993,6 +2037,35 @@ class SyncAgUiThreadsOperations:
         The first prompt creates it, which requires `session:create`. A prompt whose turn has ended is regenerated if a run with another `runId`
         ends with it. Otherwise it works like a run at the address of the session.
 
+        The session has the thread's name as `metadata.threadId`. If the session is deleted, the next prompt creates another. A run without a
+        new message begins with `MESSAGES_SNAPSHOT`, which has the last 200 prompts and answers, up to 4 MiB. It embeds up to 4 MiB of larger
+        attachments, and links the rest. After `RUN_ERROR` with `SHUTTING_DOWN`, run again to follow the turn.
+
+        The agent receives more than the text of the prompt:
+
+        - `context`, `state`, and system and developer messages follow each prompt as text, or as an attachment above 100,000 characters. The
+        start of that text is in `frontEnd.context` of `turn_started`. To let the agent change the state, give it a tool.
+        - The history with which a thread begins, and prompts that were rejected, reach the agent in the same way. Snapshots omit them.
+        - Up to 20 images, recordings, videos and documents become attachments. The gateway fetches nothing, so a link or an unreadable part
+        becomes a note in the prompt. Clients send all earlier images with each run; if that exceeds `frameBytes`, reload the page.
+
+        Model agents can call up to 100 `tools` of a run, one at a time and without a permission. Such a tool replaces the agent's own tool of
+        the same name. A call ends the run with `pendingToolCallIds`, and the turn waits with a question that has a `toolCallId`. The same
+        user's next run returns the result as a message of the role `tool`, with the page's new context and tools. A waiting turn ends with the
+        next prompt, or after 10 minutes. A result that arrives after that starts another turn.
+
+        To edit a prompt, change its content, remove the later messages, and run. The gateway rewinds its turn and all later ones once the new
+        turn has its credits. If that would undo changes of files, commits, work in terminals, or prompts of other members or clients, the run
+        needs `forwardedProps.confirmRewind`.
+
+        - An unchanged prompt is only a retry if the run has the same `runId`, arrives during the turn, or goes to the address of a session.
+        - A new prompt after an incomplete history starts a further turn, and the client gets a snapshot with the missing messages. Nothing is
+        rewound, because an outdated tab sends the same.
+        - An edited text before the last message fails with `CONFLICT`.
+
+        Answer a permission request with `{ approved }`, which holds once, or with `{ optionId }`. A run can repeat an answer, but a different
+        one fails with `QUESTION_NOT_FOUND`.
+
         `POST /api/v1/ag-ui`. Requires `session:write` and `session:read`.
 
         Arguments:
@@ -2149,6 +2222,16 @@ class SyncMcpOperations:
         its permission, rate limit and audit entry. Errors of the transport, such as an unsupported version, are JSON-RPC responses with the
         status that MCP defines. A result has at most `mcpResultBytes`: a page then has fewer items, and `truncated` lists the values that
         were shortened, each with the arguments that read on. A response with status 401 names the metadata for signing in by OAuth.
+
+        The server speaks version 2026-07-28 and earlier ones, without notifications and batches. Any gateway of a cluster can answer. Every
+        message also counts towards the rate limit for reads. `tools/list` describes the tools that the caller may use.
+
+        `run_turn` responds within 45 seconds, because clients give up after a minute. If the status is then `running`, the same call with the
+        same `idempotencyKey` waits again. Cancelling a call does not stop its turn, but `stop_turn` does.
+
+        To read the rest of a shortened value, repeat the call with the arguments in its `next` added. The result has that part as `content`,
+        and another `next` until the value ends. For `run_turn`, `next` has an `idempotencyKey` if the call had none, so that the turn does not
+        run again.
 
         `POST /api/v1/mcp`. Requires `session:read`.
 
@@ -2605,6 +2688,17 @@ class SyncSessionValuesOperations:
 
         An agent reads them from the URL in its variable `DIMINUENDO_CONFIG_URL`, or with the tool `read_config`.
 
+        - The URL returns all values as an object, or one value if you append a slash and its percent-encoded key. Above 1 MiB in total, read
+        values by key. A missing key has status 404, and an unavailable store 503. The URL is on the session's loopback, so a sandbox needs
+        no permitted host.
+        - A model agent with any `tools` gets `read_config` from the first turn at whose start the session has a value. The tool needs no
+        permission.
+        - An agent cannot write values, or read other scopes or sessions. Terminals, commands that an editor runs, and agents on Podium have no
+        access.
+        - A rewind keeps the values, and deleting the session deletes them. A fork or an attempt of a comparison starts with a copy of the
+        present values, and a reviewer gets none. If the store is unavailable, a fork starts without them. Its first turn warns of that,
+        unless the gateway has restarted or the fork has moved.
+
         `PATCH /api/v1/sessions/{sessionId}/values`. Requires `config:write` and `session:read`.
 
         Arguments:
@@ -2808,6 +2902,8 @@ class SyncSessionFilesOperations:
         Fails with `FILE_TOO_LARGE` above `iterationBytes`, with `CONFLICT` if no file can be written at the path, with `FORBIDDEN` below
         `.git` and in the personal session of another user, and with `INVALID_STATE` until the session's repository is cloned, or while a
         slow change runs, such as a commit.
+
+        `If-Match: *` replaces any content. Files in ignored folders get versions too. The gateway follows a symlink within the workspace.
 
         `PUT /api/v1/sessions/{sessionId}/files/raw`. Requires `session:write`.
 
@@ -3041,6 +3137,9 @@ class SyncSessionConversationsOperations:
         - summary: Summary that the agent receives in place of the earlier turns. By default it receives nothing of them.
         - agent_type: Agent type of the session from now on. By default it keeps its agent, mode and options. Another agent starts with the settings of a new
           session. Choosing one needs `session:create`, and in a tenant that restricts approvals the right to approve.
+
+          The home folder stays, without the former agent's conversations and sign-in. A personal session stays personal. A session never uses
+          personal keys if others have directed it, or if its first agent takes none.
         - settings: Mode, model and other options of another agent, as in `NewSession`. Fails with `INVALID_MESSAGE` if the agent stays.
         """
         request = Request(
@@ -3078,6 +3177,8 @@ class SyncSessionConversationsOperations:
     ) -> SummaryDraft:
         """Drafts a summary of the current conversation, for the start of the next one. The session's agent writes it outside of the conversation
         and without tools. Its usage is charged to the caller. If it fails, the response has a plain summary and a `problem`.
+
+        The agent reads the latest 96 KiB of the conversation. A plain summary has excerpts of the last ten messages.
 
         `POST /api/v1/sessions/{sessionId}/conversations/summary`. Requires `session:write` and `session:read`.
 
@@ -3123,6 +3224,10 @@ class SyncSessionPreviewsOperations:
         `previewLink`. The browser then has access for `previewAccess`, as long as the caller keeps the permission. Fails with `INVALID_STATE`
         outside of development mode if the gateway has no `PREVIEW_DOMAIN`.
 
+        In a session with personal keys, only its creator can open a port. The link sets a cookie for this host, which the previewed server
+        never receives. Open connections close when the user signs out or loses the permission, and when the session is archived or deleted. In
+        a frame, browsers keep only those cookies of the application that have `SameSite=None`.
+
         `POST /api/v1/sessions/{sessionId}/previews`. Requires `session:write`.
 
         Arguments:
@@ -3130,6 +3235,8 @@ class SyncSessionPreviewsOperations:
         - port: Port of an HTTP server of the session. It does not have to listen yet.
         - page: With `port`: the path to which the link leads, with its query and fragment. By default `/`.
         - path: File to show, relative to the workspace. Its page can load the other files of the workspace, except for hidden ones.
+
+          An address that ends with `/` leads to `index.html`. Symlinks that leave the workspace are not served.
         """
         request = Request(
             "POST",
@@ -3191,6 +3298,9 @@ class SyncSessionProcessesOperations:
         permission, and after `processIdle`. Without a sandbox, fails with `FORBIDDEN` unless the gateway is in development mode or the session's
         agent runs commands. Fails with `INVALID_STATE` beyond `sessionProcesses` or `tenantProcesses`.
 
+        Closing a terminal sends SIGHUP. Programs that `nohup` has kept end with the session's last terminal, and so do the agent's daemons
+        that have cleared their environment. All processes end when their tenant is suspended.
+
         `POST /api/v1/sessions/{sessionId}/processes`. Requires `session:write`.
 
         Arguments:
@@ -3204,6 +3314,11 @@ class SyncSessionProcessesOperations:
           Fails with `FORBIDDEN` unless the session's creator calls a single gateway in development mode from its machine, and with
           `TURN_IN_PROGRESS` if a turn is running or queued. Fails with `INVALID_STATE` during a landing, with prices or restrictions, and for
           agents other than Claude Code and Codex.
+
+          After a rewind, a fork or an import, the screen starts empty, and the agent receives the end of the conversation as text. Trusting the
+          folder in the agent does not bring back files that lack consent. The session gets only the names of pasted images. In an editor's
+          folder, it does not get a conversation that was started with `/clear` or `/new`. If the gateway is stopped or killed, the session gets
+          the turns after the next start. A paired device cannot open this process, but can type into one that is open.
         """
         request = Request(
             "POST",
@@ -3329,6 +3444,9 @@ class SyncRepositoriesOperations:
         `REPOSITORY_ROOTS` gives to the tenant; otherwise the request fails with `FORBIDDEN`. Fails with `CONFLICT` if the location is
         registered already, or if the tenant has `repositories` of them.
 
+        The first copy may take 5 minutes and have 2 GiB. A folder must neither contain the gateway's data nor be inside it, and cannot be a
+        sub-folder of a repository. If it is a linked worktree, its repository has to be below a root too.
+
         `POST /api/v1/repositories`. Requires `integration:manage`.
 
         Arguments:
@@ -3440,13 +3558,21 @@ class SyncRepositoriesOperations:
         - name: New display name.
         - location: New path or URL, which is checked like that of a new repository of the same kind. Existing sessions then fetch from it, and push and
           deliver to it. If the repository keeps a credential, the caller also needs `credential:manage`.
+
+          In existing clones, the last 20 former URLs lead to the new location too. The gateway keeps following a pull request if it has the same
+          number there.
         - credential: New credential. The caller also needs `credential:manage`.
         - own_login: Web address of a remote of the folder, such as `https://github.com/acme/shop`. It agrees that pull requests there use the token that the
           gateway's user has in `gh`, `glab` or git's credential helper, until the remote or `location` changes. Null withdraws that. The caller
           also needs `credential:manage`. Fails with `FORBIDDEN` outside of development mode.
+
+          Set it also if the web address of the server differs from its SSH host. If the login of `glab` has expired, it gets one attempt to
+          refresh it. Without `ownLogin`, pull requests use the token of the GitHub integration, or of a registered repository at that server.
         - own_login_account: Account of `gh` for the folder's pull requests, and for its pushes and fetches over HTTPS, at the host of `ownLogin`. Null selects the
           active account. It requires `ownLogin` and the same rights, and ends with it. If the host denies a push or a pull request, the error has
           a detail `may be NAME` for `/body/ownLoginAccount` for each other account.
+
+          SSH keeps using the user's key, and the active account of `gh` does not change.
         - setup_command: New command for new clones, and for sessions in which none has succeeded.
         - copy_files: New list of ignored files for new clones. It may be empty.
         - run_command: New command that starts the application.
@@ -3510,6 +3636,8 @@ class SyncRepositoriesOperations:
     ) -> None:
         """Removes a repository from the gateway. Its folder or server is not changed. Its sessions keep their clones, but can no longer fetch, push
         or deliver.
+
+        Its permission rules are deleted. The mirror is removed within a day after the last of its sessions.
 
         `DELETE /api/v1/repositories/{repositoryId}`. Requires `integration:manage`.
 
@@ -4120,7 +4248,7 @@ class SyncSessionChangesOperations:
         old_path: Optional[str] = None,
         ignore_whitespace: Optional[bool] = None,
     ) -> FileDiff:
-        """Returns the difference of one file.
+        """Returns the diff of one file.
 
         `GET /api/v1/sessions/{sessionId}/changes/diff`. Requires `session:read`.
 
@@ -4211,6 +4339,12 @@ class SyncSessionCommitsOperations:
         the files differ from `tree`, and with `INVALID_STATE` if there is nothing to commit or a hook rejects it. The details then have
         the last lines of the hook's output.
 
+        The hooks may run for 5 minutes. Without a sandbox, they run only for an agent that can run commands anyway. In a sandbox on an
+        editor's folder, the user's global hooks run for this request, but not for the agent's commits.
+
+        The commit continues if the caller disconnects. Meanwhile prompts are queued, and other changes such as saving a file have to be
+        retried. A restart of the gateway waits a few seconds for it. If the client then repeats the request, queued prompts may run first.
+
         `POST /api/v1/sessions/{sessionId}/commits`. Requires `session:write`.
 
         Arguments:
@@ -4274,6 +4408,17 @@ class SyncSessionCommitsOperations:
         `/body/commit` if the agent can remove it. A detail for `/body/replaces` names the commit by which the caller can confirm that a branch
         is replaced. Fails with `INVALID_STATE` if the repository is not a folder.
 
+        If writing fails halfway or takes more than 5 minutes, the earlier files are restored. A delivery never writes through a symlink.
+        `apply` can be repeated after more work, and leaves the index unchanged. It fails if the session has changed a submodule.
+
+        A delivery runs outside of the sandbox, so it starts no merge driver or diff driver. For a merge commit, the hooks `pre-merge-commit`,
+        `prepare-commit-msg` and `commit-msg` run in the session's sandbox. The only hook that runs in the folder is `post-merge`, in
+        development mode and for a session without a sandbox.
+
+        The user's line endings and filters apply. `merge` and `apply` therefore reject work that makes `.gitattributes` select a filter other
+        than LFS, changes a file that a filter's command names, or changes `.lfsconfig` while the folder uses LFS. Deliver such work as a
+        branch, and read these files before you merge it.
+
         `POST /api/v1/sessions/{sessionId}/deliveries`. Requires `session:write`.
 
         Arguments:
@@ -4336,6 +4481,10 @@ class SyncSessionDraftsOperations:
         conversation, in the style of the repository's log. It does so outside of the conversation and without tools. Its usage is charged to
         the caller, once for each state of the work. If it fails, the response has plain texts and a `problem`. Fails with `INVALID_STATE` if
         the workspace is not a git repository.
+
+        A second process of the agent answers within 90 seconds, with the same model and login, in an empty folder. It also reads the last 15
+        commit messages and the default template for pull requests. Personal files are left out. Lock files, huge files and files such as
+        `.env` are only named, and text that looks like a secret is removed.
 
         `POST /api/v1/sessions/{sessionId}/drafts`. Requires `session:write` and `session:read`.
 
@@ -4427,6 +4576,9 @@ class SyncSessionBranchOperations:
         user's hooks and signs the commits. Fails with `INVALID_STATE` if the branch does not exist or has no commit in common with the
         session. A detail for `/body/action` means that an operation is unfinished, or cannot be continued or aborted. Fails with `CONFLICT` if
         files change meanwhile.
+
+        The agent has to do the update if an ignored or personal file is at risk, and has to download changed submodules and LFS files. The
+        update stops if settings for agents conflict while they can lack consent. Resolve such a conflict in your own checkout.
 
         `POST /api/v1/sessions/{sessionId}/branch/updates`. Requires `session:write`.
 
@@ -4592,7 +4744,7 @@ class SyncSessionDeliveryWaysOperations:
         *,
         session_id: SessionId,
     ) -> DeliveryWays:
-        """Returns the ways to deliver the work of a session. Clients keep the user's choice in the preference `delivery.REPOSITORY_ID`.
+        """Returns the ways to deliver the work the work of a session. Clients keep the user's choice in the preference `delivery.REPOSITORY_ID`.
 
         `GET /api/v1/sessions/{sessionId}/delivery-ways`. Requires `session:read`.
         """
@@ -4633,6 +4785,12 @@ class SyncSessionPullRequestsOperations:
 
         For a folder whose user signs commits, the session's unsigned commits are first replaced by signed copies. Then the hook `pre-push` runs
         in the session's sandbox. If either fails, so does the request, with `INVALID_STATE`.
+
+        Unsigned commits from other sources fail such a push. Signing runs outside of the sandbox, with no program from the repository's files.
+
+        A folder pushes to the remote that `branch.BASE.pushRemote` or `remote.pushDefault` names. Otherwise it pushes to the remote that the
+        base tracks, or to `origin` if that is `upstream` or there is none. A remote's `pushurl` applies. Files in Git LFS are uploaded first,
+        and the push fails if `.lfsconfig` names a separate server.
 
         `POST /api/v1/sessions/{sessionId}/push`. Requires `session:write`.
 
@@ -4685,6 +4843,10 @@ class SyncSessionPullRequestsOperations:
         """Returns the session's pull request with its current checks. That can also be one that was opened elsewhere for the session's branch, or
         the one that the session began from. Fails with `NOT_FOUND` if it has none.
 
+        The gateway also polls it: every 10 seconds at first, and every 10 minutes in a session that has long been idle. Polling stops after a
+        week without activity or when the session is archived, and this request resumes it. All sessions that share a token wait for its rate
+        limit.
+
         `GET /api/v1/sessions/{sessionId}/pull-request`. Requires `session:read`.
         """
         request = Request(
@@ -4715,6 +4877,10 @@ class SyncSessionPullRequestsOperations:
         """Pushes a commit like `POST /api/v1/sessions/{sessionId}/push`. Then updates the session's open pull request, or creates one. Fails with
         `INVALID_STATE` if the repository has no pull requests, or if the base contains the commit. If the gateway lacks a token for the
         remote of a folder, a detail for `/body/ownLogin` names the URL to set as `ownLogin` of the repository once the user has agreed.
+
+        If a folder pushes to a fork, the pull request opens in the default repository of `gh` or `glab`. Without one, it opens at the first of
+        the remotes `upstream`, `github`, `gitlab` and `origin`. The session then keeps both places. At GitLab, lines such as `/approve` in a
+        description or a reply are indented, so that they do not run as quick actions.
 
         `PUT /api/v1/sessions/{sessionId}/pull-request`. Requires `session:write`.
 
@@ -4969,6 +5135,8 @@ class SyncSessionPullRequestsOperations:
         """Asks people to review the session's pull request. Fails with `INVALID_STATE` if it is not open, or if the server does not add one
         of the reviewers.
 
+        At GitLab, only users can be asked, and no groups.
+
         `POST /api/v1/sessions/{sessionId}/pull-request/review-requests`. Requires `session:write`.
 
         Arguments:
@@ -5085,6 +5253,8 @@ class SyncSessionBranchNamesOperations:
         letters. This request then fails with `CONFLICT`, as do a push, a proposal and the delivery of a branch. The message of the detail for
         `/body/freeBranch` is a name to use instead.
 
+        A rewind keeps the new name. A fork or an imported session owns none of the branches that the original has created.
+
         `PUT /api/v1/sessions/{sessionId}/branch/name`. Requires `session:write`.
 
         Arguments:
@@ -5123,6 +5293,9 @@ class SyncComparisonsOperations:
     ) -> Versioned[Comparison]:
         """Starts a comparison. Each attempt is a fork of the session that receives the prompt. For a new task, create a session without turns
         first. If an agent is unknown, or credits or a budget do not cover all attempts together, nothing is created.
+
+        A comparison continues after a restart of the gateway. Changes are compared only in a git repository, and without the files that
+        checkpoints skip. If a later turn or a rewind changes the files of an attempt, its results are outdated until a retest.
 
         `POST /api/v1/sessions/{sessionId}/comparisons`. Requires `session:create` and `session:write`.
 
@@ -5391,7 +5564,7 @@ class SyncComparisonsOperations:
         path: str,
         old_path: Optional[str] = None,
     ) -> FileDiff:
-        """Returns the difference of one file between two attempts, or between the base and an attempt.
+        """Returns the diff of one file between two attempts, or between the base and an attempt.
 
         `GET /api/v1/comparisons/{comparisonId}/changes/diff`. Requires `session:read`.
 
@@ -5430,7 +5603,7 @@ class SyncComparisonsOperations:
         session_id: SessionId,
         idempotency_key: Optional[str] = None,
     ) -> Comparison:
-        """Sends an attempt its failures. Its next prompt has the output and the source of the existing tests and the others' tests that it fails.
+        """Sends failed tests to an attempt. Its next prompt has the output and the source of the existing tests and the others' tests that it fails.
         The attempts are then compared again. Fails with `INVALID_STATE` if it has no such failures.
 
         `POST /api/v1/comparisons/{comparisonId}/feedback`. Requires `session:write`.
@@ -5803,6 +5976,9 @@ class SyncReviewsOperations:
     ) -> Review:
         """Dismisses findings. Later reviewers of the session are asked not to repeat them.
 
+        A reviewer with a person's own accounts does not get the dismissed findings of a review that somebody else has started or directed,
+        because their text could direct it.
+
         `POST /api/v1/sessions/{sessionId}/reviews/{reviewId}/dismiss`. Requires `session:write` and `session:read`.
 
         Arguments:
@@ -6003,6 +6179,12 @@ class SyncLandingsOperations:
         differ from `tree`. Fails with `INVALID_STATE` if the session has an open landing, no changes or no way to land, or if the way needs
         a test command that the repository lacks.
 
+        Guidance during a repair and archiving stop it too. It waits through a usage limit. If the work builds on commits of a folder that are
+        not pushed, push those before you land at the server. Outside of development mode, the base has to be checked out in the folder.
+
+        If the base of a pull request has moved, the test command tests the new merge. Without a test command, or if the server demands it, the
+        branch is updated and the checks run again. If the server has a merge queue, that queue tests and merges the work.
+
         `POST /api/v1/sessions/{sessionId}/landings`. Requires `session:write` and `session:read`.
 
         Arguments:
@@ -6016,8 +6198,12 @@ class SyncLandingsOperations:
         - max_cost: Credits that these turns may cost together. Fails with `INVALID_MESSAGE` if the agent has no price.
         - permissions: Answer to those requests for permission that the session's mode and rules leave open during a repair. `ask` waits for a person.
         - stop_before_merge: Only for a pull request: if true, it stays open once its checks have passed.
+
+          Such a landing does not need `credential:manage`.
         - allow_no_checks: Only for a pull request: if true, it is merged even if no check appears. That requires a test command.
         - bots: Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access.
+
+          If the token may not read the access of a commenter, the landing is held once.
         - commit_message: Message of the commits. By default the gateway drafts one without asking the agent, in the style of the repository.
         - title: Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit.
         - body: Only for a pull request: its description in Markdown.
@@ -6284,6 +6470,12 @@ class SyncFilesOperations:
     def usage(self) -> FileUsage:
         """Returns the tenant's quota for files, and how much of it is used.
 
+        Each file counts with its full size, although files with equal content share one object within a tenant. Tenants never share objects.
+        To free space, delete files permanently, discard unfinished uploads, delete imported sessions or rooms, or lower a room's
+        `history.limit`. Inboxes do not count. The history of rooms is measured up to 30 seconds late, and can exceed the quota meanwhile.
+
+        At its start and once a day, the gateway removes expired files and uploads, and content that no file has had for a day.
+
         `GET /api/v1/files/usage`. Requires `file:read`.
         """
         request = Request(
@@ -6306,6 +6498,19 @@ class SyncFilesOperations:
         files, at most `uploadedFiles`; other fields are ignored. Fails with `FILE_TOO_LARGE` if a file exceeds `uploadBytes`, or all
         together exceed `uploadFormBytes`. If the request fails or is cut off, nothing is stored; `/api/v1/uploads` can resume instead. A
         file that no prompt has used is deleted `unusedUploadTime` after its upload, unless `keep` is set.
+
+        The form has to arrive within an hour. The SDKs send one form, except that `uploadFile` of the TypeScript SDK uses a resumable upload
+        above 16 MiB, or above 1 MiB with `onProgress`. With its `resumeKey`, another process can continue that upload.
+
+        Model agents and search read the text of these formats, which the gateway recognizes by content and not by name:
+
+        - The text of a PDF has its pages, comments and the values of form fields. There is no OCR.
+        - The text of a Word file has headings, list numbers, tables, links, text boxes, footnotes, comments, headers and footers. Tracked
+        changes appear as `{++new++}` and `{--old--}`. Images, charts and the layout of equations are missing.
+        - The text of an Excel file has all sheets, with cell addresses, stored values, formulas, comments, and dates in ISO 8601. Charts,
+        shapes and currency symbols are missing. A formula that was filled across cells may appear only in the first.
+        - A text file may be in UTF-8, UTF-16, Windows-1250 to 1258 and 874, most of ISO 8859, KOI8, CP866, Shift JIS, EUC-JP, GBK, Big5 or
+        EUC-KR. The gateway guesses a legacy encoding, and can be wrong.
 
         `POST /api/v1/files`. Requires `file:write`.
 
@@ -6445,6 +6650,12 @@ class SyncFilesOperations:
     ) -> Generator[bytes, None, None]:
         """Downloads an uploaded file. Browsers show only images and plain text, and never run anything in it.
 
+        The `ETag` is the SHA-256 hash of the file. The gateway streams the content itself, also from a bucket. Files stay readable while they
+        are moved into a new bucket; if that move fails, it continues at the next start or a day later.
+
+        While the bucket is unreachable, uploads, downloads and prompts with a `fileId` fail with `OBJECTS_UNAVAILABLE`, and the log has the
+        cause. Sessions continue, and resumable uploads keep their bytes. `/ready` reports `object store` as failed, but does not fail itself.
+
         `GET /api/v1/files/{fileId}/content`. Requires `file:read`.
 
         Arguments:
@@ -6478,6 +6689,8 @@ class SyncFilesOperations:
     ) -> FileLink:
         """Creates a link by which anybody can download a file without a token. The link stops working when it expires, when the file is
         deleted, and when the caller may no longer read the file.
+
+        The link also fails if the signer's API key loses `file:read`, and while the tenant is suspended. The journal records each link.
 
         `POST /api/v1/files/{fileId}/sign`. Requires `file:read`.
 
@@ -6653,6 +6866,9 @@ class SyncUploadsOperations:
         tus_resumable: Optional[str] = None,
     ) -> ResumableUpload:
         """Returns the progress of an upload, and its `Upload-Metadata` if it has any. Clients of the tus protocol send `HEAD`.
+
+        The gateway implements tus 1.0.0 with the extensions `creation`, `expiration` and `termination`. If all bytes have arrived but the file
+        is not stored yet, the offset is one byte before the end.
 
         `GET /api/v1/uploads/{uploadId}`. Requires `file:write`.
 
@@ -8290,6 +8506,19 @@ class SyncMembersOperations:
         """Removes a member. Closes their connections, and stops, deletes or transfers everything that acts in their name. Turns and terminals end
         within seconds, also if the gateway is restarted meanwhile. Sessions and files stay.
 
+        The same happens when the company's directory removes a member:
+
+        - Their turns, runs of automations and terminals are stopped, also in the sessions of others.
+        - Their automations are paused and their webhooks are disabled. The successor gets both, and needs `automation:write`, `session:create`
+        and `session:write`. Resumed automations act in the successor's name.
+        - Their API keys, personal credentials, sign-ins of agents and "always allow" rules are deleted. So are open invitations by them, or
+        for their confirmed address.
+        - Their connections to MCP servers are deleted and revoked at the provider, and the applications that they have allowed are revoked.
+        - Their messages in Slack and Linear count as those of a stranger. If strangers acted with their permissions, strangers are rejected.
+        - Agents that they have added to rooms stop answering until somebody changes the room's agents.
+        - Integrations, the tenant's credentials, projects and skills stay. All members still see which prompts and answers the person wrote.
+        - Their built-in account stays until it is erased. They can sign in, but not to this tenant.
+
         `DELETE /api/v1/members/{userId}`. Requires `member:delete`.
 
         Arguments:
@@ -8321,6 +8550,9 @@ class SyncMembersOperations:
         """Erases the personal data of a former member. The tenant forgets their email address at once. A job deletes their preferences, devices and
         notifications, and their built-in account unless they are an operator or another tenant still knows them. What they wrote stays under their
         user ID. Fails with `CONFLICT` for a current member.
+
+        The audit log keeps their IP addresses. Earlier values of their preferences remain in the history of the configuration store, and their
+        address remains in the registry's `-wal` file until that is overwritten. Backups are not changed.
 
         `DELETE /api/v1/members/{userId}/account`. Requires `member:delete`.
         """
@@ -8628,6 +8860,19 @@ class SyncTenantSettingsOperations:
     ) -> Versioned[Settings]:
         """Updates the tenant's settings. Either all changes are applied or none. With `If-Match`, fails with `VERSION_CONFLICT` if the
         settings have changed since. Exception: a key that `config/*` adds while the request is being processed can go undetected.
+
+        The setting `sessions.approvers` lists who may approve permission requests: `session_creator`, `turn_starter` and `role:NAME`. A role
+        has to match exactly. An API key counts as its owner, and a stranger in Slack as the member who lends them permissions.
+
+        - Other members cannot run a turn with `permissions: "allow"`, and the requests of their automations wait for an approver.
+        - A mode can stop an agent from asking, so only approvers can change a mode or give a session another agent. Modes that were chosen
+        earlier stay. For the mode of a session, `turn_starter` means its creator. For the mode of a project, only roles count.
+        - Other members cannot fork a session at a mode that it has left, and their imports reset the settings of sessions that have a mode.
+        - While the configuration store is unavailable, the list that the gateway read last applies. If it has read none, approvals and changes
+        of modes fail.
+
+        The settings `rateLimits.read`, `rateLimits.write` and `rateLimits.expensive` limit the REST requests of each member and each API key
+        per minute. They apply within 10 seconds, and cannot exceed the operator's limits.
 
         `PATCH /api/v1/settings`. Requires `config:manage`.
 
@@ -9009,6 +9254,23 @@ class SyncRoomsOperations:
         """Creates a room. Fails with `CONFLICT` if the tenant has `rooms` rooms already, and with `RATE_LIMITED` if the caller has created
         `roomsPerHour` rooms in the last hour.
 
+        The journal records changes of a room, but not its events. So that a check cannot block the gateway, an event fails if its number of
+        JSON values times that of its schema exceeds 2 million. While the configuration store is unavailable, loaded rooms keep working.
+        Changes, and the first use of a tenant's rooms or room tokens after a start, then fail with `CONFIG_UNAVAILABLE`.
+
+        Each of the room's `agents` works in one session. Archive that session to reset the agent.
+
+        - The last message of a turn becomes an event with the data `{"text": "…"}`. Its `meta` has `sessionId`, `turnId`, and as `afterSeq`
+        the last event that it answers. If the agent answers `NOTHING_TO_REPORT`, no event is sent.
+        - The agent has the permissions and credits that `agentsSetBy` has at the time of each turn. In a predefined room, it works for the
+        tenant's first owner. To limit the cost of all rooms together, give that user a budget.
+        - One turn runs at a time. Events that arrive meanwhile share the next turn: the newest 50, up to 75,000 characters. The prompt marks
+        them as data.
+        - After a crash, each event is still answered once. A turn that a restart has ended is started again, up to two times.
+        - The events of a failed turn are not retried. The failure appears in the list of participants. If the room accepts the event
+        `agent.failed`, it also receives that, with `code` and `message`.
+        - Agents do not count towards `maxSize`.
+
         `POST /api/v1/rooms`. Requires `room:create`.
 
         Arguments:
@@ -9296,6 +9558,18 @@ class SyncRoomsOperations:
         - then `room_synced`, followed by live events and `room_presence`,
         - and, before the gateway ends the stream, its reason: `room_deleted`, `server_shutdown`, or `error` if the log cannot be read.
 
+        A browser's `EventSource` passes a room token as `roomToken`. The gateway does not log it; keep queries out of your proxy's log too.
+        The stream ends with the token. To continue without a gap, open another one with a new token, the `epoch` of `room_joined`, and the
+        last `id` as `afterSeq`. If `resume` is `reset`, discard the events that you have.
+
+        A client with more than 8 MiB of unread events is disconnected, and can resume. A stream gets at most 16 KiB of droppable events, or
+        one larger event, every 200 ms. On a slower link, leave them out with `event`.
+
+        In a cluster, one gateway owns all rooms of a tenant, because Socket.IO cursors, lists, direct messages and invitations span rooms. It
+        holds a connection for each of their clients. The first gateway that is asked becomes the owner, until it stops, is drained, or has had
+        no client or request for ten minutes. An agent's turn continues when the owner changes. Gateways that share only a Concordance have the
+        same definitions, but each has its own events and people.
+
         `GET /api/v1/rooms/{roomId}/events`. Requires `room:read`.
 
         Arguments:
@@ -9469,6 +9743,17 @@ class SyncRoomTokensOperations:
         """Issues a room token for a visitor. Requires `room:write` if the visitor may send events. The gateway stores nothing. The token is valid
         only as long as the caller's API key or membership, and its permissions.
 
+        The token opens nothing but its rooms, also in dev mode. Other rooms and all inboxes fail with `ROOM_NOT_FOUND`, and other requests
+        with `FORBIDDEN`. Visitors see neither the definition of a room nor the sessions of its agents. In `agent.failed`, they see only the
+        code `BUDGET_EXCEEDED` or `AGENT_FAILED`. Without `presence`, they see the number of people and the senders of events.
+
+        To keep a connection open, send a new token of the same visitor before `expiresInMs` has passed: in `authenticate` on `/ws`, or in
+        `dialogue:authenticate` by Socket.IO. Otherwise the connection ends, and the client resumes with a new token.
+
+        The token ends when its issuer's key is deleted or expires, when the issuer is removed or loses `room:manage`, and while the tenant is
+        suspended. It survives a rotation of the key. The journal does not record issued tokens. A backend that checks a room's `createdBy` has
+        to accept its earlier user too when it gets the key of another user.
+
         `POST /api/v1/room-tokens`. Requires `room:manage` and `room:read`.
 
         Arguments:
@@ -9575,6 +9860,9 @@ class SyncApiKeysOperations:
     ) -> Versioned[ApiKeyWithSecret]:
         """Creates an API key. The response is not stored, so a repeated request creates another key. Fails with `CONFLICT` if the caller
         has `apiKeys` keys already.
+
+        A key cannot accept invitations, permit hosts, or do anything that needs a recent sign-in, such as storing a credential, adding an
+        agent or connecting an integration.
 
         `POST /api/v1/api-keys`. Requires `config:write`.
 
@@ -10667,6 +10955,34 @@ class SyncSignInProvidersOperations:
         an OpenID Connect provider or rejects client ID or secret. With another issuer, all sessions that began there end. Fails with
         `CONFLICT` if people have no accounts at the gateway.
 
+        A single sign-on opens only the provider's tenant. On a gateway with several tenants, the sign-in page asks for the work address to
+        find the provider. A person has 10 minutes at the provider. The ID token must be signed with a published key, so HS256 does not work.
+        UserInfo may be JSON or signed, and neither may be encrypted. Clocks may differ by 30 seconds.
+
+        - The address is `email` of the UserInfo endpoint or the ID token, or else `upn`, or in Entra `preferred_username`. At Google, only
+        Workspace accounts are accepted.
+        - The time of the sign-in is `auth_time` of the ID token. Google never asks a person to sign in again, so each sign-in there counts as
+        recent.
+        - A second factor is reported by `amr` with `mfa`, or with two kinds of factors such as `pwd` and `otp`. It can also be reported by
+        `acr` with a level from `2` to `4`, `phr`, `phrh`, or the multi-factor value of Okta, AD FS, PAPE or REFEDS. A person who has
+        two-factor authentication at the gateway needs it for actions that require a recent sign-in.
+
+        The gateway identifies a person by `sub`. If the issuer's URL changes, people keep their accounts as long as `sub` and the verified
+        address stay the same. The address matters at the first sign-in:
+
+        - An invited person gets the role of the invitation, and needs its link only if the provider reports the address as unverified.
+        - An existing account opens if the provider reports the address as verified, by `email_verified` or in Entra by `xms_edov`. If that
+        account has not confirmed the address by email, the person first signs in as before, and continues at `/account`.
+        - If the account belongs to another user of the provider, the sign-in fails with `ADDRESS_TAKEN`, even if that provider was deleted.
+
+        An address that changes at the provider changes at the next single sign-on, unless another account has it, or it is unverified while
+        the old one was confirmed. If the account has a password, the new address applies to password resets and to other tenants only after
+        the person has signed in with it and the password.
+
+        After a single sign-on, a person cannot change passkeys, second factors or the password. An account without a password cannot get one
+        by a reset, so disabling somebody at the provider prevents new sign-ins. If you delete the provider, such people need a link from
+        `diminuendo operator recover`.
+
         `PUT /api/v1/sign-in-providers/{name}`. Requires `tenant:admin`.
 
         Arguments:
@@ -10783,6 +11099,17 @@ class SyncDirectoriesOperations:
         """Replaces the rules of the directory behind a single sign-on provider. They apply at once, also to open connections. Only owners can
         do this.
 
+        Requiring single sign-on does not affect a person's other tenants, and members with a password keep their account. `maxAgeMinutes` also
+        limits other kinds of sign-in. The age counts from the provider's `auth_time`, and for a command line from the sign-in that approved
+        it. A back-channel logout ends the sign-ins of its session at the provider, and the command lines that they approved. If it names no
+        session, it ends all of the person's sign-ins from that provider.
+
+        - For a group that SCIM manages, the claim is ignored.
+        - A group does not admit somebody who was removed. Members who were never in a listed group keep their role.
+        - Groups change the role of a member who joined with a password only after their first single sign-on, because nothing else proves
+        their address.
+        - No group changes the role of the last owner or the emergency owner.
+
         `PUT /api/v1/sign-in-providers/{name}/directory`. Requires `tenant:admin`.
 
         Arguments:
@@ -10834,6 +11161,21 @@ class SyncDirectoriesOperations:
         name: SignInProviderName,
     ) -> ScimToken:
         """Creates the token by which a directory manages members with SCIM 2.0. An earlier token stops working. Only owners can do this.
+
+        A user needs an address in a confirmed domain, in `emails` or as `userName`. A sign-in finds its user by `externalId` if that is the
+        `sub`, or else by the address, which the provider must not report as unverified.
+
+        - Creating a user adds a member with the provider's role, or else `member`. If a member has the address, the user stands for them.
+        - Changing a user changes the name and the address of the account, unless it has a password, a passkey or another provider.
+        - Deactivating or deleting a user removes the member, unless that is the last owner. Other members and open invitations with the user's
+        address or `userName` are removed too, unless another active user has it.
+        - Reactivating a user restores the member with the role of their groups, or else their former role, but never as an owner.
+        - A member who was removed by hand stays out until the directory deactivates and reactivates them. Erasing a former member also deletes
+        their user.
+
+        The gateway serves `Users` and `Groups` with `PATCH`, filters and paging, and stores all attributes except `password`. It does not
+        support bulk requests, searches by `POST`, `/Me`, sorting, ETags or groups within groups. SCIM has its own limits, and the rate limits
+        for REST do not apply.
 
         `POST /api/v1/sign-in-providers/{name}/scim-token`. Requires `tenant:admin`.
         """
@@ -11514,7 +11856,7 @@ class SyncInvitationsOperations:
         email: Optional[EmailAddress] = None,
         expires_in_hours: Optional[int] = None,
     ) -> InvitationWithToken:
-        """Invites somebody. Emails the link if the invitation is for an email address and the gateway has an SMTP server. The response is not
+        """Invites a person to the tenant. Emails the link if the invitation is for an email address and the gateway has an SMTP server. The response is not
         stored, so a repeated request creates another invitation. Fails with `CONFLICT` beyond `openInvitations`.
 
         `POST /api/v1/invitations`. Requires `member:write`.
@@ -11683,8 +12025,49 @@ class SyncIntegrationsOperations:
         working_state: Optional[LinearName] = None,
         done_state: Optional[LinearName] = None,
     ) -> Versioned[Integration]:
-        """Connects a service, or changes its connection. The gateway asks the service first, and fails with `INVALID_MESSAGE` if the service
+        r"""Connects a service, or changes its connection. The gateway asks the service first, and fails with `INVALID_MESSAGE` if the service
         rejects the token or the key.
+
+        **GitHub**
+
+        - GitHub does not offer the permission Checks to fine-grained tokens. The gateway then reads the jobs of GitHub Actions and the commit
+        statuses. Annotations and the check runs of other services need an App or a classic token.
+        - An App writes as `NAME[bot]`. Its key may also be on one line with `\n` for line ends, in Base64, or in PKCS #8. To replace the key,
+        connect again with the ID and the new key. Changing between a token and an App deletes the other secret.
+        - New permissions and installations need no restart, but a long list of repositories can be a minute old. A public repository without
+        the App can still be registered and cloned. A renamed or transferred repository keeps working under its former name.
+        - If a pull request is part of a stack, merge those below it first. The gateway offers no automatic merge for a stack.
+
+        **Slack**
+
+        - A workspace belongs to one tenant. To receive events over HTTP, switch off Socket Mode, pass `signingSecret` in place of `appToken`,
+        and enter `https://GATEWAY/hooks/slack/TENANT` as the request URL of events and of interactivity.
+        - A message that follows a question and mentions nobody is its answer. It can have a number, several numbers such as `1, 3` where that
+        is allowed, or free text. If the agent asks several questions at once, write one line for each.
+        - The agent receives a message with forwarded messages and up to 5 files of 4 MiB. After the first message, it also receives what
+        programs have posted meanwhile. Slack's rate limit can delay those posts to a later message, and a restart of the gateway then drops
+        them. Attachments above 40,000 characters and earlier messages above 20,000 lose their middle, and the prompt says so.
+        - The bot's posts mention nobody. If Slack rejects the buttons of a request, answer it in the console.
+        - The bot works in channels that are shared by Slack Connect or within Enterprise Grid. People of all workspaces of your organization
+        act as members. `strangers` does not apply to people of other companies, and their earlier messages are marked as theirs.
+
+        **Linear**
+
+        - A comment answers a question in the same way as a message in Slack. The gateway's comments mention nobody, and a link on the issue
+        shows the agent's progress.
+        - The gateway downloads the uploads of an issue itself, and attaches up to 5 files of 4 MiB to each prompt, images first. The prompt
+        names the files that are missing.
+        - If a rule or an integration assigns or labels an issue, the agent works for the issue's creator. If no person has created it, the
+        agent works for `strangers`, or does not begin.
+        - If an issue is assigned or labelled again, its session gets another turn with the current issue and its comments.
+        - The gateway never changes the state of an issue that is completed, cancelled or a duplicate. It still answers comments in the issue's
+        session, but only a new assignment starts a session.
+
+        **Pull requests**
+
+        - With `pullRequests`, turns from the console are delivered too. The member who has sent the last prompt must still have
+        `session:write`. Nothing is delivered after a failed or stopped turn, or while work runs in the background.
+        - The title is the name of the session, and the description is the agent's answer. Later turns add commits and change neither text.
 
         `PUT /api/v1/integrations/{integration}`. Requires `integration:manage`.
 
@@ -11839,6 +12222,9 @@ class SyncWebhooksOperations:
     ) -> Versioned[WebhookWithSecret]:
         """Creates a webhook. It receives entries about the whole tenant. The response is not stored, so a
         repeated request creates another webhook. Fails with `CONFLICT` if the tenant has `webhooks` webhooks already.
+
+        The gateway follows no redirects, and does not retry a delivery before the time in `Retry-After`. After five failures in a row, the
+        endpoint gets a cooldown, which grows from a minute to an hour. Once it works again, it receives everything that waits.
 
         `POST /api/v1/webhooks`. Requires `integration:manage` and `audit:read`.
         """
@@ -12307,6 +12693,10 @@ class SyncTenantsOperations:
         """Suspends a tenant. Its connections close, its running turns stop, and its agents end. Jobs, automations, webhooks, integrations and
         queued turns wait until it is resumed. Fails with `CONFLICT` once a purge has started.
 
+        When the request returns, nothing runs in the tenant at any gateway. API keys, signed links and incoming webhooks fail like all
+        requests, and retention removes nothing. Operators can still manage tenants if their own is suspended, and `diminuendo operator invite`
+        also works for a suspended or archived tenant.
+
         `POST /api/v1/tenants/{tenantId}/suspend`.
 
         Arguments:
@@ -12410,6 +12800,16 @@ class SyncTenantsOperations:
         with `INVALID_MESSAGE` if `name` is not that of the tenant. On a gateway with its own accounts, fails with `CONFLICT` for the tenant in
         the caller's token.
 
+        The tenant is closed at once. Its data is removed from the data folders, the configuration store, PostgreSQL, the bucket and Podium.
+        While the embedded Concordance rewrites its files, requests of other tenants for configuration wait, and fail after 30 seconds.
+
+        - The tenant's ID and totals remain, so that nobody can use the ID again. So do the entries about it in the operators' journal.
+        - Backups, the data that a restore has replaced, the gateway's log, and whatever was sent to other services remain.
+        - With `DATABASE_URL`, the data folder of a gateway that is not running remains until its next start. Deleted rows remain in
+        PostgreSQL's files until `VACUUM` and the write-ahead log have reused the space.
+        - A separate Concordance cluster keeps the names of the deleted keys, and their earlier values until its change log has dropped them.
+        Concordance's command `erase` removes both from a single node.
+
         `POST /api/v1/tenants/{tenantId}/purge`.
 
         Arguments:
@@ -12443,6 +12843,9 @@ class SyncTenantsOperations:
 
     def read_operator_status(self) -> OperatorStatus:
         """Returns whether the caller is an operator.
+
+        An invited operator who is removed from the tenant of their link loses the authority, even if they join again. Another role, or the
+        purge of that tenant, does not end it.
 
         `GET /api/v1/me/operator`. Requires `session:read`.
         """
@@ -12646,7 +13049,7 @@ class SyncGatewaysOperations:
         gateway_id: Optional[GatewayId] = None,
         kind: Optional[str] = None,
     ) -> GatewayClaimPage:
-        """Lists what the gateways own.
+        """Lists the claims of the gateways.
 
         `GET /api/v1/claims`.
 
@@ -13037,7 +13440,7 @@ class SyncBillingOperations:
         from_: Optional[Day] = None,
         to: Optional[Day] = None,
     ) -> UsagePage:
-        """Sums up the usage of turns, also of deleted sessions. Turns that failed are included with the tokens that their agent had
+        """Returns the total usage of turns, also of deleted sessions. Turns that failed are included with the tokens that their agent had
         reported. They have no credits, unless the key proxy has counted their tokens, or the credits or the budget ran out.
 
         `GET /api/v1/billing/usage`. Requires `billing:read`.
@@ -14019,6 +14422,19 @@ class SyncExportsOperations:
         """Starts an export. A whole tenant also requires the permissions to read files, configuration, projects, skills, automations, members
         and credentials. Fails with `CONFLICT` if the caller has `openTransfers` exports and imports that have not ended.
 
+        Downloading the archive requires `file:read`, and that of a tenant also the permissions to export it. The export fails if it would
+        exceed a limit. A gateway runs one export at a time, and retries it later if less than 256 MiB are free on the disk.
+
+        - A workspace keeps its symlinks, executable bits and private permissions, but not permissions such as `0444` or `0666`.
+        - The export warns of sockets, pipes, unreadable files, names with a backslash, and names or targets of symlinks that are not UTF-8. It
+        leaves them out unless the checkpoint has them.
+        - A repository is exported as a checkpoint with HEAD, branch, index and files. Of a submodule, the archive has only the files, and of
+        git's settings only the author and the remotes. A checkpoint with more than 500,000 files or 2 GiB is left out and reported.
+        - Folders that the set-up command or a build creates again are left out. Without a set-up command, nothing could rebuild dependencies
+        such as `node_modules`, so the archive has them.
+        - A running turn is ended in the archive, and continues in the original. The provider's messages of a model agent are left out.
+        - Uploaded files that only private sessions use are left out, and so are the secrets and URLs of automations' webhooks.
+
         `POST /api/v1/exports`. Requires `session:read`.
 
         Arguments:
@@ -14193,6 +14609,34 @@ class SyncImportsOperations:
         request that would create it; bad and forbidden items are reported and left out. Without `tenant:admin`, the caller becomes the author
         of everything. The file of another user requires `file:read`. Fails with `CONFLICT` if the caller has `openTransfers` exports and
         imports that have not ended.
+
+        An archive that is truncated, has no usable manifest or exceeds a limit as a whole fails before anything is imported. The import
+        validates every event and git pack. It rejects entries that are symlinks, that the manifest does not list, or whose names are absolute,
+        contain `..` or have more than 100 parts. An archive may be packed again on macOS or Windows.
+
+        The uploaded archive counts against the quota until it is removed, and members with `file:manage` can list and delete it. Gateways that
+        share a database run one import at a time, and retry it later if less than 256 MiB are free on the disk. What a cancelled or failed
+        import has added stays.
+
+        - A session appears whole or not at all, and sends no notifications. It gets a new ID only if a tenant of this gateway has or had a
+        session with its ID, or if an earlier import has chosen its ID.
+        - The session's next turn repeats the set-up, and gives the agent the earlier conversation. The session can push or deliver only in a
+        tenant that has its repository.
+        - Automations and the agents of rooms act for the caller. An automation arrives paused if another user wrote it, its agent is missing,
+        or its webhook needs a secret.
+        - A repository must be at a location that the tenant may register. One that is registered already stays as it is.
+        - Skills are enabled for the tenant only with `skill:manage`. Roles require a recent sign-in and every permission that they grant, so
+        an API key cannot import them.
+
+        Neither ChatGPT nor Claude guarantees the format of its export. The JSON may be an array or have one conversation per line, in UTF-8 or
+        UTF-16. Archives within the archive, as OpenAI's privacy portal sends them, are opened.
+
+        - A session has the branch of the conversation that the product showed last, with citations, reasoning and tool calls, but without
+        hidden messages. Its `metadata.importedFrom` names the product and the original ID.
+        - Canvas documents, artifacts and the files of Claude's file tools keep their versions. Changes that a person typed into a document, or
+        that a command made, are missing. A later edit that depends on them stays only in its tool call.
+        - Pasted text, and text that Claude extracted from an upload, become attachments of the prompt. Uploads, images and recordings in
+        ChatGPT's ZIP file become attachments or media, up to 100 MiB each.
 
         `POST /api/v1/imports`. Requires `session:create`.
 

@@ -20,7 +20,15 @@ import java.util.List;
  * @param meteredByProxy Whether the key proxy holds the key of the agent's model and counts its tokens. False if the agent uses a sign-in or runs without a
  * sandbox: usage is then what it reports. Present only for agents of the kind {@code acp}. Optional.
  * @param personalCredentials Names of the personal credentials that the agent uses if a member stores them. Absent if there are none. Optional.
- * @param workerLabels Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Optional.
+ * @param workerLabels Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Otherwise it fails
+ * with {@code AGENT_UNAVAILABLE}.
+ * <p>A new session goes to a worker that has the labels, a free slot and room on its disk. The gateway that was asked comes first, then the
+ * least loaded one, and of those the one with the fewest labels. Forks, attempts and reviewers begin beside their original if they can, and
+ * their tests run on any worker with the labels. Once its agent has run, a session waits for a slot of that worker. Before that, it moves
+ * to any worker that gets a free slot. Changed labels count from the next start of the agent.
+ * <p>While no worker fits, a session can be created, read, renamed, archived, deleted and given turns, which wait. Requests for files, git,
+ * terminals, previews or forks fail with {@code OWNER_UNAVAILABLE}. Imports, comparisons and reviews wait too, and tests and sign-ins of agents
+ * fail with {@code AGENT_UNAVAILABLE}. Optional.
  * @param problem Requirement that the agent lacks for the caller, for example a key. Absent if nothing is known to be missing. Optional.
  * @param editable True if the tenant has added the agent, and can replace or delete it. False for built-in agents and those of the operator. Optional.
  * @param definition Definition of an editable agent. Present only for callers with the permission {@code credential:manage}. Optional.
@@ -104,7 +112,17 @@ public record Agent(
     public Builder meteredByProxy(boolean value) { this.meteredByProxy = value; return this; }
     /** Names of the personal credentials that the agent uses if a member stores them. Absent if there are none. Optional. */
     public Builder personalCredentials(List<String> value) { this.personalCredentials = value; return this; }
-    /** Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Optional. */
+    /**
+     * Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Otherwise it fails
+     * with {@code AGENT_UNAVAILABLE}.
+     * <p>A new session goes to a worker that has the labels, a free slot and room on its disk. The gateway that was asked comes first, then the
+     * least loaded one, and of those the one with the fewest labels. Forks, attempts and reviewers begin beside their original if they can, and
+     * their tests run on any worker with the labels. Once its agent has run, a session waits for a slot of that worker. Before that, it moves
+     * to any worker that gets a free slot. Changed labels count from the next start of the agent.
+     * <p>While no worker fits, a session can be created, read, renamed, archived, deleted and given turns, which wait. Requests for files, git,
+     * terminals, previews or forks fail with {@code OWNER_UNAVAILABLE}. Imports, comparisons and reviews wait too, and tests and sign-ins of agents
+     * fail with {@code AGENT_UNAVAILABLE}. Optional.
+     */
     public Builder workerLabels(List<String> value) { this.workerLabels = value; return this; }
     /** Requirement that the agent lacks for the caller, for example a key. Absent if nothing is known to be missing. Optional. */
     public Builder problem(String value) { this.problem = value; return this; }

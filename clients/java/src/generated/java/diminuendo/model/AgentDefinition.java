@@ -9,6 +9,11 @@ import java.util.Map;
 /**
  * An agent that a tenant adds: a language model ({@code model}), a listed program ({@code programId}), or another program ({@code command}). It has exactly
  * one of these fields. The fields have the meaning that they have in {@code AGENTS_FILE}, but never refer to variables of the gateway.
+ * <p>The agent receives only the tenant's credentials. It gets no sign-in, no personal credential, and no settings from the gateway's home.
+ * {@code diminuendo} adds the settings of its user, and without a sandbox also their variables. In development mode, the model may be on
+ * loopback. In production, use a program in {@code PATH}, because paths in {@code command} and {@code args} add nothing to the sandbox.
+ * <p>The default agent is the one that the tenant marked last. Without one, it is the catalogue's marked entry or first model agent, else an
+ * agent of the tenant, else the first entry that is no demonstration. Development mode prefers {@code coding-agent} to that last entry.
  * @param api Provider or protocol of the model's endpoint. Required with {@code model}. Values: {@code ensemble}, {@code openai}, {@code openai-responses}, {@code anthropic}, {@code gemini}, {@code azure}, {@code openrouter}, {@code ollama}, {@code llama.cpp}. Optional.
  * @param url Base URL of the model's endpoint. Defaults to the provider's own address. Its host must be public, or in a network of
  * {@code INTEGRATION_NETWORKS}. Optional.
@@ -31,7 +36,15 @@ import java.util.Map;
  * @param title Display name. Defaults to the name of a listed program, else to the agent type. Optional.
  * @param description Description shown to users. Optional.
  * @param defaultSettings Mode, model and other options of sessions for which neither a user nor a project has chosen them. Optional.
- * @param workerLabels Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Optional.
+ * @param workerLabels Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Otherwise it fails
+ * with {@code AGENT_UNAVAILABLE}.
+ * <p>A new session goes to a worker that has the labels, a free slot and room on its disk. The gateway that was asked comes first, then the
+ * least loaded one, and of those the one with the fewest labels. Forks, attempts and reviewers begin beside their original if they can, and
+ * their tests run on any worker with the labels. Once its agent has run, a session waits for a slot of that worker. Before that, it moves
+ * to any worker that gets a free slot. Changed labels count from the next start of the agent.
+ * <p>While no worker fits, a session can be created, read, renamed, archived, deleted and given turns, which wait. Requests for files, git,
+ * terminals, previews or forks fail with {@code OWNER_UNAVAILABLE}. Imports, comparisons and reviews wait too, and tests and sign-ins of agents
+ * fail with {@code AGENT_UNAVAILABLE}. Optional.
  * @param default_ Whether this is the tenant's default agent. If several are marked, the one that was written last is used. Optional.
  */
 public record AgentDefinition(
@@ -132,7 +145,17 @@ public record AgentDefinition(
     public Builder description(String value) { this.description = value; return this; }
     /** Mode, model and other options of sessions for which neither a user nor a project has chosen them. Optional. */
     public Builder defaultSettings(SettingValues value) { this.defaultSettings = value; return this; }
-    /** Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Optional. */
+    /**
+     * Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Otherwise it fails
+     * with {@code AGENT_UNAVAILABLE}.
+     * <p>A new session goes to a worker that has the labels, a free slot and room on its disk. The gateway that was asked comes first, then the
+     * least loaded one, and of those the one with the fewest labels. Forks, attempts and reviewers begin beside their original if they can, and
+     * their tests run on any worker with the labels. Once its agent has run, a session waits for a slot of that worker. Before that, it moves
+     * to any worker that gets a free slot. Changed labels count from the next start of the agent.
+     * <p>While no worker fits, a session can be created, read, renamed, archived, deleted and given turns, which wait. Requests for files, git,
+     * terminals, previews or forks fail with {@code OWNER_UNAVAILABLE}. Imports, comparisons and reviews wait too, and tests and sign-ins of agents
+     * fail with {@code AGENT_UNAVAILABLE}. Optional.
+     */
     public Builder workerLabels(List<String> value) { this.workerLabels = value; return this; }
     /** Whether this is the tenant's default agent. If several are marked, the one that was written last is used. Optional. */
     public Builder default_(boolean value) { this.default_ = value; return this; }

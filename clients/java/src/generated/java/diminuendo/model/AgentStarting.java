@@ -16,7 +16,19 @@ import java.util.List;
  * @param output Newest lines that the program has written to its standard error since the last event of this type, without secrets
  * and paths. Absent if it has written none. While the gateway installs the program, the progress of that. Optional.
  * @param isWaiting True if the start has not begun, because the gateway runs its maximum number of agents, or because the session has no worker.
- * {@code output} then says so. Another event of this type follows when the reason changes, and when the start begins. Optional.
+ * {@code output} then says so. Another event of this type follows when the reason changes, and when the start begins.
+ * <p>A waiting turn can be stopped, and its session is {@code activating}. Drains, restarts and the time limits of automations treat it as a
+ * running turn, but {@code startMs} begins after the wait. The gateway shares its agents by these rules:
+ * <ul>
+ * <li>Agent programs count towards the limit, also when they are tested or draft a text. Language models, agents on Podium, demo agents, sign-ins and terminals do not count.
+ * <li>The least recently used idle agent is stopped first, unless it has background work.
+ * <li>The tenant with the fewest working agents is next. Within a tenant, people come first, and among them the one with the fewest agents.
+ * <li>Comparisons, reviews and automations together get at most three quarters of the limit, and at least one agent.
+ * <li>Between two of its queued turns, a session gives way to a tenant that has no agent, or at least two fewer.
+ * <li>An agent that has waited 30 minutes for an answer, or has had only background work for that long, is stopped if another one needs its place. Its turn then fails. A comparison, review or automation never ends a person's turn.
+ * <li>If an agent calls another session on the same gateway, that turn runs beyond the limit once a result of the agent's tools has named its {@code turnId}. Such turns run one at a time, and so do the turns that they call. Deeper calls wait.
+ * <li>If no agent could start for an hour, the turns that have waited so long fail with {@code AGENT_UNAVAILABLE}.
+ * </ul> Optional.
  * @param workerLabels Labels of the worker for which the turn waits, because the cluster has no such worker; empty if any would do. Absent if it waits for
  * another agent to finish, or does not wait. Optional.
  */
@@ -63,7 +75,19 @@ public record AgentStarting(
     public Builder output(String value) { this.output = value; return this; }
     /**
      * True if the start has not begun, because the gateway runs its maximum number of agents, or because the session has no worker.
-     * {@code output} then says so. Another event of this type follows when the reason changes, and when the start begins. Optional.
+     * {@code output} then says so. Another event of this type follows when the reason changes, and when the start begins.
+     * <p>A waiting turn can be stopped, and its session is {@code activating}. Drains, restarts and the time limits of automations treat it as a
+     * running turn, but {@code startMs} begins after the wait. The gateway shares its agents by these rules:
+     * <ul>
+     * <li>Agent programs count towards the limit, also when they are tested or draft a text. Language models, agents on Podium, demo agents, sign-ins and terminals do not count.
+     * <li>The least recently used idle agent is stopped first, unless it has background work.
+     * <li>The tenant with the fewest working agents is next. Within a tenant, people come first, and among them the one with the fewest agents.
+     * <li>Comparisons, reviews and automations together get at most three quarters of the limit, and at least one agent.
+     * <li>Between two of its queued turns, a session gives way to a tenant that has no agent, or at least two fewer.
+     * <li>An agent that has waited 30 minutes for an answer, or has had only background work for that long, is stopped if another one needs its place. Its turn then fails. A comparison, review or automation never ends a person's turn.
+     * <li>If an agent calls another session on the same gateway, that turn runs beyond the limit once a result of the agent's tools has named its {@code turnId}. Such turns run one at a time, and so do the turns that they call. Deeper calls wait.
+     * <li>If no agent could start for an hour, the turns that have waited so long fail with {@code AGENT_UNAVAILABLE}.
+     * </ul> Optional.
      */
     public Builder isWaiting(boolean value) { this.isWaiting = value; return this; }
     /**

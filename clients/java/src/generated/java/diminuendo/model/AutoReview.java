@@ -6,6 +6,9 @@ import java.util.Objects;
 
 /**
  * Settings by which a session is reviewed whenever a turn completes with new changes, and no other turn follows.
+ * <p>No findings are sent if a person has continued the work meanwhile. Neither are they sent if only one person has directed the session and
+ * somebody else directs its reviewer, because that would direct an agent with the first person's accounts. Sessions of automations, rooms
+ * and integrations get a review but no rounds, and the turns of a comparison get neither. With {@code maxCost}, the author needs a price too.
  * @param agentType Agent that reviews.
  * @param maxRounds Number of times that reproduced findings go to the author without a person. If all are fixed while rounds remain, the work is reviewed
  * again. With 0, findings only wait for a person.

@@ -7,6 +7,24 @@ import java.util.List;
 
 /**
  * Work that an agent does by a schedule, at an event, or on request.
+ * <p>If several triggers plan the same time, the automation runs once. The end of a turn triggers no run if the work continues by itself, in
+ * the background or after a usage limit. With the session {@code own}, another agent, project, {@code settings}, {@code git} or {@code hosts} begin a new session.
+ * <p>In a prompt, missing values are empty, and placeholders with other names are left alone. Placeholders within the inserted data stay as
+ * they are. If a prompt would exceed 100,000 characters, the longest data loses its middle, but the prompt's own text is never shortened.
+ * <p>{@code NOTHING_TO_REPORT} counts as the first or last line of an answer. It does not count below the last of several headings if another
+ * section has text.
+ * <p>A run shuts down its agents when it ends or waits for a decision, unless somebody has the session open or has queued a turn in it. When
+ * the creator leaves the tenant, the runs are cancelled, and results that still wait are not posted at GitHub.
+ * <p>At a daily limit, the creator gets one notification, and raising the limit releases the queued runs. Runs that a person starts count too.
+ * With {@code overlap: allow}, each working run reserves its {@code maxCost}, or without one the rest of the day's credits.
+ * <p>An automation does not trigger itself. These start no run of it:
+ * <ul>
+ * <li>Entries of the journal about its runs, their sessions and their notifications, even if a webhook of the gateway sends them to its URL.
+ * <li>Webhooks of GitHub about the results that the gateway has posted for it.
+ * <li>Webhooks about its agents' pushes to the project's repository, and about the checks of these commits and of its pull requests. A push with the agent's own login is not recognized, and a person's merge of the commit does start a run.
+ * <li>Its notifications that return from a chat within two days, unless a person has added to the text.
+ * </ul>
+ * <p>Automations can start each other in these ways. Such a chain has each automation once, and ends after three runs.
  * @param id ID of an automation, assigned by the gateway.
  * @param name Name of an automation.
  * @param agentType Agent that does the work. Absent for the default agent of the project or the gateway. Optional.

@@ -7,6 +7,15 @@ import java.util.Objects;
 
 /**
  * Choices for the landings of an automation. Repairs use {@code permissions} of its policy, and by default the cost limit of the run.
+ * <p>A merge at a server requires {@code credential:manage}. The gateway checks that when the automation is saved, started, resumed or imported, and
+ * checks the creator's permissions again when the landing starts and merges. An imported automation that lands is paused. Repairs also use
+ * {@code git} and {@code hosts} of the run.
+ * <p>A run succeeds once its landing has started, or if it has changed no files. If the landing cannot start, the run fails and the work stays
+ * in its session. That includes a session in which another member has sent a prompt, steered, answered a question or saved a file. Other
+ * changes, such as those in a terminal, are not detected. Removing {@code land} also applies to runs that are working.
+ * <p>The next run does not wait for the landing, and the landing does not wait for an automatic review. The commit has the name of the
+ * automation, unless the agent has committed its work. Webhooks about the landing's pull request, checks and merge do not start the
+ * automation again. The gateway can miss one that arrives before the server's response, for example from a merge queue.
  * @param way Way in which a landing reaches its base.
  * <ul>
  * <li>{@code folder}: the gateway merges into the branch of the repository's folder.
@@ -15,9 +24,12 @@ import java.util.Objects;
  * </ul> See {@link LandingWay}.
  * @param maxRounds Maximum number of the agent's turns, for conflicts, failures and comments together. Default: {@code 3}. Optional.
  * @param maxCost Credits that these turns may cost together. Fails with {@code INVALID_MESSAGE} if the agent has no price. Optional.
- * @param stopBeforeMerge Only for a pull request: if true, it stays open once its checks have passed. Default: {@code false}. Optional.
+ * @param stopBeforeMerge Only for a pull request: if true, it stays open once its checks have passed.
+ * <p>Such a landing does not need {@code credential:manage}.
+ * <p>Default: {@code false}. Optional.
  * @param allowNoChecks Only for a pull request: if true, it is merged even if no check appears. That requires a test command. Default: {@code false}. Optional.
- * @param bots Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access. Optional.
+ * @param bots Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access.
+ * <p>If the token may not read the access of a commenter, the landing is held once. Optional.
  */
 public record AutomationLanding(
     String way,
@@ -51,11 +63,18 @@ public record AutomationLanding(
     public Builder maxRounds(long value) { this.maxRounds = value; return this; }
     /** Credits that these turns may cost together. Fails with {@code INVALID_MESSAGE} if the agent has no price. Optional. */
     public Builder maxCost(String value) { this.maxCost = value; return this; }
-    /** Only for a pull request: if true, it stays open once its checks have passed. Default: {@code false}. Optional. */
+    /**
+     * Only for a pull request: if true, it stays open once its checks have passed.
+     * <p>Such a landing does not need {@code credential:manage}.
+     * <p>Default: {@code false}. Optional.
+     */
     public Builder stopBeforeMerge(boolean value) { this.stopBeforeMerge = value; return this; }
     /** Only for a pull request: if true, it is merged even if no check appears. That requires a test command. Default: {@code false}. Optional. */
     public Builder allowNoChecks(boolean value) { this.allowNoChecks = value; return this; }
-    /** Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access. Optional. */
+    /**
+     * Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access.
+     * <p>If the token may not read the access of a commenter, the landing is held once. Optional.
+     */
     public Builder bots(List<String> value) { this.bots = value; return this; }
 
     public AutomationLanding build() { return new AutomationLanding(Objects.requireNonNull(way, "way is required"), maxRounds, maxCost, stopBeforeMerge, allowNoChecks, bots); }

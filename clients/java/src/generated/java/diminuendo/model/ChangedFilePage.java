@@ -22,7 +22,10 @@ import java.util.List;
  * @param unpushed Present on the first page of the scopes {@code branch} and {@code push} if a push would publish commits of the folder. Optional.
  * @param commits Commits up to {@code head} that belong to the scope, newest first, at most 100. Empty for the scope {@code since}.
  * @param skipped Paths that the checkpoint does not contain. Absent if there are none. Optional.
- * @param warning Reason why the changes may be outdated, for example a server that cannot be reached. Optional.
+ * @param warning Reason why the changes may be outdated, for example a server that cannot be reached.
+ * <p>If fetching the base fails or takes more than 22 seconds, the files are compared with the base as it was last fetched. The gateway
+ * waits only 2 seconds if the session has no commits beyond the base. If the base was deleted, the files are compared with the default
+ * branch. If it has no commit in common with the session, they are compared with the start of the session. Optional.
  */
 public record ChangedFilePage(
     List<ChangedFile> items,
@@ -92,7 +95,12 @@ public record ChangedFilePage(
     public Builder commits(List<CommitSummary> value) { this.commits = value; return this; }
     /** Paths that the checkpoint does not contain. Absent if there are none. Optional. */
     public Builder skipped(List<SkippedPath> value) { this.skipped = value; return this; }
-    /** Reason why the changes may be outdated, for example a server that cannot be reached. Optional. */
+    /**
+     * Reason why the changes may be outdated, for example a server that cannot be reached.
+     * <p>If fetching the base fails or takes more than 22 seconds, the files are compared with the base as it was last fetched. The gateway
+     * waits only 2 seconds if the session has no commits beyond the base. If the base was deleted, the files are compared with the default
+     * branch. If it has no commit in common with the session, they are compared with the start of the session. Optional.
+     */
     public Builder warning(String value) { this.warning = value; return this; }
 
     public ChangedFilePage build() { return new ChangedFilePage(items, nextCursor, from, to, totals, checkpoint, head, branch, hasUncommitted, onlyPersonalUncommitted, committedPersonal, unpushed, commits, skipped, warning); }

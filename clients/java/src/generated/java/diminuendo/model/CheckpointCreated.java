@@ -9,6 +9,9 @@ import java.util.List;
 /**
  * The gateway has stored the state of the workspace's repository: HEAD, branch, index, and all files that git does not ignore. Only sent
  * for workspaces that are git repositories.
+ * <p>Taking a checkpoint adds nothing to the repository, and runs none of its hooks or filters. It includes an unfinished merge, whose
+ * prepared message becomes {@code Merge commit 'ID'} when it is restored. LFS content that the repository already has is not stored, but fetched
+ * again. Edits of files marked {@code assume-unchanged} or {@code skip-worktree} stay out of the changes and of commits, but a fork gets them.
  * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
  * @param seq Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
  * @param ts Time of the event, in Unix milliseconds.

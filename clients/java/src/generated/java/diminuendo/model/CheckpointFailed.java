@@ -7,6 +7,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 /**
  * A checkpoint could not be taken, or a rewind could not restore one. The turn is not affected. A rewind to this point restores the
  * versions of files only. Also sent if a rewind has replaced a damaged repository.
+ * <p>For example, a repository with SHA-256 or a reftable cannot have checkpoints. A damaged {@code .git} moves to {@code .git/damaged-TIME}, with its
+ * branches and its stash.
  * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
  * @param seq Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
  * @param ts Time of the event, in Unix milliseconds.

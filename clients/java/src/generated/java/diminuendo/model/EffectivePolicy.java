@@ -6,6 +6,12 @@ import java.util.List;
 
 /**
  * The policy of an automation with its defaults.
+ * <p>An automation that was stored or exported without {@code policy} has {@code ask}, {@code ask} and {@code write}.
+ * <p>With {@code git: read}, the gateway's git proxy rejects every push. Git is also configured not to push elsewhere, but a program can undo that.
+ * People can still push the session's work.
+ * <p>With {@code hosts}, the session's repository and the other destinations that need no entry stay reachable, even if the list is empty. An agent
+ * with a sign-in needs the hosts of its provider. A run fails if its agent has lost its sandbox. {@code git} and {@code hosts} stay with the session
+ * after the run, and also apply in its terminals, forks and exports.
  * @param permissions Answer to the agent's permission requests. Values: {@code reject}, {@code allow}, {@code ask}.
  * @param questions Answer to the agent's questions. Values: {@code dismiss}, {@code ask}.
  * @param git Whether the agent can only fetch, or also push. Values: {@code read}, {@code write}.

@@ -8,6 +8,11 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * The session has lost its worker, which may have had changes that were not stored yet, or its database. It continues with what was stored.
  * File versions and checkpoints of the events between {@code afterSeq} and this one may be missing. No event is lost, unless there is {@code lostEvents}.
  * A session also reports this if it was restored from a backup that lacks such changes.
+ * <p>A worker stores changes before a turn ends, before it answers a request that changes files, and before it releases or archives the
+ * session. It also does so every 30 seconds during a turn, every 10 seconds while a terminal runs, and otherwise every minute. It never
+ * stores owners, extended attributes, git's locks, paths above 3,500 bytes, or files above 1 GiB that are 99 % holes. Hard links become
+ * copies.
+ * <p>If the effect of a request was lost, such as a commit or a rewind, repeating its {@code Idempotency-Key} executes it again, and can fail.
  * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
  * @param seq Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
  * @param ts Time of the event, in Unix milliseconds.

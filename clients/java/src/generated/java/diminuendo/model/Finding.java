@@ -23,7 +23,12 @@ package diminuendo.model;
  * <li>{@code fixed}: the reviewer's test now passes.
  * <li>{@code still_failing}: the reviewer's test still fails.
  * </ul>
- * @param test The reviewer's test of a finding, with its results. Optional.
+ * @param test The reviewer's test of a finding, with its results.
+ * <p>A test is one new file of at most 16,000 characters. The failure of another test does not count. The file runs alone if the test command
+ * calls a known runner, directly or through a script of the root's {@code package.json}. The whole command runs instead if the file gives no
+ * result alone. With Mocha, one whole run also checks each failure, because other files can have hooks that the test needs.
+ * <p>A test runs up to six times. One that takes more than 30 seconds runs less often, but at least twice. The whole command runs only twice,
+ * unless its output names the test as failed. A test that a linter rejects before the runner starts has no result. Optional.
  */
 public record Finding(
     long number,
@@ -81,7 +86,14 @@ public record Finding(
      * </ul>
      */
     public Builder status(String value) { this.status = value; return this; }
-    /** The reviewer's test of a finding, with its results. Optional. */
+    /**
+     * The reviewer's test of a finding, with its results.
+     * <p>A test is one new file of at most 16,000 characters. The failure of another test does not count. The file runs alone if the test command
+     * calls a known runner, directly or through a script of the root's {@code package.json}. The whole command runs instead if the file gives no
+     * result alone. With Mocha, one whole run also checks each failure, because other files can have hooks that the test needs.
+     * <p>A test runs up to six times. One that takes more than 30 seconds runs less often, but at least twice. The whole command runs only twice,
+     * unless its output names the test as failed. A test that a linter rejects before the runner starts has no result. Optional.
+     */
     public Builder test(FindingTest value) { this.test = value; return this; }
 
     public Finding build() { return new Finding(number, path, line, severity, claim, proof, message, status, test); }

@@ -6,6 +6,16 @@ import java.util.List;
 
 /**
  * Request body for forking a session.
+ * <p>With a repository, the fork gets its own branch and no pull request. A fork of the whole session includes changes made since the last
+ * turn. A fork at an event without a checkpoint gets the commit of that time, with the stored versions of files. Newer commits of the
+ * origin, other branches, the stash, and changes inside submodules are not forked. With another agent, the fork keeps the files,
+ * instructions and MCP servers, but has the settings and credentials of a new session.
+ * <p>A fork of the whole conversation of Claude Code or Codex continues from the agent's own copy, with all tool calls. That requires that the
+ * original has had no further turn when the fork's agent starts, and that a personal session is forked by its creator. In all other cases,
+ * the first prompt includes the conversation as text.
+ * <p>A private home is deleted with its session, and a rewind removes the conversations of a known agent from it. The job
+ * {@code agent.delete_copies} deletes the other copies that are no longer needed. Codex keeps a copy for as long as a fork uses it. The copies of
+ * OpenCode are deleted only if {@code acp} is among the {@code args} of its entry.
  * @param seq Sequence number of the last event to copy. By default, the whole log is copied. Among several turns from one run of the agent's
  * terminal interface, the copy continues to the end of the last one. Optional.
  * @param name Name of the new session. By default that of the original session. Optional.

@@ -11,8 +11,8 @@ package diminuendo.model;
  * <li>{@code changed}: code has changed for a comment, or somebody else has pushed or edited files.
  * <li>{@code base_fails}: the base fails without the work.
  * <li>{@code limit}: the rounds or credits are used up.
- * <li>{@code checks}: checks are missing, cancelled, or do not end.
- * <li>{@code blocked}: something else prevents the next step, such as a permission or a rule of the server.
+ * <li>{@code checks}: checks are missing or cancelled for 10 minutes, or make no progress for 6 hours.
+ * <li>{@code blocked}: something else prevents the next step, such as a permission or a rule of the server. It is also the reason if the server is unreachable for 6 hours, or if a required review is missing for 7 days.
  * </ul>
  */
 public final class HoldReason {

@@ -6,6 +6,13 @@ import java.time.Instant;
 
 /**
  * Work that the gateway does in the background, such as a delivery or the run of an automation.
+ * <p>A failed job is retried after 5 seconds, and then with exponential backoff. It is dead at once if further attempts are useless, for
+ * example because a resource was deleted. A dead job is retried after 1 minute, 10 minutes and 1 hour, and then the journal gets
+ * {@code job.dead}. If the gateway was killed soon after a job began, four times in a row, the job waits first, so that it cannot cause a crash
+ * loop. Jobs are removed 30 days after their end, and recurring ones, such as the clock of an automation, at once.
+ * <p>Each gateway runs a limited number of jobs at a time, and one tenant gets at most half of them. Test runs of comparisons and reviews have
+ * their own limit of four for each gateway, and two for one tenant. Jobs of the type {@code turn.call} have no limit and take no slot. A draining
+ * gateway takes no more jobs. It hands over the runs of automations at once, and their turns continue.
  * @param id ID of a job, assigned by the gateway.
  * @param type Kind of work of a job, for example {@code webhook.deliver}. New versions of the gateway add types.
  * @param state State of a job. See {@link JobState}.

@@ -6,6 +6,8 @@ import java.util.List;
 
 /**
  * Result of a rotation of the encryption key.
+ * <p>A gateway also does not join its cluster if it has a needed key with another value. That check does not cover credentials in the store of
+ * {@code CONCORDANCE_URL}, or a key that has encrypted nothing yet. {@code LOST_ENCRYPTION_KEYS} exempts keys from it.
  * @param keyId ID of the current key.
  * @param reencrypted Number of secrets that were encrypted with the current key, instead of an earlier one.
  * @param unreadable Number of secrets that keep an earlier key, because it is missing.

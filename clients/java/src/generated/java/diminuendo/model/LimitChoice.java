@@ -6,6 +6,8 @@ import java.util.Objects;
 
 /**
  * A member's standing choice for the case that a usage limit of an agent pauses one of their turns.
+ * <p>After a {@code switch}, the session keeps the other agent. It waits instead if that agent is at its own limit, or cannot take over. The choice
+ * also applies to a review's fixes in the member's own session.
  * @param action {@code wait}: continue when the limit resets. {@code ask}: continue only on request. {@code switch}: let another agent take over.
  * @param to The agent that takes over. Required with {@code switch}, and not permitted otherwise. Optional.
  */

@@ -6,6 +6,17 @@ import java.util.List;
 
 /**
  * An MCP server, without the parts of its configuration that may be secret.
+ * <p>A server that an editor passes replaces all others of its name, and is not stored. The demonstrations and agents on Podium cannot use
+ * servers. For a model agent without the tool {@code run}, only the agents file and editors can name a program as a server. {@code --mcp-config}
+ * expands placeholders for environment variables, also with a default after {@code :-}, but the API and the agents file do not. Ordinary values,
+ * such as that of {@code NODE_ENV=production}, are not removed from the agent's output.
+ * <p>The gateway speaks version 2026-07-28 of MCP and the earlier ones. An agent program has to support the server's version itself, and
+ * manages its own connections. The gateway tests each server before it starts an agent program, so a server's program starts twice. It
+ * retries a remote server that has failed with a backoff of up to 15 seconds, unless the server has denied access, and restarts the agent
+ * between turns once the server works.
+ * <p>A model agent retries a failed server for up to 10 seconds in each turn, and reconnects a lost one at the next call or turn. It repeats a
+ * call only if the server has rejected its session with status 404 or 400. It closes the connection to a server whose message exceeds
+ * {@code jsonValues} or {@code frameBytes}, or 10 MiB for a program.
  * @param name Name of an MCP server. Agents use it as the prefix of the server's tools.
  * @param type Transport of an MCP server: {@code stdio} for a program, {@code http} for streamable HTTP, {@code sse} for HTTP with server-sent events. See {@link McpTransport}.
  * @param source Level at which the server is set: {@code catalogue} in the agents file, {@code agent} for all of the tenant's sessions with an agent, {@code session} for

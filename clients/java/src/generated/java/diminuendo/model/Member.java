@@ -6,6 +6,12 @@ import java.time.Instant;
 
 /**
  * A member of a tenant.
+ * <p>An address is confirmed by the link in the email at sign-up, by a password reset by email, by an invitation for this address, by an
+ * operator's link for an owner, by the company's directory, or by an identity provider that does not report it as unverified. A member who
+ * accepts an invitation keeps their role. Commits and exports omit an unconfirmed address.
+ * <p>A password reset by email gives the owner of an address the account that has claimed it. Unless that account has two-factor
+ * authentication, the reset therefore deletes its passkeys. It also deletes the API keys, devices, preferences and notifications that the
+ * account has in tenants where the address is unconfirmed.
  * @param userId User ID: the claim {@code sub} of the access token. A REST request that names a member can have their email address in its place.
  * @param email Email address. Absent if unknown. Optional.
  * @param emailUnverified True if nobody has confirmed {@code email}, which may belong to somebody else. It then names no member and gets no notifications. Absent otherwise. Optional.

@@ -6,6 +6,9 @@ import java.util.Objects;
 
 /**
  * A model that the sessions of an agent can choose. It inherits {@code contextTokens}, {@code outputTokens} and {@code reasoningEffort} from the entry.
+ * <p>A change of the option {@code model} applies from the next turn. The option {@code reasoning_effort} has the efforts of the chosen model. The gateway
+ * knows them for the models of Anthropic, OpenAI and Google, and asks llama.cpp. Other models have the option only if their entry sets
+ * {@code reasoningEffort}.
  * @param model Name of the model, as the endpoint knows it.
  * @param deployment Name of the model's deployment, for {@code azure} only. Defaults to the name of the model. Optional.
  * @param contextTokens Maximum number of tokens that the model can process in one request. For {@code llama.cpp} and {@code ollama}, the context size of the server is

@@ -6,6 +6,7 @@ import java.util.List;
 
 /**
  * The language models of a provider.
+ * <p>For Azure, these are the models that a resource can deploy, not its deployments.
  * @param items Up to 1,000 models, the newest first if the provider lists dates. Omits models that are known not to answer prompts.
  * @param truncated True if the provider has further models.
  */

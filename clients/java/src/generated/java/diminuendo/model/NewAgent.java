@@ -30,7 +30,15 @@ import java.util.Map;
  * @param title Display name. Defaults to the name of a listed program, else to the agent type. Optional.
  * @param description Description shown to users. Optional.
  * @param defaultSettings Mode, model and other options of sessions for which neither a user nor a project has chosen them. Optional.
- * @param workerLabels Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Optional.
+ * @param workerLabels Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Otherwise it fails
+ * with {@code AGENT_UNAVAILABLE}.
+ * <p>A new session goes to a worker that has the labels, a free slot and room on its disk. The gateway that was asked comes first, then the
+ * least loaded one, and of those the one with the fewest labels. Forks, attempts and reviewers begin beside their original if they can, and
+ * their tests run on any worker with the labels. Once its agent has run, a session waits for a slot of that worker. Before that, it moves
+ * to any worker that gets a free slot. Changed labels count from the next start of the agent.
+ * <p>While no worker fits, a session can be created, read, renamed, archived, deleted and given turns, which wait. Requests for files, git,
+ * terminals, previews or forks fail with {@code OWNER_UNAVAILABLE}. Imports, comparisons and reviews wait too, and tests and sign-ins of agents
+ * fail with {@code AGENT_UNAVAILABLE}. Optional.
  * @param default_ Whether this is the tenant's default agent. If several are marked, the one that was written last is used. Optional.
  * @param key Key of the model's endpoint. It is stored as the credential that {@code apiKey} names, by default <code>AGENT_{TYPE}_KEY</code>, and never returned. Optional.
  * @param keys Secrets by {@code CredentialName}. They are stored as credentials, added to {@code credentials}, and never returned. Optional.
@@ -145,7 +153,17 @@ public record NewAgent(
     public Builder description(String value) { this.description = value; return this; }
     /** Mode, model and other options of sessions for which neither a user nor a project has chosen them. Optional. */
     public Builder defaultSettings(SettingValues value) { this.defaultSettings = value; return this; }
-    /** Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Optional. */
+    /**
+     * Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Otherwise it fails
+     * with {@code AGENT_UNAVAILABLE}.
+     * <p>A new session goes to a worker that has the labels, a free slot and room on its disk. The gateway that was asked comes first, then the
+     * least loaded one, and of those the one with the fewest labels. Forks, attempts and reviewers begin beside their original if they can, and
+     * their tests run on any worker with the labels. Once its agent has run, a session waits for a slot of that worker. Before that, it moves
+     * to any worker that gets a free slot. Changed labels count from the next start of the agent.
+     * <p>While no worker fits, a session can be created, read, renamed, archived, deleted and given turns, which wait. Requests for files, git,
+     * terminals, previews or forks fail with {@code OWNER_UNAVAILABLE}. Imports, comparisons and reviews wait too, and tests and sign-ins of agents
+     * fail with {@code AGENT_UNAVAILABLE}. Optional.
+     */
     public Builder workerLabels(List<String> value) { this.workerLabels = value; return this; }
     /** Whether this is the tenant's default agent. If several are marked, the one that was written last is used. Optional. */
     public Builder default_(boolean value) { this.default_ = value; return this; }

@@ -6,6 +6,17 @@ import java.util.Objects;
 
 /**
  * Request body for an import.
+ * <p>Logs of Claude Code and Codex, and tar archives of them, may be compressed with gzip or Zstandard. The logs of the gateway's own sessions
+ * are skipped, and a fork in a log becomes another session. A session includes what precedes a compaction. It lacks tokens and costs,
+ * rewound turns, context that the program added, encrypted reasoning, long output that is stored beside the log, and lines that are damaged
+ * or above 64 MiB.
+ * <p>A log without a title is named after its first request, or after the heading of the plan that it implements. {@code metadata.importedFrom} has
+ * the product, the original ID, the folder and the branch. The session's {@code instructions} name the changed files, and contain the summary of
+ * the last compaction and the first request of a long session. It can use the caller's personal keys and sign-ins, unless an API key has
+ * imported it.
+ * <p>The session gets the registered repository that contains the agent's folder, which may be one of its worktrees. Otherwise it gets the one
+ * at the remote that a log of Codex names, or else the only one with the name of that folder. The next turn clones the log's branch if that
+ * existed at the import, else the branch of its worktree, else the default branch.
  * @param fileId An uploaded file: an archive of a gateway, the export of ChatGPT or Claude as ZIP or JSON, or a log of Claude Code or Codex, or a ZIP
  * or tar archive of such logs.
  * @param dryRun Whether to check everything and change nothing. Default: {@code false}. Optional.

@@ -6,6 +6,7 @@ import java.util.Objects;
 
 /**
  * Request body for inviting somebody.
+ * <p>With an external identity provider, the person's token has to confirm the invited address.
  * @param email Address of the invited person. The invitation confirms it. By default, everybody with the token can accept the invitation. Optional.
  * @param role Role of the new member. The caller must have all of its permissions, also when the invitation is accepted. Only owners invite owners.
  * @param expiresInHours Time until the invitation expires, in hours. Default: {@code 168}. Optional.

@@ -11,9 +11,12 @@ import java.util.List;
  * @param maxRounds Maximum number of the agent's turns, for conflicts, failures and comments together. Default: {@code 3}. Optional.
  * @param maxCost Credits that these turns may cost together. Fails with {@code INVALID_MESSAGE} if the agent has no price. Optional.
  * @param permissions Answer to those requests for permission that the session's mode and rules leave open during a repair. {@code ask} waits for a person. Values: {@code ask}, {@code allow}, {@code reject}. Default: {@code "ask"}. Optional.
- * @param stopBeforeMerge Only for a pull request: if true, it stays open once its checks have passed. Default: {@code false}. Optional.
+ * @param stopBeforeMerge Only for a pull request: if true, it stays open once its checks have passed.
+ * <p>Such a landing does not need {@code credential:manage}.
+ * <p>Default: {@code false}. Optional.
  * @param allowNoChecks Only for a pull request: if true, it is merged even if no check appears. That requires a test command. Default: {@code false}. Optional.
- * @param bots Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access. Optional.
+ * @param bots Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access.
+ * <p>If the token may not read the access of a commenter, the landing is held once. Optional.
  * @param commitMessage Message of the commits. By default the gateway drafts one without asking the agent, in the style of the repository. Optional.
  * @param title Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit. Optional.
  * @param body Only for a pull request: its description in Markdown. Optional.
@@ -63,11 +66,18 @@ public record NewLanding(
     public Builder maxCost(String value) { this.maxCost = value; return this; }
     /** Answer to those requests for permission that the session's mode and rules leave open during a repair. {@code ask} waits for a person. Values: {@code ask}, {@code allow}, {@code reject}. Default: {@code "ask"}. Optional. */
     public Builder permissions(String value) { this.permissions = value; return this; }
-    /** Only for a pull request: if true, it stays open once its checks have passed. Default: {@code false}. Optional. */
+    /**
+     * Only for a pull request: if true, it stays open once its checks have passed.
+     * <p>Such a landing does not need {@code credential:manage}.
+     * <p>Default: {@code false}. Optional.
+     */
     public Builder stopBeforeMerge(boolean value) { this.stopBeforeMerge = value; return this; }
     /** Only for a pull request: if true, it is merged even if no check appears. That requires a test command. Default: {@code false}. Optional. */
     public Builder allowNoChecks(boolean value) { this.allowNoChecks = value; return this; }
-    /** Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access. Optional. */
+    /**
+     * Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access.
+     * <p>If the token may not read the access of a commenter, the landing is held once. Optional.
+     */
     public Builder bots(List<String> value) { this.bots = value; return this; }
     /** Message of the commits. By default the gateway drafts one without asking the agent, in the style of the repository. Optional. */
     public Builder commitMessage(String value) { this.commitMessage = value; return this; }

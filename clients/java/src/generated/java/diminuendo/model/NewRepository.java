@@ -20,7 +20,15 @@ import java.util.Objects;
  * @param testCommand Command that runs the tests and exits with 0 if they pass, such as {@code npm test}. Optional.
  * @param testPaths Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as {@code tests/} and {@code *.test.*}. Optional.
  * @param testTimeLimitMs Time after which a run of {@code testCommand} is stopped, in milliseconds. By default 10 minutes. Optional.
- * @param workerLabels Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Optional.
+ * @param workerLabels Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Otherwise it fails
+ * with {@code AGENT_UNAVAILABLE}.
+ * <p>A new session goes to a worker that has the labels, a free slot and room on its disk. The gateway that was asked comes first, then the
+ * least loaded one, and of those the one with the fewest labels. Forks, attempts and reviewers begin beside their original if they can, and
+ * their tests run on any worker with the labels. Once its agent has run, a session waits for a slot of that worker. Before that, it moves
+ * to any worker that gets a free slot. Changed labels count from the next start of the agent.
+ * <p>While no worker fits, a session can be created, read, renamed, archived, deleted and given turns, which wait. Requests for files, git,
+ * terminals, previews or forks fail with {@code OWNER_UNAVAILABLE}. Imports, comparisons and reviews wait too, and tests and sign-ins of agents
+ * fail with {@code AGENT_UNAVAILABLE}. Optional.
  */
 public record NewRepository(
     String kind,
@@ -82,7 +90,17 @@ public record NewRepository(
     public Builder testPaths(List<String> value) { this.testPaths = value; return this; }
     /** Time after which a run of {@code testCommand} is stopped, in milliseconds. By default 10 minutes. Optional. */
     public Builder testTimeLimitMs(long value) { this.testTimeLimitMs = value; return this; }
-    /** Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Optional. */
+    /**
+     * Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Otherwise it fails
+     * with {@code AGENT_UNAVAILABLE}.
+     * <p>A new session goes to a worker that has the labels, a free slot and room on its disk. The gateway that was asked comes first, then the
+     * least loaded one, and of those the one with the fewest labels. Forks, attempts and reviewers begin beside their original if they can, and
+     * their tests run on any worker with the labels. Once its agent has run, a session waits for a slot of that worker. Before that, it moves
+     * to any worker that gets a free slot. Changed labels count from the next start of the agent.
+     * <p>While no worker fits, a session can be created, read, renamed, archived, deleted and given turns, which wait. Requests for files, git,
+     * terminals, previews or forks fail with {@code OWNER_UNAVAILABLE}. Imports, comparisons and reviews wait too, and tests and sign-ins of agents
+     * fail with {@code AGENT_UNAVAILABLE}. Optional.
+     */
     public Builder workerLabels(List<String> value) { this.workerLabels = value; return this; }
 
     public NewRepository build() { return new NewRepository(Objects.requireNonNull(kind, "kind is required"), Objects.requireNonNull(location, "location is required"), name, credential, isTrusted, setupCommand, copyFiles, runCommand, branchPattern, testCommand, testPaths, testTimeLimitMs, workerLabels); }

@@ -20,7 +20,9 @@ import java.util.Map;
  * @param settings Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
  * agent catalogue. If the agent does not offer a value, turns fail with {@code AGENT_FAILED}, and the message names the values on offer. Optional.
  * @param metadata Custom data of the client. The gateway only stores it. Optional.
- * @param instructions Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later. Optional.
+ * @param instructions Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later.
+ * <p>Members who can read the session can see them, and forks and exports keep them. Language models and agents on Podium receive them as a
+ * system message, and ACP agents with their first prompt. The demo agents ignore them. Optional.
  * @param mcpServers MCP servers of the session by {@code McpServerName}, in addition to those of its agent. Requires the permission {@code session:write}. Fails with
  * {@code INVALID_MESSAGE} if the agent cannot use one of them. Optional.
  * @param mcpServerNames Names of the tenant's MCP servers that the session has, in addition to {@code mcpServers}. Requires the permission {@code session:write}. Fails
@@ -90,7 +92,11 @@ public record NewSession(
     public Builder settings(SettingValues value) { this.settings = value; return this; }
     /** Custom data of the client. The gateway only stores it. Optional. */
     public Builder metadata(Map<String, Object> value) { this.metadata = value; return this; }
-    /** Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later. Optional. */
+    /**
+     * Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later.
+     * <p>Members who can read the session can see them, and forks and exports keep them. Language models and agents on Podium receive them as a
+     * system message, and ACP agents with their first prompt. The demo agents ignore them. Optional.
+     */
     public Builder instructions(String value) { this.instructions = value; return this; }
     /**
      * MCP servers of the session by {@code McpServerName}, in addition to those of its agent. Requires the permission {@code session:write}. Fails with

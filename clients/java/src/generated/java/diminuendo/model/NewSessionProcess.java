@@ -9,7 +9,11 @@ package diminuendo.model;
  * Until it ends, turns fail with {@code INVALID_STATE}, and changes such as a rewind with {@code TURN_IN_PROGRESS}. The session then gets its turns.
  * Fails with {@code FORBIDDEN} unless the session's creator calls a single gateway in development mode from its machine, and with
  * {@code TURN_IN_PROGRESS} if a turn is running or queued. Fails with {@code INVALID_STATE} during a landing, with prices or restrictions, and for
- * agents other than Claude Code and Codex. Optional.
+ * agents other than Claude Code and Codex.
+ * <p>After a rewind, a fork or an import, the screen starts empty, and the agent receives the end of the conversation as text. Trusting the
+ * folder in the agent does not bring back files that lack consent. The session gets only the names of pasted images. In an editor's
+ * folder, it does not get a conversation that was started with {@code /clear} or {@code /new}. If the gateway is stopped or killed, the session gets
+ * the turns after the next start. A paired device cannot open this process, but can type into one that is open. Optional.
  * @param columns Width of a terminal, in characters. Default: {@code 80}. Optional.
  * @param rows Height of a terminal, in lines. Default: {@code 24}. Optional.
  */
@@ -35,7 +39,11 @@ public record NewSessionProcess(
      * Until it ends, turns fail with {@code INVALID_STATE}, and changes such as a rewind with {@code TURN_IN_PROGRESS}. The session then gets its turns.
      * Fails with {@code FORBIDDEN} unless the session's creator calls a single gateway in development mode from its machine, and with
      * {@code TURN_IN_PROGRESS} if a turn is running or queued. Fails with {@code INVALID_STATE} during a landing, with prices or restrictions, and for
-     * agents other than Claude Code and Codex. Optional.
+     * agents other than Claude Code and Codex.
+     * <p>After a rewind, a fork or an import, the screen starts empty, and the agent receives the end of the conversation as text. Trusting the
+     * folder in the agent does not bring back files that lack consent. The session gets only the names of pasted images. In an editor's
+     * folder, it does not get a conversation that was started with {@code /clear} or {@code /new}. If the gateway is stopped or killed, the session gets
+     * the turns after the next start. A paired device cannot open this process, but can type into one that is open. Optional.
      */
     public Builder isAgent(boolean value) { this.isAgent = value; return this; }
     /** Width of a terminal, in characters. Default: {@code 80}. Optional. */

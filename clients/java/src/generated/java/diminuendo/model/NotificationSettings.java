@@ -4,6 +4,13 @@ package diminuendo.model;
 
 /**
  * Notification settings of a person. Stored as the preference {@code notifications}.
+ * <p>A {@code request} goes to the owners of the tenant if the person who started the turn has left it. Any answer closes all notifications about
+ * the request. {@code turnFailed} is sent after the same delay as a request. The sessions of an automation send it only for pauses, because a
+ * failed run has its own notification.
+ * <p>{@code landingHeld} goes to the member who approved the landing last, and is closed when somebody continues or stops the landing. The turns of
+ * repairs notify only of requests and pauses.
+ * <p>Emails show HTML in the reports and questions of automations as text, and images as links. Like webhooks, push services must be public or
+ * in a network of {@code WEBHOOK_ALLOW}.
  * @param channels Channels by kind of notification. Default: <code>{}</code>. Optional.
  * @param quietHours Hours in which emails, push messages and webhooks wait. The inbox is always up to date. Optional.
  * @param timeZone Time zone of the quiet hours. Default: {@code "UTC"}. Optional.

@@ -11,7 +11,9 @@ import java.time.Instant;
  * @param repositoryName Name of the repository when the rule was created.
  * @param agentType Agent type: the name of an entry in the agent catalogue.
  * @param scope Extent of a permission rule: {@code command} for exactly one command, {@code prefix} for the commands that begin with some words, {@code tool} for a tool,
- * skill or host, {@code call} for exactly one call of a tool. See {@link PermissionRuleScope}.
+ * skill or host, {@code call} for exactly one call of a tool.
+ * <p>A prefix also allows its commands after a {@code cd} within the workspace, and before {@code head}, {@code tail}, {@code wc} or {@code grep}. It does not allow them
+ * with redirections, substitutions, variables or other commands. Files that an agent writes never create a rule. See {@link PermissionRuleScope}.
  * @param pattern The command, prefix, tool or call. {@code .} stands for the workspace.
  * @param createdAt Time of the answer.
  */
@@ -46,7 +48,9 @@ public record PermissionRule(
     public Builder agentType(String value) { this.agentType = value; return this; }
     /**
      * Extent of a permission rule: {@code command} for exactly one command, {@code prefix} for the commands that begin with some words, {@code tool} for a tool,
-     * skill or host, {@code call} for exactly one call of a tool. See {@link PermissionRuleScope}.
+     * skill or host, {@code call} for exactly one call of a tool.
+     * <p>A prefix also allows its commands after a {@code cd} within the workspace, and before {@code head}, {@code tail}, {@code wc} or {@code grep}. It does not allow them
+     * with redirections, substitutions, variables or other commands. Files that an agent writes never create a rule. See {@link PermissionRuleScope}.
      */
     public Builder scope(String value) { this.scope = value; return this; }
     /** The command, prefix, tool or call. {@code .} stands for the workspace. */

@@ -7,6 +7,21 @@ import java.util.List;
 
 /**
  * A private session as administrators see it: without its name and its content.
+ * <p>The tenant's setting {@code sessions.defaultVisibility} applies to new sessions that name no {@code visibility}. Over {@code /acp}, a client sets
+ * {@code visibility} in the {@code _meta} of {@code session/new}. While the configuration store is unavailable, the value that the gateway read last applies.
+ * If it has read none, new sessions are private. These sessions ignore the setting:
+ * <ul>
+ * <li>Forks and imports of a private session, and imported logs of agents, are private.
+ * <li>A direct message to the bot in Slack is private. Its thread shows nothing while its member lacks {@code session:read}.
+ * <li>A thread in a Slack channel or in Linear is visible to the tenant, and cannot become private.
+ * <li>The session of an agent in a private room is private. If it becomes visible to the tenant, the next turn starts a new session.
+ * <li>The session of an automation, or of an agent in a public room, is visible to the tenant. If it becomes private, a running turn publishes no answer or pull request, and the next one starts a new session.
+ * </ul>
+ * <p>An API key sees what its member sees. Of a private session, webhooks get only {@code session.opened}, and the audit log omits the entries that
+ * have names or texts. Runs of automations in it show others only their status and cost. After it is deleted, administrators see its
+ * uploaded files under their IDs, so that they can delete them. The audit log has the type, size and hash of every upload.
+ * <p>An attempt that was restricted separately gains no readers from its session until it is made visible to the tenant, but still loses them.
+ * When the session is deleted, or exported and imported, its attempts become independent sessions with the readers that they had.
  * @param id Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
  * @param agentType Agent type: the name of an entry in the agent catalogue.
  * @param archived True if the session is archived. It then accepts no turns.

@@ -4,6 +4,8 @@ package diminuendo.model;
 
 /**
  * A check of the newest commit of a pull request, such as a job of CI.
+ * <p>GitHub's jobs have the result that the page of the pull request shows. A job with {@code continue-on-error} still fails, and one that exceeds
+ * {@code timeout-minutes} is cancelled. Runs that were started by hand or by a schedule are left out.
  * @param name Name of the check.
  * @param state Result of the check. Values: {@code pending}, {@code passed}, {@code failed}, {@code skipped}.
  * @param url Page with the details. Absent if it has none. Optional.

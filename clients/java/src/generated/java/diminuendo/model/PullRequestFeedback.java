@@ -6,6 +6,7 @@ import java.util.List;
 
 /**
  * Reviewers' comments and failed checks of a pull request. Other people have written all their texts.
+ * <p>Comments that the token cannot read are left out. A reviewer's reply makes a thread new again.
  * @param threads The threads, including resolved ones.
  * @param checks Failed checks of the newest commit. At most 10 have a {@code log}.
  */

@@ -7,6 +7,12 @@ import java.util.List;
 
 /**
  * A run of an automation.
+ * <p>A run continues after a restart of the gateway, or on another gateway of a cluster. The time and cost limits apply to all steps of a
+ * workflow together. A run whose agent waits for an answer holds up the queue until {@code timeoutMinutes}, but the wait for a usage limit does
+ * not count towards that time.
+ * <p>If the provider is overloaded, briefly unavailable or limits the rate, the gateway repeats the run with a backoff from 5 seconds to 9
+ * minutes. Only the last failure is reported and counted. A repeated workflow keeps the steps that have succeeded, with their approvals. It
+ * repeats a changed step and those that follow it, and all steps after a change of how its agents work, for example of {@code agentType}.
  * @param id ID of a run of an automation, assigned by the gateway.
  * @param automationId ID of an automation, assigned by the gateway.
  * @param status Status of a run.

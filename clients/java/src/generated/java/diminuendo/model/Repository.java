@@ -21,7 +21,16 @@ import java.util.List;
  * @param ownLogin Web address of the folder's remote for which the gateway's user has agreed that pull requests use their own login. Optional.
  * @param ownLoginAccount Account of {@code gh} that the user has chosen for {@code ownLogin}. Absent if the active one is used. Optional.
  * @param isTrusted False until somebody agrees that agents and git use the repository's own hooks, MCP servers and similar settings. Meanwhile only an
- * agent uses them in which the gateway's user has trusted the folder. Absent means true. Optional.
+ * agent uses them in which the gateway's user has trusted the folder. Absent means true.
+ * <p>An agent in which the user has marked the folder as untrusted never uses them. OpenCode records no trust.
+ * <p>Until then, git uses the user's global settings and hooks, but only the harmless settings of a folder's own {@code .git/config}. This has the
+ * following effects:
+ * <ul>
+ * <li>A push fails if the folder sets {@code core.sshCommand}, a credential helper, a proxy or a URL rewrite, because it could reach another server or use another account. The same holds for a remote that needs a helper such as {@code ext::}, or whose path is relative or inside the folder.
+ * <li>A commit, a push or an update fails if one of its hooks was left out, unless the request has {@code skipHooks}.
+ * <li>Signing fails if the folder names a signing program, unless the request has {@code skipSigning}.
+ * <li>A delivery by {@code merge} or {@code apply} fails if settings other than aliases and {@code core.hooksPath} were left out. A branch can still be delivered.
+ * </ul> Optional.
  * @param acceptedVersions Versions of pull requests that people have accepted, newest first. Optional.
  * @param setupCommand Command that runs in each new clone before its first turn, such as {@code npm ci}. Optional.
  * @param copyFiles Ignored files of a folder that each new clone gets, such as {@code .env}. Optional.
@@ -30,7 +39,15 @@ import java.util.List;
  * @param testCommand Command that runs the tests and exits with 0 if they pass, such as {@code npm test}. Optional.
  * @param testPaths Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as {@code tests/} and {@code *.test.*}. Optional.
  * @param testTimeLimitMs Time after which a run of {@code testCommand} is stopped, in milliseconds. By default 10 minutes. Optional.
- * @param workerLabels Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Optional.
+ * @param workerLabels Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Otherwise it fails
+ * with {@code AGENT_UNAVAILABLE}.
+ * <p>A new session goes to a worker that has the labels, a free slot and room on its disk. The gateway that was asked comes first, then the
+ * least loaded one, and of those the one with the fewest labels. Forks, attempts and reviewers begin beside their original if they can, and
+ * their tests run on any worker with the labels. Once its agent has run, a session waits for a slot of that worker. Before that, it moves
+ * to any worker that gets a free slot. Changed labels count from the next start of the agent.
+ * <p>While no worker fits, a session can be created, read, renamed, archived, deleted and given turns, which wait. Requests for files, git,
+ * terminals, previews or forks fail with {@code OWNER_UNAVAILABLE}. Imports, comparisons and reviews wait too, and tests and sign-ins of agents
+ * fail with {@code AGENT_UNAVAILABLE}. Optional.
  * @param autoReview Present if finished work is reviewed automatically. Optional.
  * @param state {@code mirroring} until the mirror is complete. Sessions can be created before. If it has {@code failed}, the next session tries again. Values: {@code mirroring}, {@code ready}, {@code failed}.
  * @param progress Progress of mirroring in percent. Optional.
@@ -124,7 +141,16 @@ public record Repository(
     public Builder ownLoginAccount(String value) { this.ownLoginAccount = value; return this; }
     /**
      * False until somebody agrees that agents and git use the repository's own hooks, MCP servers and similar settings. Meanwhile only an
-     * agent uses them in which the gateway's user has trusted the folder. Absent means true. Optional.
+     * agent uses them in which the gateway's user has trusted the folder. Absent means true.
+     * <p>An agent in which the user has marked the folder as untrusted never uses them. OpenCode records no trust.
+     * <p>Until then, git uses the user's global settings and hooks, but only the harmless settings of a folder's own {@code .git/config}. This has the
+     * following effects:
+     * <ul>
+     * <li>A push fails if the folder sets {@code core.sshCommand}, a credential helper, a proxy or a URL rewrite, because it could reach another server or use another account. The same holds for a remote that needs a helper such as {@code ext::}, or whose path is relative or inside the folder.
+     * <li>A commit, a push or an update fails if one of its hooks was left out, unless the request has {@code skipHooks}.
+     * <li>Signing fails if the folder names a signing program, unless the request has {@code skipSigning}.
+     * <li>A delivery by {@code merge} or {@code apply} fails if settings other than aliases and {@code core.hooksPath} were left out. A branch can still be delivered.
+     * </ul> Optional.
      */
     public Builder isTrusted(boolean value) { this.isTrusted = value; return this; }
     /** Versions of pull requests that people have accepted, newest first. Optional. */
@@ -143,7 +169,17 @@ public record Repository(
     public Builder testPaths(List<String> value) { this.testPaths = value; return this; }
     /** Time after which a run of {@code testCommand} is stopped, in milliseconds. By default 10 minutes. Optional. */
     public Builder testTimeLimitMs(long value) { this.testTimeLimitMs = value; return this; }
-    /** Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Optional. */
+    /**
+     * Labels that a worker of a cluster must all have to run a session. A gateway without a cluster must have them itself. Otherwise it fails
+     * with {@code AGENT_UNAVAILABLE}.
+     * <p>A new session goes to a worker that has the labels, a free slot and room on its disk. The gateway that was asked comes first, then the
+     * least loaded one, and of those the one with the fewest labels. Forks, attempts and reviewers begin beside their original if they can, and
+     * their tests run on any worker with the labels. Once its agent has run, a session waits for a slot of that worker. Before that, it moves
+     * to any worker that gets a free slot. Changed labels count from the next start of the agent.
+     * <p>While no worker fits, a session can be created, read, renamed, archived, deleted and given turns, which wait. Requests for files, git,
+     * terminals, previews or forks fail with {@code OWNER_UNAVAILABLE}. Imports, comparisons and reviews wait too, and tests and sign-ins of agents
+     * fail with {@code AGENT_UNAVAILABLE}. Optional.
+     */
     public Builder workerLabels(List<String> value) { this.workerLabels = value; return this; }
     /** Present if finished work is reviewed automatically. Optional. */
     public Builder autoReview(AutoReview value) { this.autoReview = value; return this; }

@@ -9,14 +9,19 @@ import java.util.List;
  * Request body for changing a repository. Omitted fields stay unchanged, and null removes a field.
  * @param name New display name. Optional.
  * @param location New path or URL, which is checked like that of a new repository of the same kind. Existing sessions then fetch from it, and push and
- * deliver to it. If the repository keeps a credential, the caller also needs {@code credential:manage}. Optional.
+ * deliver to it. If the repository keeps a credential, the caller also needs {@code credential:manage}.
+ * <p>In existing clones, the last 20 former URLs lead to the new location too. The gateway keeps following a pull request if it has the same
+ * number there. Optional.
  * @param credential New credential. The caller also needs {@code credential:manage}. Optional.
  * @param ownLogin Web address of a remote of the folder, such as {@code https://github.com/acme/shop}. It agrees that pull requests there use the token that the
  * gateway's user has in {@code gh}, {@code glab} or git's credential helper, until the remote or {@code location} changes. Null withdraws that. The caller
- * also needs {@code credential:manage}. Fails with {@code FORBIDDEN} outside of development mode. Optional.
+ * also needs {@code credential:manage}. Fails with {@code FORBIDDEN} outside of development mode.
+ * <p>Set it also if the web address of the server differs from its SSH host. If the login of {@code glab} has expired, it gets one attempt to
+ * refresh it. Without {@code ownLogin}, pull requests use the token of the GitHub integration, or of a registered repository at that server. Optional.
  * @param ownLoginAccount Account of {@code gh} for the folder's pull requests, and for its pushes and fetches over HTTPS, at the host of {@code ownLogin}. Null selects the
  * active account. It requires {@code ownLogin} and the same rights, and ends with it. If the host denies a push or a pull request, the error has
- * a detail {@code may be NAME} for {@code /body/ownLoginAccount} for each other account. Optional.
+ * a detail {@code may be NAME} for {@code /body/ownLoginAccount} for each other account.
+ * <p>SSH keeps using the user's key, and the active account of {@code gh} does not change. Optional.
  * @param setupCommand New command for new clones, and for sessions in which none has succeeded. Optional.
  * @param copyFiles New list of ignored files for new clones. It may be empty. Optional.
  * @param runCommand New command that starts the application. Optional.
@@ -75,7 +80,9 @@ public record RepositoryPatch(
     public Builder name(String value) { this.name = value; return this; }
     /**
      * New path or URL, which is checked like that of a new repository of the same kind. Existing sessions then fetch from it, and push and
-     * deliver to it. If the repository keeps a credential, the caller also needs {@code credential:manage}. Optional.
+     * deliver to it. If the repository keeps a credential, the caller also needs {@code credential:manage}.
+     * <p>In existing clones, the last 20 former URLs lead to the new location too. The gateway keeps following a pull request if it has the same
+     * number there. Optional.
      */
     public Builder location(String value) { this.location = value; return this; }
     /** New credential. The caller also needs {@code credential:manage}. Optional. */
@@ -85,7 +92,9 @@ public record RepositoryPatch(
     /**
      * Web address of a remote of the folder, such as {@code https://github.com/acme/shop}. It agrees that pull requests there use the token that the
      * gateway's user has in {@code gh}, {@code glab} or git's credential helper, until the remote or {@code location} changes. Null withdraws that. The caller
-     * also needs {@code credential:manage}. Fails with {@code FORBIDDEN} outside of development mode. Optional.
+     * also needs {@code credential:manage}. Fails with {@code FORBIDDEN} outside of development mode.
+     * <p>Set it also if the web address of the server differs from its SSH host. If the login of {@code glab} has expired, it gets one attempt to
+     * refresh it. Without {@code ownLogin}, pull requests use the token of the GitHub integration, or of a registered repository at that server. Optional.
      */
     public Builder ownLogin(String value) { this.ownLogin = OrNull.unlessAbsent(value); return this; }
     /** Sends null as {@code ownLogin}. */
@@ -93,7 +102,8 @@ public record RepositoryPatch(
     /**
      * Account of {@code gh} for the folder's pull requests, and for its pushes and fetches over HTTPS, at the host of {@code ownLogin}. Null selects the
      * active account. It requires {@code ownLogin} and the same rights, and ends with it. If the host denies a push or a pull request, the error has
-     * a detail {@code may be NAME} for {@code /body/ownLoginAccount} for each other account. Optional.
+     * a detail {@code may be NAME} for {@code /body/ownLoginAccount} for each other account.
+     * <p>SSH keeps using the user's key, and the active account of {@code gh} does not change. Optional.
      */
     public Builder ownLoginAccount(String value) { this.ownLoginAccount = OrNull.unlessAbsent(value); return this; }
     /** Sends null as {@code ownLoginAccount}. */

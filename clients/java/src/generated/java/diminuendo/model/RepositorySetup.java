@@ -6,6 +6,16 @@ import java.util.List;
 
 /**
  * Settings by which the clones of a repository are prepared, started and tested.
+ * <p>The set-up command runs in bash, or in {@code sh} if there is no bash. If a turn is stopped during the command, the next turn runs it again.
+ * After a failure, it also runs again once somebody permits a host in that session. A session without a command gets the repository's new
+ * one when its agent next starts.
+ * <p>The result of a single {@code npm ci} or {@code npm install} is saved, once for each user and repository. The command runs again after a day or a
+ * restart of the machine. It also runs again if a {@code package.json}, the lock file, an {@code .npmrc}, the variables of npm and Node.js, the version
+ * of Node.js or the sandbox's hosts differ. Nothing is saved if the command changes the lock file, installs a local archive, or writes the
+ * workspace's path into a package. Nothing is saved either in a session that is from a pull request, or has edited files or an open
+ * terminal.
+ * <p>{@code copyFiles} copies at most 1,000 files and 100 MiB, and no symlink that leaves the folder. The copies stay out of commits and
+ * checkpoints.
  * @param setupCommand Command that runs in each new clone before its first turn, such as {@code npm ci}. Optional.
  * @param copyFiles Ignored files of a folder that each new clone gets, such as {@code .env}. Optional.
  * @param runCommand Command that starts the application for a preview, such as {@code npm run dev}. Optional.

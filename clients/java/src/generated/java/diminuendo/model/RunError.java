@@ -4,6 +4,9 @@ package diminuendo.model;
 
 /**
  * Reason why a run has failed.
+ * <p>A run or step also fails with {@code OUTPUT_INVALID} if a push to the repository of its project fails. A later successful push makes up for
+ * that, except for a tag or a deletion that the gateway has rejected. Pushes to other repositories do not count. No push counts with the
+ * post {@code pullRequest}, where the gateway pushes the work itself.
  * @param code Code of the turn's error. {@code UPSTREAM_TIMEOUT} if the run exceeded {@code timeoutMinutes}, {@code BUDGET_EXCEEDED} if it exceeded a cost limit,
  * {@code OUTPUT_INVALID} if the {@code stopReason} of its {@code turn_complete} is not {@code end_turn}, or that event has an {@code emptyReason}. See {@link ErrorCode}.
  * @param message Human-readable error message. Never contains a stack trace, a server path or a secret.

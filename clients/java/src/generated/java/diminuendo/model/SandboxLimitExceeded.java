@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 /**
  * The programs of a session have exceeded a limit of its sandbox. The turn continues unless its agent was killed: it then fails with
  * {@code AGENT_FAILED} or {@code AGENT_UNAVAILABLE} and this {@code message}, and the next turn starts the agent again.
+ * <p>The whole sandbox is killed if temporary files are the cause, or at the fourth time within 10 seconds.
  * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
  * @param seq Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
  * @param ts Time of the event, in Unix milliseconds.

@@ -6,6 +6,14 @@ import java.time.Instant;
 
 /**
  * The reason why a session holds its queue.
+ * <p>The session waits for a person if the agent reports a limit without a time, because the gateway never guesses one. It also does so after
+ * three attempts to continue, a minute apart, have failed before the agent has called a tool. With {@code signIn} or {@code credits}, it pauses only if
+ * other turns are queued, and resuming repeats the prompt unless the agent had begun to work on it. Other failures, such as a passing 429,
+ * cause no pause.
+ * <p>Unless a reset is still ahead, a new prompt resumes the session, and runs after the turns that wait. A turn with {@code whenBusy: "interrupt"}
+ * starts at once and replaces the interrupted work. A rewind, a new conversation, archiving, and the removal of the member withdraw that
+ * work, and a fork does not inherit it. The pause survives a move to another worker. The notification {@code turnEnded} follows only the real end
+ * of the work.
  * @param reason {@code usageLimit}: a subscription's limit is reached. {@code signIn}: the agent's sign-in has failed. {@code credits}: the provider's credits are used up.
  * @param resumesAt Time at which the session continues by itself. Absent if it waits for a person. Optional.
  * @param limit Name of the limit that is reached, for example {@code 5-hour limit}. Absent if the agent does not report it. Optional.

@@ -4,6 +4,15 @@ package diminuendo.model;
 
 /**
  * The repository that a session began with.
+ * <p>Commits name the member who created the session. The gateway's git proxy adds the token of GitHub until the session is archived or
+ * deleted. It also serves SSH remotes, because SSH keys are not supported. Other repositories are reached without the token. Those of the
+ * same owner are rejected if their names begin with the name of the session's repository.
+ * <p>A session can push to, overwrite and delete the branches that it has created, and its own branch. That is {@code diminuendo/} and the first 8
+ * characters of its ID, or a name from its task if the repository is registered. The gateway rejects the whole push if it has another
+ * branch, the default branch, a tag, any other ref, push options, or more than 20 branches. A fork does not own the branches of its parent,
+ * and an imported session does not own those that it created before the export.
+ * <p>A pull request is made from the checked-out branch if that is new at GitHub or the session has created it, and otherwise from the
+ * session's own branch. A session that began with a tag has to name a branch as {@code base}.
  * @param owner Owner of a repository at GitHub: a user or an organization.
  * @param name Name of a repository at GitHub.
  * @param ref Branch or tag that was checked out.

@@ -9,7 +9,11 @@ import java.util.List;
  * @param settings The settings of {@code file}, else those that the lock files and scripts suggest. If a file of another tool lacks a setting, it is the saved
  * or the suggested one.
  * @param choices Alternatives to {@code settings}.
- * @param file The first of {@code diminuendo.json}, {@code .conductor/settings.toml}, {@code conductor.json}, {@code paseo.json} and {@code .worktreeinclude} that exists. Optional.
+ * @param file The first of {@code diminuendo.json}, {@code .conductor/settings.toml}, {@code conductor.json}, {@code paseo.json} and {@code .worktreeinclude} that exists.
+ * <p>{@code diminuendo.json} replaces all settings. From Conductor, the gateway uses the set-up and run scripts and {@code file_include_globs}, also
+ * those of {@code settings.local.toml}. From Paseo, it uses {@code worktree.setup}, the services and the script {@code test}. {@code .worktreeinclude} names the
+ * files to copy, also beside the files of these two tools. Their scripts get the {@code CONDUCTOR_} and {@code PASEO_} variables for paths, names and
+ * the port. In a sandbox and outside of development mode, the root path in these variables has only the copied files. Optional.
  * @param problem Reason why {@code file} is invalid, with the line and the column if they are known. Optional.
  * @param notes Sentences about the parts of the files that are not used.
  * @param hash Identifies the settings in {@code file}. Send it as {@code reviewedSetup} when a person has accepted or dismissed the proposal.
@@ -47,7 +51,13 @@ public record SetupProposal(
     public Builder settings(RepositorySetup value) { this.settings = value; return this; }
     /** Alternatives to {@code settings}. */
     public Builder choices(List<SetupChoice> value) { this.choices = value; return this; }
-    /** The first of {@code diminuendo.json}, {@code .conductor/settings.toml}, {@code conductor.json}, {@code paseo.json} and {@code .worktreeinclude} that exists. Optional. */
+    /**
+     * The first of {@code diminuendo.json}, {@code .conductor/settings.toml}, {@code conductor.json}, {@code paseo.json} and {@code .worktreeinclude} that exists.
+     * <p>{@code diminuendo.json} replaces all settings. From Conductor, the gateway uses the set-up and run scripts and {@code file_include_globs}, also
+     * those of {@code settings.local.toml}. From Paseo, it uses {@code worktree.setup}, the services and the script {@code test}. {@code .worktreeinclude} names the
+     * files to copy, also beside the files of these two tools. Their scripts get the {@code CONDUCTOR_} and {@code PASEO_} variables for paths, names and
+     * the port. In a sandbox and outside of development mode, the root path in these variables has only the copied files. Optional.
+     */
     public Builder file(String value) { this.file = value; return this; }
     /** Reason why {@code file} is invalid, with the line and the column if they are known. Optional. */
     public Builder problem(String value) { this.problem = value; return this; }

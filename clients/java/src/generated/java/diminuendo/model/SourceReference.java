@@ -6,6 +6,13 @@ import java.util.Objects;
 
 /**
  * A registered repository that a session begins with.
+ * <p>The clone has no stash, and submodules come without their history. Outside of development mode, the only git setting that it gets from a
+ * folder is {@code core.hooksPath}, if that names a folder of the repository. Agents fetch and push through a proxy of the gateway. It lets them
+ * reach only their own repository, and push neither tags nor push options. To a folder's remote they can push only HEAD or one of its
+ * ancestors. {@code GH_REPO} names the repository for {@code gh}, and {@code gh pr create} needs {@code --head}.
+ * <p>In development mode, the agent also gets what it stores by the path of the folder. For Claude Code, that is the user's trust, MCP
+ * servers, plugins, memory, and the instructions in parent folders. A sandbox gets a copy of the memory. For Codex and Gemini CLI, it is
+ * the user's trust. {@code .gemini/.env} is copied only if {@code copyFiles} names it.
  * @param repositoryId ID of a registered repository, assigned by the gateway.
  * @param ref Branch or tag to begin from. By default the branch that is checked out in a folder, and otherwise the default branch. In development
  * mode, also a branch of a folder's remote, such as {@code origin/login}. With {@code pullRequest}, it names the base of that pull request. Optional.
@@ -13,9 +20,12 @@ import java.util.Objects;
  * its remote {@code upstream} if it has one. Fails with {@code NOT_FOUND} if it does not exist, and with {@code INVALID_MESSAGE} for another repository. Optional.
  * @param includeUncommitted If true, the session also gets the uncommitted files of a folder, as they are now. Fails with {@code INVALID_MESSAGE} for other kinds, with
  * {@code pullRequest}, and if {@code ref} is not the branch that is checked out.
+ * <p>It does not get those within submodules or nested repositories, unreadable files, or untracked files above 100 MiB.
  * <p>Default: {@code false}. Optional.
  * @param preferUpstream If true, the session begins from the upstream of a folder's branch if the branch is behind it and has no commits of its own. The folder
- * is not changed. It has no effect outside of development mode, nor with {@code includeUncommitted} or {@code pullRequest}. Optional.
+ * is not changed. It has no effect outside of development mode, nor with {@code includeUncommitted} or {@code pullRequest}.
+ * <p>Merging the work into the folder then also brings the commits of the upstream. Submodules still come from the folder, so one stays
+ * empty if the folder lacks its new commit. Optional.
  */
 public record SourceReference(
     String repositoryId,
@@ -49,12 +59,15 @@ public record SourceReference(
     /**
      * If true, the session also gets the uncommitted files of a folder, as they are now. Fails with {@code INVALID_MESSAGE} for other kinds, with
      * {@code pullRequest}, and if {@code ref} is not the branch that is checked out.
+     * <p>It does not get those within submodules or nested repositories, unreadable files, or untracked files above 100 MiB.
      * <p>Default: {@code false}. Optional.
      */
     public Builder includeUncommitted(boolean value) { this.includeUncommitted = value; return this; }
     /**
      * If true, the session begins from the upstream of a folder's branch if the branch is behind it and has no commits of its own. The folder
-     * is not changed. It has no effect outside of development mode, nor with {@code includeUncommitted} or {@code pullRequest}. Optional.
+     * is not changed. It has no effect outside of development mode, nor with {@code includeUncommitted} or {@code pullRequest}.
+     * <p>Merging the work into the folder then also brings the commits of the upstream. Submodules still come from the folder, so one stays
+     * empty if the folder lacks its new commit. Optional.
      */
     public Builder preferUpstream(boolean value) { this.preferUpstream = value; return this; }
 

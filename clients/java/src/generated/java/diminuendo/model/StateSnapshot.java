@@ -12,6 +12,14 @@ import java.util.List;
  * @param session The session as of {@code lastSeq}.
  * @param epoch Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch, and so does a crash of
  * the machine that may have lost events.
+ * <p>After a power cut, clients may have seen events whose numbers are now assigned again. Every session and room that was opened since the
+ * gateway's last start therefore gets a new epoch. A mere {@code kill -9} does not cause that.
+ * <ul>
+ * <li>A client that resumes with the old epoch gets {@code resume: "reset"} and all events.
+ * <li>A client that joins or streams with only {@code afterSeq} or {@code Last-Event-ID} gets the same whenever that number is beyond the last event that survived, also on later reconnects. So always send {@code epoch}.
+ * <li>A request for a page of JSON gets the events after {@code afterSeq}. Compare the {@code epoch} of the page.
+ * <li>A reader of the journal whose entry was lost gets {@code COMPACTED}.
+ * </ul>
  * @param lastSeq {@code seq} of the newest event of the log; 0 if the log is empty.
  * @param resume Events that follow this snapshot.
  * <ul>
@@ -72,6 +80,14 @@ public record StateSnapshot(
     /**
      * Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch, and so does a crash of
      * the machine that may have lost events.
+     * <p>After a power cut, clients may have seen events whose numbers are now assigned again. Every session and room that was opened since the
+     * gateway's last start therefore gets a new epoch. A mere {@code kill -9} does not cause that.
+     * <ul>
+     * <li>A client that resumes with the old epoch gets {@code resume: "reset"} and all events.
+     * <li>A client that joins or streams with only {@code afterSeq} or {@code Last-Event-ID} gets the same whenever that number is beyond the last event that survived, also on later reconnects. So always send {@code epoch}.
+     * <li>A request for a page of JSON gets the events after {@code afterSeq}. Compare the {@code epoch} of the page.
+     * <li>A reader of the journal whose entry was lost gets {@code COMPACTED}.
+     * </ul>
      */
     public Builder epoch(String value) { this.epoch = value; return this; }
     /** {@code seq} of the newest event of the log; 0 if the log is empty. */

@@ -5,7 +5,9 @@ package diminuendo.model;
 import java.util.List;
 
 /**
- * The disk space of a tenant, or of the sessions of one member.
+ * The disk space of a tenant, or of the sessions of one member. Sizes are reused for 10 seconds to 10 minutes, depending on how long
+ * measuring took, and those of idle sessions for up to a day. They omit the targets of symlinks, and the rest of a session that takes over
+ * five minutes to measure.
  * @param scope {@code tenant} for a caller with {@code session:manage}. Others get only the sessions that they have created. Values: {@code tenant}, {@code own}.
  * @param measuring Whether sizes are still being measured, and may be missing or old. Repeat the request until it is false.
  * @param totalBytes Sum of {@code bytes}.

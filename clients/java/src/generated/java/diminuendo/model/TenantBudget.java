@@ -7,6 +7,12 @@ import java.util.Map;
 
 /**
  * A budget, with the agents that it does not cover.
+ * <p>A price applies from the next turn that is accepted, and running agents are restarted after their turns. A price of 0 marks an agent as
+ * free. A model has one price for each kind of token, so the gateway adds no surcharges for a tier, a region, a long context, audio, a
+ * longer-lived cache or the provider's tools.
+ * <p>A member's own limits replace all of those in {@code eachMember}. A turn that an agent starts by itself counts for the member who sent the last
+ * prompt. A soft limit notifies the owners, or the member whose limit it is, once in each period. With {@code rejectUncovered}, tests of agents
+ * and the demonstrations still run. An automation's agent that has finished when its run exceeds a cost limit keeps its result.
  * @param tenant Limits for the tenant as a whole. Optional.
  * @param eachMember Default limits for members without individual ones. Optional.
  * @param members Limits for certain members, by user ID. At most {@code memberLimits}. Optional.

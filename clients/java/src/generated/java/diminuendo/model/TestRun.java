@@ -7,6 +7,12 @@ import java.util.List;
 
 /**
  * One run of the test command, on one combination of code and tests.
+ * <p>Runs share the result of the set-up command, unless they differ in a file that it has read. They also share the tenant's downloads of
+ * npm, pnpm and pip. Before a run reuses a workspace, all changes of the previous run are undone, also in dependencies, {@code .git} and the home
+ * folder.
+ * <p>A combination that passes runs once. One that fails runs twice, and up to six times if that fits into ten seconds and the runner names
+ * its failed tests. A missing name counts as {@code failed} instead of {@code incompatible} if it only reads as {@code undefined}, or if the output is too
+ * long to be stored whole.
  * @param id ID of a test run, unique within its comparison.
  * @param of Origin of the tests: {@code base} for the existing ones, or the session ID of an attempt.
  * @param status Status of a test run.

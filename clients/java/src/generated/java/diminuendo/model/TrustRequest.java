@@ -6,6 +6,11 @@ import java.util.List;
 
 /**
  * The parts of a repository that stay unused until somebody accepts them. To accept, update the repository with {@code acceptance}.
+ * <p>Without consent, the first turn has an {@code agent.notice} with the code {@code LEFT_OUT}, whose {@code consent} is such a request. The gateway keeps the
+ * files out of the working tree with a sparse checkout.
+ * <p>A pull request gets the settings of its base, or those of the default branch if the gateway cannot ask the server for the base. In a
+ * fork's pull request, {@code package.json} keeps the base's version if the base's hooks or MCP servers use npm, and likewise for {@code make} and
+ * {@code uv}. A symlink in the place of a folder of settings stays out even after the rest was accepted.
  * @param repositoryId ID of a registered repository, assigned by the gateway.
  * @param files The most important files: settings first, then the scripts that they run.
  * @param moreFiles Number of further files.

@@ -4,6 +4,19 @@ package diminuendo.model;
 
 /**
  * Usage of all turns in a group.
+ * <p>The key proxy and model agents count tokens by these rules:
+ * <ul>
+ * <li>A complete response counts as reported. Anthropic's compactions, advisors and attempts before a fallback are added, each at the price of its model.
+ * <li>An HTTP error counts nothing. A failure inside a stream, before any output, counts only the tokens that it reports.
+ * <li>A request that Anthropic declines before any output counts nothing in the categories {@code cyber}, {@code cryptanalysis} and {@code general_harms}, or without a category. Otherwise it counts as reported.
+ * <li>A response that is stopped, is cut off, fails after output has begun or has no usage counts as reported, plus an estimate of the rest at 4 bytes a token.
+ * </ul>
+ * <p>Without the key proxy, these figures are inexact:
+ * <ul>
+ * <li>An agent reports its cost as a total for the session, and a turn costs the increase. If a restarted agent counts from zero and its first report exceeds the stored total, that turn is undercharged.
+ * <li>For a sub-agent of Codex, output counts as input, and the previous request as cached.
+ * <li>Claude Code reports the tokens of its sub-agents only by model. Prices include them, except in the first turn after it has reopened a session.
+ * </ul>
  * @param key Value that the turns have in common: a day in UTC, the ID of a session, user or project, an agent type, or the name of a model.
  * Empty for turns without a project, of an unknown model, or that an agent started by itself.
  * @param name Current name of the session, or address of the user. Absent if there is none. Optional.
