@@ -83,3 +83,11 @@ test("an installation that the service could not run gets no unit, and Caddy is 
   expect(await install({ usesCaddy: false })).toBe(LINK);
   expect(existsSync(path(SITE))).toBe(false);
 });
+
+test("an installation fails if its first owner gets no link, unless people sign in elsewhere", async () => {
+  const { state, path, install } = await newMachine();
+  state.failing = /invite$/;
+  await expect(install()).rejects.toThrow(/It has failed.*repeat this command/s);
+  appendFileSync(path(ENVIRONMENT), "AUTH_URL=https://id.example.com\n");
+  expect(await install()).toBeNull();
+});

@@ -92,7 +92,6 @@ export async function install(machine: Machine, { installation, templates, publi
 
   // Whoever has the link becomes an operator, so a repeated installation makes none that nobody needs.
   if (JSON.parse(run(asService(installation, "operator", "list", "--json"))).length > 0) return null;
-  const invitation = machine.run(asService(installation, "operator", "invite"));
-  if (!invitation.isOk) machine.report(invitation.stderr.trim());
-  return invitation.isOk ? invitation.stdout.trim() : null;
+  if (parseEnv(read(SERVICE_SETTINGS))["AUTH_URL"]) return null;
+  return run(asService(installation, "operator", "invite")).trim();
 }
