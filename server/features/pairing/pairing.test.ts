@@ -104,6 +104,9 @@ testWith("Linux")("other sites cannot use the cookie, and the device cannot give
     expect(await send(method, path, { cookie }, { webhookUrl: "https://hooks.example" }), name).toMatch(/^403 .*cannot give out access/);
   }
   expect(await send("PUT", "/api/v1/me/notifications", { cookie }, {})).toMatch(/^200/);
+  const prefer = (notifications: object) => send("PATCH", "/api/v1/me/preferences", { cookie }, { preferences: { notifications } });
+  expect(await prefer({ webhookUrl: "https://hooks.example" })).toMatch(/^403 .*cannot give out access/);
+  expect(await prefer({ timeZone: "UTC" })).toMatch(/^200/);
   expect(await send("POST", "/api/v1/sessions/x/previews", { cookie }, {})).toMatch(/^403 .*Previews are unavailable/);
 });
 

@@ -148,7 +148,7 @@ export class OperationPipeline {
   }
 
   async #run(row: RouteRow, request: HttpRequest, membership: Membership | null, logger: () => Logger): Promise<HandledRequest> {
-    if (request.pairedDeviceId !== undefined) checkDeviceLimits(row);
+    if (request.pairedDeviceId !== undefined) checkDeviceLimits(row, request.body);
     const input = decodeInput(row, request);
     const session = membership === null ? null : await authorize(row, input, membership, this.#options.sessions);
     if (session?.workspace.lacksFolder && needsWorker(row.operation)) await session.workspace.restoreFolder();
