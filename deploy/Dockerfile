@@ -19,7 +19,7 @@ FROM node:24-bookworm-slim
 # The other packages are tools that agents expect. docs/operate/image.md shows how to add more.
 RUN apt-get update \
   && apt-get install -y --no-install-recommends bubblewrap ca-certificates git tini \
-    curl g++ git-lfs make openssh-client patch procps ripgrep \
+    curl g++ git-lfs jq make openssh-client patch procps ripgrep unzip \
     python-is-python3 python3 python3-dev python3-pip python3-venv \
   && rm -rf /var/lib/apt/lists/* \
   && install -d -o node -g node -m 0700 /data /files \

@@ -36,6 +36,8 @@ const TOOLS = {
   [`sh -c 'exec ps -o stat= -p $$' | cut -c 1`]: "R",
   [`cp word old && echo two | diff old - | patch -s old && cat old`]: "two",
   [`env rg -o 'n.' word`]: "ne",
+  [`jq -n '8 * 9'`]: "72",
+  [`python -m zipfile -c word.zip word && unzip -p word.zip | tr a-z A-Z`]: "ONE",
   [`echo "$(locale charmap) $(printf 'é' | wc -m)"`]: "UTF-8 1",
 };
 

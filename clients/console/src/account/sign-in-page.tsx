@@ -60,7 +60,11 @@ export function SignInPage(): JSX.Element {
       {state === "too old" && <p role="status">Your sign-in is older than this tenant allows. Sign in again.</p>}
       <SignInForm action="Sign in" onSignedIn={signedIn} />
       {state === "too old" && <a href="account">Your account</a>}
-      {SIGN_IN?.canSendMail && <a href="reset-password">Forgot your password?</a>}
+      {SIGN_IN?.canSendMail ? (
+        <a href="reset-password">Forgot your password?</a>
+      ) : (
+        <p class="soft">If you cannot sign in, ask the gateway's operator for a recovery link.</p>
+      )}
       {SIGN_IN?.isOpen && <a href="join">Create account</a>}
     </>
   );

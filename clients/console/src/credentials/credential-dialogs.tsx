@@ -40,7 +40,7 @@ export function CredentialDialog({
         {given === undefined && (
           <Field
             label="Name"
-            hint="Agents receive an environment variable with this name, for example GITLAB_TOKEN."
+            hint="For example GITLAB_TOKEN. Only agents that are set up with this name receive it, as an environment variable."
             name="name"
             class="input mono"
             pattern="[A-Za-z_][A-Za-z0-9_]*"
@@ -52,7 +52,7 @@ export function CredentialDialog({
         )}
         <LinesField
           label="Value"
-          hint="Agents receive it before their next turn."
+          hint="It is stored encrypted, and applies from the next turn."
           name="value"
           class="input mono secret"
           required

@@ -156,7 +156,7 @@ function FolderField({ name }: { name: string }): JSX.Element {
         {folders?.length === 0 && (
           <p class="soft padded">
             {opened === undefined
-              ? "The operator permits no folders. REPOSITORY_ROOTS lists those that can be added."
+              ? "The operator permits no folders. Choose a git server as the location, or ask for REPOSITORY_ROOTS."
               : "It has no folders."}
           </p>
         )}

@@ -58,7 +58,9 @@ export async function install(machine: Machine, { installation, templates, publi
   if (usesCaddy && !exists(CADDYFILE)) throw new CommandFailure(`There is no ${CADDYFILE}. Install Caddy, or pass --without-caddy.`);
   if (exists(SERVICE_SETTINGS) && parseEnv(read(SERVICE_SETTINGS))["PUBLIC_URL"]?.replace(/\/$/, "") !== publicUrl) {
     const files = [SERVICE_SETTINGS, SITE].filter(exists).join(" and ");
-    throw new CommandFailure(`The service has another PUBLIC_URL. To change it, edit ${files}, and run: systemctl restart ${SERVICE}`);
+    // The repetition reloads Caddy.
+    const remedy = `edit ${files}, run systemctl restart ${SERVICE}, and repeat this command`;
+    throw new CommandFailure(`The service has another PUBLIC_URL. To change it, ${remedy}.`);
   }
 
   if (!machine.run(["id", SERVICE]).isOk) run(["useradd", "--system", "--user-group", "--home-dir", `/var/lib/${SERVICE}`, SERVICE]);
