@@ -7,10 +7,10 @@ namespace Diminuendo;
  * next turn of each session.
  *
  * In a sandbox, programs run as the user `agent`, with a niceness 10 above the gateway's, and the kernel kills them first when memory runs
- * out. Commands run in bash where it exists, and login shells do not read `/etc/profile`. `/var/tmp` and `/var/run/postgresql` lead to
- * `/tmp`. The agent's instructions describe its folders, hosts and limits. The sandboxes of Claude Code and Codex work inside this one, and
- * that of Codex denies the network and the package caches until the user approves a command. A fork starts without the tools that its
- * original has installed.
+ * out. Commands run in bash where it exists, and login shells do not read `/etc/profile`. Temporary files and PostgreSQL's sockets go to
+ * one private folder. The agent's instructions describe its folders, hosts and limits. The sandboxes of Claude Code and Codex work inside
+ * this one, and that of Codex denies the network and the package caches until the user approves a command. A fork starts without the tools
+ * that its original has installed.
  *
  * The session's home always receives the git author, and links to the version managers that are on `PATH` or in `read`. Without a sandbox,
  * it also receives the settings of git, npm, Docker, SSH and cloud tools. Agents without a sandbox use the gateway's own home only for the
@@ -87,8 +87,8 @@ model AgentSandboxSettings {
 
   /**
    * Maximum memory of a session, for example `8GiB`, in place of `SANDBOX_MEMORY`. It counts memory and swap, with shared pages counted
-   * once, and the files in `/tmp` and `/dev/shm`. Programs find the limit in `/sys/fs/cgroup`, and Go gets three quarters of it as
-   * `GOMEMLIMIT`.
+   * once, and the files in the temporary folder and in shared memory. Programs find the limit in `/sys/fs/cgroup`, and Go gets three
+   * quarters of it as `GOMEMLIMIT`.
    *
    * With a delegated cgroup v2, the kernel throttles a session at an eighth above the limit (at least 32 MiB), stops it twice as far above,
    * and permits no swap. The cgroup needs the controllers `memory` and `pids`. Root and a user's own systemd services get none. After a
