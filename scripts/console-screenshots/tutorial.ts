@@ -64,10 +64,9 @@ async function useConsole(page: Page, take: PictureTaker): Promise<void> {
   for (const task of [ADD_SHIPPING, FIX_TOTAL]) {
     await page.getByRole("link", { name: task }).first().click();
     await page.getByRole("heading", { name: task, level: 1 }).waitFor();
-    await page.getByRole("button", { name: "Allow all edits in this session" }).click();
+    await answer(page, "Allow all edits in this session");
   }
-  await page.getByRole("button", { name: "Allow all edits in this session" }).waitFor({ state: "detached" });
-  await page.getByRole("button", { name: "Allow once" }).click();
+  await answer(page, "Allow once");
 
   await page.getByText(/^Done ·/).waitFor();
 
@@ -85,4 +84,15 @@ async function useConsole(page: Page, take: PictureTaker): Promise<void> {
   await button("Approve and land").click();
   await page.getByRole("heading", { name: "2 of 2 landed." }).waitFor();
   await take("tutorial-landed", page);
+}
+
+/** Presses an option of a request until it is gone. The console ignores answers for a moment after a request has appeared or moved. */
+async function answer(page: Page, name: string): Promise<void> {
+  const option = await page.getByRole("button", { name }).elementHandle();
+  const isGone = ([button, text]: readonly [Element | null, string]) => {
+    if (!(button instanceof HTMLElement && button.isConnected && button.textContent.includes(text))) return true;
+    button.click();
+    return false;
+  };
+  await page.waitForFunction(isGone, [option, name] as const, { polling: 200 });
 }
