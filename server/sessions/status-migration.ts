@@ -1,7 +1,8 @@
 /** The failure of a session's latest turn, as JSON, the state of its running review, and the usage limits of agents. */
 export const STATUS_TABLES = {
   database: "registry",
-  version: 34,
+  version: 33,
+  part: 2,
   sql: `
   ALTER TABLE sessions ADD COLUMN failure TEXT;
   ALTER TABLE sessions ADD COLUMN review_state TEXT;

@@ -54,9 +54,7 @@ export const MIGRATIONS: readonly string[] = [
   [BUCKET_COLUMN, SESSION_FILE_TABLES, MIRROR_TABLES, UPLOAD_PIECE_TABLE, PLACEMENT_TABLES, KEY_FILE_TABLE, WORKER_LABELS_COLUMN].join(
     "\n",
   ),
-  TRUST_COLUMNS,
-  STATUS_TABLES,
-  LANDING_TABLES,
+  [TRUST_COLUMNS, STATUS_TABLES, LANDING_TABLES].join("\n"),
 ];
 
 /** SQL for the key of the advisory lock that gateways take while they migrate. Each schema has its own. */

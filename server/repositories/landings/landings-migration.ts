@@ -1,7 +1,8 @@
 /** Tables of landings and of the test runs of sessions, in the registry of a tenant. */
 export const LANDING_TABLES = {
   database: "registry",
-  version: 35,
+  version: 33,
+  part: 3,
   sql: `
   CREATE TABLE landings (
     -- In the order of creation.

@@ -23,7 +23,7 @@ const TABLES = inByteOrder(`
 
 const OF_SESSION = "FOREIGN KEY (tenant_id, session_id) REFERENCES registry_sessions (tenant_id, id) ON DELETE CASCADE";
 
-/** Landings and the test runs of sessions, as in version 35 of a registry. */
+/** Landings and the test runs of sessions, as in a registry. */
 export const LANDING_TABLES = `${TABLES}
   ${firstStatistics("relname IN ('registry_landings', 'registry_session_tests')")}
   ALTER TABLE registry_landings ADD ${OF_SESSION};
