@@ -1,5 +1,6 @@
 /** The pages of the manual outside of `docs/`, by their names below `/docs/packages/`. */
 export const PACKAGE_PAGES: Readonly<Record<string, string>> = {
+  changelog: "CHANGELOG.md",
   typescript: "clients/typescript/README.md",
   python: "clients/python/README.md",
   go: "clients/go/README.md",

@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { expect, onTestFinished, test } from "vitest";
 import { checkCluster } from "../app/commands/doctor/check-cluster.ts";
+import { checkUpgrade } from "../app/commands/doctor/check-upgrade.ts";
 import { readClusterOfCommand } from "../core/config/cluster.ts";
 import { ADA, apiOf } from "../features/tenants/testing/test-tenants.ts";
 import { Database } from "./database/database.ts";
@@ -57,4 +58,23 @@ test("a gateway or a command that is rejected leaves the tables of 0.2.0 alone, 
   const findings = await checkCluster(readClusterOfCommand(cluster.env, []) ?? expect.fail());
   expect(findings).toContainEqual(expect.objectContaining({ check: "upgrade", status: "warning" }));
   expect(await cluster.query("SELECT version FROM cluster")).toEqual([{ version: 7 }]);
+});
+
+test("a gateway of 0.3.0 can start beside this version, and the doctor names the upgrade notes of each tenant", async () => {
+  const cluster = await startTestCluster({ hasTables: false });
+  const config = { dataDir: cluster.filesDir, cluster: readClusterOfCommand(cluster.env, []) };
+  const notes = async () => (await checkUpgrade(config)).map(({ message }) => message);
+  expect(await notes()).toEqual([]);
+
+  const [database, released] = [connect(cluster.databaseUrl), { migrations: MIGRATIONS.slice(0, 13) }];
+  await migrate(database, released);
+  await cluster.query(`
+    INSERT INTO registry_sessions (tenant_id, id, name, agent_type, metadata, created_by, created_at, updated_at, epoch, source)
+    VALUES ('acme', 'a', '', 'echo', '{}', 'ada', ${Date.now()}, 0, '', '{"pullRequest":7}'), ('other', 'b', '', 'echo', '{}', 'bob', 0, 0, '', NULL)`);
+  const note = 'The upgrade note "Sessions from pull requests" concerns acme.';
+  expect(await notes()).toEqual([expect.stringContaining("will migrate"), note]);
+
+  await migrate(database);
+  expect(await notes()).toEqual([note]);
+  await expect(migrate(database, released)).resolves.toBeUndefined();
 });
