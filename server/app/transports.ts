@@ -59,7 +59,8 @@ export async function createTransports(core: Core, modules: Modules, listener: H
   const admission = new Admission({ broadcaster, access, now });
   const proxies = new ReverseProxies(config);
   const origins = new OriginPolicy({ devMode, ownerOnly, allowedOrigins, proxies, logger });
-  const guard = new UpgradeGuard({ authenticator, gateways: core.gateways, lifecycle, devMode, origins, proxies });
+  const devices = new DeviceGate({ ...modules.pairing, logger });
+  const guard = new UpgradeGuard({ authenticator, gateways: core.gateways, lifecycle, devMode, origins, proxies, devices });
   const loadAcp = async (served: Pick<AcpGatewayOptions, "lifecycle" | "routingFor">): Promise<AcpGateway> => {
     const { AcpGateway } = await import("../transports/acp/acp-gateway.ts");
     return new AcpGateway({
@@ -147,7 +148,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     limits,
     origins,
     owner: ownerOnly ? new OwnerGate(await ownerKey(storage.layout)) : null,
-    devices: new DeviceGate({ ...modules.pairing, logger }),
+    devices,
     proxies,
     signIn: signInWith(config, now),
     identity: core.identity ?? null,

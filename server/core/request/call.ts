@@ -36,8 +36,6 @@ export interface HttpContext {
   end: () => Promise<void>;
   /** Creates the logger of this request. */
   logger: () => Logger;
-  /** Set if a paired device has sent the request. */
-  pairedDeviceId?: string | undefined;
   /** Whether the client is connected to another gateway. */
   isRelayed?: boolean;
   /** After `closed` of a stream: whether the client has closed it, rather than a gateway or its failure. Absent without a client. */
@@ -114,11 +112,6 @@ export class Call<Session = SessionRef, Connection = unknown> {
   /** Whether a job makes the call, instead of a client. */
   get isOfJob(): boolean {
     return this.connection === null && this.#context.http === null;
-  }
-
-  /** ID of the paired device that has sent the HTTP request; undefined for other calls. */
-  get pairedDeviceId(): string | undefined {
-    return this.#context.http?.pairedDeviceId;
   }
 
   get session(): Session {

@@ -62,6 +62,8 @@ export interface Membership {
   readonly actor: string;
   /** The representation sent to clients. */
   readonly identity: Identity;
+  /** Set if the caller uses a paired device. */
+  readonly pairedDeviceId?: string;
   may(permission: Permission): boolean;
 }
 
@@ -163,6 +165,12 @@ export class OperatorAccess extends CredentialAccess {
   override get actor(): string {
     return `operator:${this.userId}`;
   }
+}
+
+/** Returns the same live access, as that of a paired device. Without a device, returns the membership itself. */
+export function onDevice(membership: Membership, pairedDeviceId: string | undefined): Membership {
+  if (pairedDeviceId === undefined) return membership;
+  return Object.create(membership, { member: { value: membership.member }, pairedDeviceId: { value: pairedDeviceId } });
 }
 
 /** Whether two callers are the same member with the same API key, or both without one. */

@@ -44,9 +44,9 @@ export class NotificationsOperations implements rest.NotificationsOperations<Cal
     return versioned(version, settings);
   }
 
-  async replace({ body, ...preconditions }: rest.NotificationsReplaceInput, { membership, pairedDeviceId }: Call) {
+  async replace({ body, ...preconditions }: rest.NotificationsReplaceInput, { membership }: Call) {
     const { settings, isPermitted } = this.#options;
-    const { tenantId, userId } = membership;
+    const { tenantId, userId, pairedDeviceId } = membership;
     checkSettings(body, isPermitted);
     return retryOnConflict(async () => {
       const { version, settings: before } = await settings.read(tenantId, userId);

@@ -1,19 +1,16 @@
 import type { RouteRow } from "../../../generated/gateway/routes.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { textAt } from "../../core/util/objects.ts";
 
 /** Operations whose writes give out access or data that would outlast the revocation of a device. */
 const LASTING =
   /^(?:(?:ApiKeys|RoomTokens|Invitations|Tenants|Directories|SignInProviders|Integrations|Webhooks)\.|PairedDevices\.createLink$)/;
 
 /** Rejects the operations that a paired device cannot use. @throws GatewayError FORBIDDEN */
-export function checkDeviceLimits({ operation, method }: RouteRow, body: unknown): void {
+export function checkDeviceLimits({ operation, method }: RouteRow): void {
   if (operation === "SessionPreviews.create") {
     throw new GatewayError("FORBIDDEN", "Previews are unavailable on a paired device. They open only on the gateway's machine.");
   }
   if (method !== "GET" && method !== "DELETE" && LASTING.test(operation)) throw lastingAccessError();
-  // The notification settings are also a preference.
-  if (operation === "Me.updatePreferences" && textAt(body, "preferences.notifications.webhookUrl") !== "") throw lastingAccessError();
 }
 
 export function lastingAccessError(): GatewayError {

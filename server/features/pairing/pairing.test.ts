@@ -14,8 +14,10 @@ import type { PairedDevicePage } from "../../../generated/gateway/types.ts";
 import { testWith } from "../../../scripts/test/needs.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { landingAgents, landingClient } from "../../repositories/landings/testing/test-landings.ts";
+import { ProcessesService } from "../../sessions/processes/processes-service.ts";
 import { createRepository } from "../../test/fixtures/git-repository.ts";
 import { startTestGateway, type TestGatewayOptions } from "../../test/fixtures/test-gateway.ts";
+import { RawClient } from "../../transports/acp/testing/raw-client.ts";
 import { TestPushService } from "../notifications/testing/push-service.ts";
 import { startTunnel, stubPrograms } from "./testing/test-tunnel.ts";
 
@@ -108,6 +110,31 @@ testWith("Linux")("other sites cannot use the cookie, and the device cannot give
   expect(await prefer({ webhookUrl: "https://hooks.example" })).toMatch(/^403 .*cannot give out access/);
   expect(await prefer({ timeZone: "UTC" })).toMatch(/^200/);
   expect(await send("POST", "/api/v1/sessions/x/previews", { cookie }, {})).toMatch(/^403 .*Previews are unavailable/);
+});
+
+testWith("Linux")("the sockets of a device know it, also after it has authenticated again", async () => {
+  const { gateway, route, pair, list } = await start();
+  const [cookie, tunnelled] = [await pair(), `http://127.0.0.1:${route.port}`];
+  const write = { scope: "user", key: "notifications", value: { webhookUrl: "https://hooks.example" } };
+  const device = await RawClient.open(tunnelled, { cookie });
+  await device.result("initialize", { protocolVersion: 1 });
+  expect(await device.refusal("config/set", write)).toBe("FORBIDDEN");
+  await device.result("authenticate", { methodId: "token", _meta: { token: "any" } });
+  expect(await device.refusal("config/batch", { operations: [{ op: "set", ...write }] })).toBe("FORBIDDEN");
+  await device.result("config/set", { ...write, value: { timeZone: "UTC" } });
+  await (await RawClient.initialized(gateway.url)).result("config/set", write);
+
+  // `admit` keeps a device from the terminal of an agent.
+  const admit = vi.spyOn(ProcessesService.prototype, "admit");
+  onTestFinished(() => admit.mockRestore());
+  const sessionId = await (await gateway.connect()).createSession();
+  const socket = new WebSocket(`${tunnelled}${SOCKETS.ws}`, { headers: { cookie } });
+  await once(socket, "open");
+  // A rejected room token leaves the connection without a member.
+  for (const token of ["dimrt.invalid", "any"]) socket.send(JSON.stringify({ type: "authenticate", token }));
+  socket.send(JSON.stringify({ type: "write_process", sessionId, processId: sessionId, data: "a" }));
+  await expect.poll(() => admit.mock.calls.map(([, call]) => call.membership.pairedDeviceId)).toEqual([(await list())[0]?.id]);
+  socket.close();
 });
 
 testWith("Linux")("revoking closes the connections and ends the push messages of that device only", async () => {

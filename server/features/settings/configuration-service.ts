@@ -58,7 +58,7 @@ export class ConfigurationService implements ConfigMethods<ConfigCaller> {
     const { key, value, cas, expiresAt } = params;
     mustBeWritable(params, key);
     const { namespace, target } = await this.#find(params, membership, "write");
-    requireSetting(membership, namespace, key);
+    requireSetting(membership, { namespace, key, value });
     const tenant = await this.#options.store.tenant(membership.tenantId);
     if (target.projectId !== undefined) {
       const write = { op: "set", namespace, key, value, ...omitUndefined({ cas, expiresAt }) } as const;
@@ -102,7 +102,7 @@ export class ConfigurationService implements ConfigMethods<ConfigCaller> {
       const id = target.projectId;
       if (id !== undefined && !projects.has(id)) projects.set(id, { id, at });
       const { op, key, cas } = operation;
-      if (op !== "delete") requireSetting(membership, namespace, key);
+      if (op !== "delete") requireSetting(membership, { namespace, key, value: operation.value });
       if (op === "delete") steps.push({ op, namespace, key, ...omitUndefined({ cas }) });
       else steps.push({ op, namespace, key, value: operation.value, ...omitUndefined({ cas, expiresAt: operation.expiresAt }) });
     }

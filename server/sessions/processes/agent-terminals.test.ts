@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { onDevice } from "../../core/request/membership.ts";
 import { memberWithout, outcomeOf, pass, stub } from "../../core/request/testing/access-checks.ts";
 import { CredentialScopeGuard } from "../credential-scope.ts";
 import { newRecord } from "../session-record.ts";
@@ -38,7 +39,7 @@ test.each([
   ["a second tenant", { ownTenant: "dev" }, /^FORBIDDEN: .*your own gateway/],
   ["a colleague", { record: { createdBy: "ada" } }, /^FORBIDDEN: Only the session's creator/],
   ["a remote client", { address: "192.0.2.1" }, /^FORBIDDEN: .*gateway's machine/],
-  ["a paired device", { call: { pairedDeviceId: "phone" } }, /^FORBIDDEN: .*gateway's machine/],
+  ["a paired device", { call: { membership: onDevice(memberWithout(), "phone") } }, /^FORBIDDEN: .*gateway's machine/],
   ["an automation with a personal key", { call: { isAutomatic: true } }, /^FORBIDDEN: .*personal key/],
   ["another agent", { entry: { command: "gemini" } }, /^INVALID_STATE: Only Claude Code and Codex/],
   ["an agent with prices", { entry: { pricing: {} } }, /^INVALID_STATE: .*prices/],

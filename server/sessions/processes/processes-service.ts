@@ -17,8 +17,9 @@ import { type ViewerConnection, Viewers } from "./viewers.ts";
 type ViewerCall = Call<SessionRuntime, ViewerConnection>;
 
 /** Checks that a caller may use the terminal interface of the session's agent, which has its keys. @throws GatewayError FORBIDDEN */
-export function requireLocalCreator({ session, membership, actor, pairedDeviceId }: SessionCall): void {
-  if (membership.userId === session.record.createdBy && isLoopbackHost(actor.address ?? "") && pairedDeviceId === undefined) return;
+export function requireLocalCreator({ session, membership, actor }: SessionCall): void {
+  const { userId, pairedDeviceId } = membership;
+  if (userId === session.record.createdBy && isLoopbackHost(actor.address ?? "") && pairedDeviceId === undefined) return;
   throw new GatewayError("FORBIDDEN", "Only the session's creator can use its agent in a terminal, and only on the gateway's machine.");
 }
 

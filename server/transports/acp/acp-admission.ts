@@ -1,6 +1,7 @@
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
+import { onDevice } from "../../core/request/membership.ts";
 import type { ConfigurationService } from "../../features/settings/configuration-service.ts";
 import { Expiry } from "../../identity/people/access/expiry.ts";
 import type { Authenticated, OpenAccess } from "../../identity/people/access/open-access.ts";
@@ -41,7 +42,8 @@ export class AcpAdmission {
     // The connection has closed in the meantime.
     if (timeout === undefined) return;
     const { broadcaster, access } = this.#options;
-    const { membership } = caller;
+    // A paired device stays one if it authenticates again. It cannot log out, because its gateway is in dev mode.
+    const membership = onDevice(caller.membership, connection.membership?.pairedDeviceId);
     timeout.stop();
     // The client may have authenticated before, with a credential of the same user that had more permissions.
     if (!membership.may("session:read")) this.#leave(connection);

@@ -5,11 +5,13 @@ import type { PairedDevice } from "../../../generated/gateway/types.ts";
 import { browserName } from "../../../packages/network/browser-name.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { onDevice } from "../../core/request/membership.ts";
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import { htmlPage } from "../../core/util/html-page.ts";
 import { ANSWER_POLICY, ANSWER_STYLE } from "../../features/notifications/requests/answer-page.ts";
 import { LINK_PATH, type PairedDevices } from "../../features/pairing/paired-devices.ts";
 import type { TunnelPort } from "../../features/pairing/tunnel-port.ts";
+import type { Authenticated } from "../../identity/people/access/open-access.ts";
 import { rejectRequest, rejectSocket } from "./unroutable.ts";
 
 /** Browsers keep a cookie for at most 400 days. */
@@ -61,6 +63,11 @@ export class DeviceGate {
   /** Returns the device that has sent a request; undefined for a request to the gateway's main port. */
   deviceOf(request: IncomingMessage): PairedDevice | undefined {
     return this.#admitted.get(request);
+  }
+
+  /** Adds the device that has sent a request to its caller's membership. */
+  withDevice(request: IncomingMessage, caller: Authenticated | null): Authenticated | null {
+    return caller && { ...caller, membership: onDevice(caller.membership, this.deviceOf(request)?.id) };
   }
 
   #enter(request: IncomingMessage, stream: Writable): boolean {

@@ -213,7 +213,7 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
 }
 
 function addRoute(app: FastifyInstance, row: RouteRow, states: RequestStates, options: HttpServerOptions): void {
-  const { pipeline, access, limits, proxies, metrics } = options;
+  const { pipeline, access, limits, proxies, devices, metrics } = options;
   app.route({
     // Fastify would add a second route for HEAD, which slows the start.
     method: row.method === "GET" ? ["GET", "HEAD"] : (row.method as "POST"),
@@ -224,7 +224,8 @@ function addRoute(app: FastifyInstance, row: RouteRow, states: RequestStates, op
       states.set(request, state);
       // Many clients send a content type with every request. Without a body, it has no meaning.
       if (!state.takesBody && isWithoutBody(request.headers)) delete request.headers["content-type"];
-      state.caller = await pipeline.authenticate(row, credentialsOf(row, request), proxies.callerOf(request.raw));
+      const caller = await pipeline.authenticate(row, credentialsOf(row, request), proxies.callerOf(request.raw));
+      state.caller = devices.withDevice(request.raw, caller);
       if (state.caller === null || reply.raw.closed) return;
       // The limits are those of a tenant.
       const counting = row.forOperators ? null : limits.count(row.requestClass, state.caller.membership);
@@ -248,9 +249,8 @@ function addRoute(app: FastifyInstance, row: RouteRow, states: RequestStates, op
       const address = proxies.callerOf(request.raw);
       const { closed } = response;
       const end = () => response.end();
-      const device = options.devices.deviceOf(request.raw);
-      const gatewayUrl = device?.origin ?? proxies.urlFor(request.raw) ?? baseUrl;
-      const target = { method, url, params, query, headers, body, form: request.raw, baseUrl, gatewayUrl, pairedDeviceId: device?.id };
+      const gatewayUrl = devices.deviceOf(request.raw)?.origin ?? proxies.urlFor(request.raw) ?? baseUrl;
+      const target = { method, url, params, query, headers, body, form: request.raw, baseUrl, gatewayUrl };
       const input = { ...target, closed, end, hasClientLeft: async () => response.hasClientLeft, address, requestId: request.id };
       const { reply: answer, replied } = await pipeline.handle(row, input, caller?.membership ?? null, logger);
       try {

@@ -49,7 +49,6 @@ export interface HttpRequest {
   gatewayUrl: HttpContext["gatewayUrl"];
   closed: HttpContext["closed"];
   end: HttpContext["end"];
-  pairedDeviceId?: HttpContext["pairedDeviceId"];
   /** IP address of the client. */
   address: string;
   requestId: string;
@@ -148,7 +147,7 @@ export class OperationPipeline {
   }
 
   async #run(row: RouteRow, request: HttpRequest, membership: Membership | null, logger: () => Logger): Promise<HandledRequest> {
-    if (request.pairedDeviceId !== undefined) checkDeviceLimits(row, request.body);
+    if (membership?.pairedDeviceId !== undefined) checkDeviceLimits(row);
     const input = decodeInput(row, request);
     const session = membership === null ? null : await authorize(row, input, membership, this.#options.sessions);
     if (session?.workspace.lacksFolder && needsWorker(row.operation)) await session.workspace.restoreFolder();
@@ -175,10 +174,10 @@ export class OperationPipeline {
 
   /** @param work set if the handler continues without the connection */
   async #execute({ row, request, input, membership, session, logger }: AdmittedRequest, work?: SlowWork): Promise<HandledRequest> {
-    const { end, baseUrl, gatewayUrl, address, requestId, isRelayed = false, hasClientLeft, pairedDeviceId } = request;
+    const { end, baseUrl, gatewayUrl, address, requestId, isRelayed = false, hasClientLeft } = request;
     const closed = work?.stopped ?? request.closed;
     const { accept = "" } = request.headers;
-    const http = { accept, baseUrl, gatewayUrl, closed, end, logger, isRelayed, hasClientLeft, pairedDeviceId };
+    const http = { accept, baseUrl, gatewayUrl, closed, end, logger, isRelayed, hasClientLeft };
     const key = row.idempotent ? (input["idempotencyKey"] as string | undefined) : undefined;
     const { idempotency } = this.#options;
     const confirmChange = session === null ? undefined : (seq: number) => session.workspace.confirmChange(seq);

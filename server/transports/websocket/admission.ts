@@ -2,6 +2,7 @@ import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { serializeError } from "../../../generated/gateway/serializers.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
+import { onDevice } from "../../core/request/membership.ts";
 import { Expiry } from "../../identity/people/access/expiry.ts";
 import type { Authenticated, OpenAccess } from "../../identity/people/access/open-access.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
@@ -41,7 +42,7 @@ export class Admission {
   admit(connection: ClientConnection, caller: Authenticated): void {
     if (!connection.isOpen) return;
     const { broadcaster, access } = this.#options;
-    const { membership } = caller;
+    const membership = onDevice(caller.membership, connection.pairedDeviceId);
     connection.membership = membership;
     // Messages to a tenant are about its sessions.
     if (!membership.may("session:read")) this.#leave(connection);

@@ -47,6 +47,8 @@ export class ClientConnection implements Subscriber, WatchedConnection, AccessHo
   readonly #webSocket: WebSocket;
   /** The member that it belongs to; null before it is authenticated. */
   membership: Membership | null = null;
+  /** Set if a paired device has opened it. It applies to every token that the client sends. */
+  pairedDeviceId: string | undefined;
   /** Time of the last data from the client, on the clock of `performance.now()`. */
   lastReceivedAt: number;
   rooms: RoomSeat | null = null;

@@ -7,6 +7,7 @@ import type { Membership } from "../../core/request/membership.ts";
 import { bearerOf } from "../../core/util/http-headers.ts";
 import type { Authenticated } from "../../identity/people/access/open-access.ts";
 import type { Authenticator } from "../../identity/people/auth/authenticator.ts";
+import type { DeviceGate } from "../http/device-gate.ts";
 import { requestIdOf } from "../http/headers.ts";
 import type { OriginPolicy } from "../http/origin-policy.ts";
 import { endWithProblem, toProblem } from "../http/problem.ts";
@@ -20,6 +21,7 @@ export interface UpgradeGuardOptions extends Pick<ModuleContext, "gateways"> {
   devMode: boolean;
   origins: OriginPolicy;
   proxies: ReverseProxies;
+  devices: DeviceGate;
 }
 
 /** Authorizes and authenticates an upgrade by its headers. */
@@ -52,8 +54,15 @@ export class UpgradeGuard {
    * @returns null if the client has to authenticate later
    * @throws GatewayError AUTH_FAILED, AUTH_RATE_LIMITED, FORBIDDEN
    */
-  authenticate(request: IncomingMessage, token: string | null, address: string): Promise<Authenticated | null> {
-    return this.#verify(bearerOf(request.headers) ?? token, (bearer) => this.#options.authenticator.authenticate(bearer, address));
+  async authenticate(request: IncomingMessage, token: string | null, address: string): Promise<Authenticated | null> {
+    const { authenticator, devices } = this.#options;
+    const caller = await this.#verify(bearerOf(request.headers) ?? token, (bearer) => authenticator.authenticate(bearer, address));
+    return devices.withDevice(request, caller);
+  }
+
+  /** Returns the ID of the paired device that has sent a request; undefined for other clients. */
+  deviceOf(request: IncomingMessage): string | undefined {
+    return this.#options.devices.deviceOf(request)?.id;
   }
 
   /** Like `authenticate`, but also accepts a room token. @param owner current owner of the connection */

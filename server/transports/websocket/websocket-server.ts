@@ -1,6 +1,5 @@
 import { randomUUID } from "node:crypto";
 import type { IncomingMessage } from "node:http";
-import type { Socket } from "node:net";
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import {
@@ -54,7 +53,13 @@ export class GatewayWebSocketServer implements SocketOwner, WebSocketEndpoint {
     const negotiated = this.#check(request);
     const address = this.#options.guard.callerOf(request);
     const authenticated = await this.#options.guard.roomClient(bearerOf(request.headers) ?? negotiated.token, address);
-    return { serve: (webSocket, socket) => this.#opened(webSocket as GatewaySocket, socket, address, negotiated, authenticated) };
+    return {
+      serve: (webSocket, socket) => {
+        const connection = new ClientConnection(randomUUID(), address, webSocket, socket);
+        connection.pairedDeviceId = this.#options.guard.deviceOf(request);
+        this.#opened(webSocket as GatewaySocket, connection, negotiated, authenticated);
+      },
+    };
   }
 
   /** Sends `server_shutdown` to every connection. */
@@ -89,9 +94,8 @@ export class GatewayWebSocketServer implements SocketOwner, WebSocketEndpoint {
     return negotiated;
   }
 
-  #opened(webSocket: GatewaySocket, socket: Socket, address: string, { version }: Negotiated, authenticated: Authenticated | null): void {
+  #opened(webSocket: GatewaySocket, connection: ClientConnection, { version }: Negotiated, authenticated: Authenticated | null): void {
     const { admission, heartbeat, server, now } = this.#options;
-    const connection = new ClientConnection(randomUUID(), address, webSocket, socket);
     webSocket.attach(connection, this);
     this.#connections.add(connection);
     this.#options.metrics.connections.set(this.#connections.size);

@@ -11,6 +11,7 @@ import type { ConfigStore } from "../config-store.ts";
 import { patchDocument, patchOperations, readDocument } from "../entry-documents.ts";
 import { listRecords, readRecord, removeRecord, writeRecord } from "../indexed-records.ts";
 import { locate } from "../scopes.ts";
+import { requireSetting } from "../values/known-settings.ts";
 import { devicePlaces, toDevice } from "./device-records.ts";
 
 export interface MeOperationsOptions extends Pick<ModuleContext, "now"> {
@@ -38,6 +39,7 @@ export class MeOperations implements rest.MeOperations<Call> {
   async updatePreferences({ body, ...preconditions }: rest.MeUpdatePreferencesInput, { membership }: Call) {
     const { namespace } = locate({ scope: "user" }, membership, "write");
     const operations = patchOperations(namespace, body.preferences, "/preferences", LIMITS.configPatchKeys);
+    for (const operation of operations) requireSetting(membership, operation);
     const { values, version } = await patchDocument(
       await this.#tenant(membership),
       namespace,
@@ -60,7 +62,7 @@ export class MeOperations implements rest.MeOperations<Call> {
     return versioned(entry.version, toDevice(entry));
   }
 
-  async writeDevice({ deviceId, body, ...preconditions }: rest.MeWriteDeviceInput, { membership, pairedDeviceId }: Call) {
+  async writeDevice({ deviceId, body, ...preconditions }: rest.MeWriteDeviceInput, { membership }: Call) {
     locate({ scope: "device", deviceId }, membership, "write");
     const { name, platform, pushToken, capabilities } = body;
     const tenant = await this.#tenant(membership);
@@ -68,7 +70,7 @@ export class MeOperations implements rest.MeOperations<Call> {
     const device: Device = {
       id: deviceId,
       name,
-      ...omitUndefined({ platform, pushToken, capabilities, pairedDeviceId }),
+      ...omitUndefined({ platform, pushToken, capabilities, pairedDeviceId: membership.pairedDeviceId }),
       updatedAt: new Date(this.#options.now()).toISOString(),
     };
     return retryOnConflict(async () => {

@@ -3,9 +3,11 @@ import type { Permission, RetentionPolicy, SessionVisibility } from "../../../..
 import { requirePermission } from "../../../core/request/authorize.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Membership } from "../../../core/request/membership.ts";
+import { textAt } from "../../../core/util/objects.ts";
 import { APPROVERS_FORM, type ApproverList, isApproverList } from "../../../sessions/approvers.ts";
+import { lastingAccessError } from "../../pairing/device-limits.ts";
 import type { KnownEntry } from "../entry-cache.ts";
-import { settingsNamespace } from "../namespaces.ts";
+import { preferencesNamespace, settingsNamespace } from "../namespaces.ts";
 
 /** A setting of the tenant that the gateway itself uses. */
 interface KnownSetting<Value> {
@@ -86,8 +88,13 @@ export function retentionSetting(tenantId: string, namespace: string, key: strin
   return Object.values(SESSION_RETENTION).find((setting) => setting.key === key && namespace === settingsNamespace(tenantId));
 }
 
-/** Checks that a caller who sets an entry could do by hand what it makes the gateway do. @throws GatewayError FORBIDDEN */
-export function requireSetting(membership: Membership, namespace: string, key: string): void {
+/** Checks that a caller may set an entry by which the gateway acts later. @throws GatewayError FORBIDDEN */
+export function requireSetting(
+  membership: Membership,
+  { namespace, key, value }: { namespace: string; key: string; value?: unknown },
+): void {
+  const isNotifications = key === "notifications" && namespace === preferencesNamespace(membership.tenantId, membership.userId);
+  if (isNotifications && membership.pairedDeviceId !== undefined && textAt(value, "webhookUrl") !== "") throw lastingAccessError();
   const setting = retentionSetting(membership.tenantId, namespace, key);
   if (setting === undefined) return;
   const reason = "Retention affects the sessions of all members, also private ones. ";

@@ -25,7 +25,7 @@ export class TenantSettingsOperations implements rest.TenantSettingsOperations<C
   async update({ body, ...preconditions }: rest.TenantSettingsUpdateInput, { membership }: Call) {
     const { namespace } = locate({ scope: "tenant" }, membership, "write");
     const operations = patchOperations(namespace, body.settings, "/settings", LIMITS.configPatchKeys);
-    for (const { op, key } of operations) if (op === "set") requireSetting(membership, namespace, key);
+    for (const operation of operations) if (operation.op === "set") requireSetting(membership, operation);
     const { values, version } = await patchDocument(
       await this.#store.tenant(membership.tenantId),
       namespace,

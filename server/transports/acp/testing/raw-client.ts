@@ -40,9 +40,9 @@ export class RawClient {
   /** Connects without initializing. */
   static async open(
     url: string,
-    { token, protocols = [], origin }: { token?: string; protocols?: string[]; origin?: string } = {},
+    { token, protocols = [], ...more }: { token?: string; protocols?: string[]; origin?: string; cookie?: string } = {},
   ): Promise<RawClient> {
-    const headers = { ...(token === undefined ? {} : { authorization: `Bearer ${token}` }), ...(origin === undefined ? {} : { origin }) };
+    const headers = { ...(token === undefined ? {} : { authorization: `Bearer ${token}` }), ...more };
     const socket = new WebSocket(`${url.replace(/^http/, "ws")}/acp`, protocols, { headers });
     const client = new RawClient(socket);
     await new Promise((resolve, reject) => {
