@@ -11,7 +11,7 @@ import type { SessionParts } from "../sessions/session-parts.ts";
 import type { Core } from "./core.ts";
 import { watchFiles } from "./versions/replaced-files.ts";
 
-interface Needs extends Pick<Core, "verifier" | "cluster" | "identity"> {
+interface Needs extends Pick<Core, "verifier" | "identity"> {
   readonly parts: SessionParts;
   readonly settings: Settings;
 }
@@ -25,10 +25,7 @@ const OK = { status: 200, body: { status: "ok" } } as const;
  * Serves the probes, the metrics and the OpenAPI document. Only storage and the installed files are required: authenticated clients keep
  * working without the token issuer, and sessions without the configuration store.
  */
-export function healthModule(
-  { storage, metrics, modules, logger }: ModuleContext,
-  { parts, settings, verifier, cluster, identity }: Needs,
-) {
+export function healthModule({ storage, metrics, modules, logger }: ModuleContext, { parts, settings, verifier, identity }: Needs) {
   const { catalogues, podium, hosts, eventLog } = parts;
   const checkIssuer = verifier.check?.bind(verifier);
   const replacedFiles = watchFiles();
@@ -39,8 +36,8 @@ export function healthModule(
       .modelEndpoints()
       .map(({ agentType, url, isAvailable }) => endpoint(`model of ${agentType}`, url, () => isAvailable() && !hosts.isUnavailable(url))),
     ...(podium ? [endpoint("podium", "PODIUM_URL", () => podium.client.isAvailable && !hosts.isUnavailable(podium.client.url))] : []),
-    // A gateway that joins a cluster must get no clients before it can verify their tokens.
-    ...(checkIssuer ? [{ name: "token issuer", required: cluster !== null && identity?.hasStarted === false, check: checkIssuer }] : []),
+    // A gateway with built-in accounts must get no clients before it can verify their tokens.
+    ...(checkIssuer ? [{ name: "token issuer", required: identity?.hasStarted === false, check: checkIssuer }] : []),
     ...replacedFiles(),
     ...modules.flatMap((module) => module.dependencies?.() ?? []),
   ];
