@@ -81,8 +81,8 @@ model ArchiveEntry {
   executable?: true;
 
   /**
-   * For `session.json`: the files and folders of the workspace that not everybody may read, including deleted ones. They are not part of
-   * the content hash, because they depend on the umask of the gateway.
+   * For `session.json`: the files and folders of the workspace that not everybody may read, including deleted ones, and its read-only
+   * files. An import gives all others the default permissions. They are not part of the content hash, because they depend on the umask.
    */
   privatePaths?: ArchivedPrivatePaths[];
 }
@@ -173,7 +173,7 @@ model ArchivedLink {
   target: string;
 }
 
-/** Files and folders of a workspace that have the same private permissions. */
+/** Files and folders of a workspace that have the same permissions. */
 model ArchivedPrivatePaths {
   /** Paths in the workspace. That of a folder ends with a slash. */
   paths: string[];

@@ -54,6 +54,7 @@ test("a tenant moves to another gateway with everything, where its export has th
     await socket.turnEnd(turnId);
   }
   await write(file("data.bin"), BINARY);
+  await chmod(file("data.bin"), 0o444);
   await write(file("zeros"), Buffer.alloc(3 * 1024 * 1024));
   await write(file(".git/.cache/uv"), "cached");
   await mkdir(file(".git/refs"), { recursive: true });
@@ -87,6 +88,8 @@ test("a tenant moves to another gateway with everything, where its export has th
     missingCredentials: ["MODEL_KEY"],
   });
   await there.socket.next("session_created");
+
+  expect((await stat(workspaceOf(there.gateway, coding, "data.bin"))).mode & 0o777).toBe(0o444);
 
   const second = await there.ada.export();
   expect(second.report?.contentHash).toBe(first.report?.contentHash);

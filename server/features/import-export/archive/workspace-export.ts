@@ -1,4 +1,5 @@
-import { pathBytes } from "../../../core/util/byte-path.ts";
+import { constants, existsSync } from "node:fs";
+import { pathText } from "../../../core/util/byte-path.ts";
 import { readPieces } from "../../../core/util/file-pieces.ts";
 import { modeOf, privatePermissions } from "../../../files/workspace/file-mode.ts";
 import { TreeEntry, unlessUnreadable } from "../../../files/workspace/tree-entry.ts";
@@ -6,12 +7,13 @@ import { pathDefect } from "./archive-format.ts";
 import { GIT_CONFIG_BYTES, harmlessConfig, isGitConfig, isGitSetting } from "./git-settings.ts";
 
 const UNREADABLE = "The file cannot be read.";
+const UNREADABLE_FOLDER = "The folder cannot be read.";
 
 /** Receiver of the files of a workspace. Paths are relative to the workspace. */
 export interface WorkspaceVisitor {
   file(path: string, pieces: Iterable<Buffer>, isExecutable: boolean): void;
   link(path: string, target: string): void;
-  /** Receives the `privatePermissions` of each file and folder. The path of a folder ends with a slash. */
+  /** Receives the permissions of each entry that is private or a read-only file; undefined for others. The path of a folder ends with a slash. */
   permissions(path: string, bits: number | undefined): void;
   leftOut(path: string, reason: string): void;
 }
@@ -33,12 +35,12 @@ export function visitWorkspace(workspace: string, options: WorkspaceOptions, vis
   const empty: string[] = [];
   const visitFolder = (folder: TreeEntry, path: string): void => {
     visitor.permissions(`${path}/`, privatePermissions(folder.stats));
-    const children = folder.children({ onUnreadable: () => visitor.leftOut(path, "The folder cannot be read.") });
+    const children = folder.children({ onUnreadable: () => visitor.leftOut(path, UNREADABLE_FOLDER) });
     if (!Array.from(children, visit).includes(true)) empty.push(path);
   };
   /** Returns whether the entry is exported. */
   const visit = (entry: TreeEntry): boolean => {
-    const path = pathBytes(entry.path).toString();
+    const path = pathText(entry.path);
     if (options.isSkipped(path)) return false;
     const stats = unlessUnreadable(() => entry.stats);
     if (!stats?.isDirectory() && isGitSetting(path) && !(stats?.isFile() && isGitConfig(path))) return false;
@@ -51,7 +53,7 @@ export function visitWorkspace(workspace: string, options: WorkspaceOptions, vis
     if (entry.stats.isFile()) return visitFile(entry, path);
     if (entry.stats.isDirectory()) visitFolder(entry, path);
     else if (entry.stats.isSymbolicLink()) {
-      const target = unlessUnreadable(() => pathBytes(entry.readLink()).toString());
+      const target = unlessUnreadable(() => pathText(entry.readLink()));
       if (target === null || target.includes("\ufffd")) return UNREADABLE;
       visitor.link(path, target);
     } else return "Special files are not exported.";
@@ -62,12 +64,15 @@ export function visitWorkspace(workspace: string, options: WorkspaceOptions, vis
     if (file === null) return UNREADABLE;
     const maxBytes = isGitConfig(path) ? Math.min(GIT_CONFIG_BYTES, options.maxFileBytes) : options.maxFileBytes;
     if (file.stats.size > maxBytes) return `The file exceeds the maximum size of ${maxBytes} bytes.`;
-    visitor.permissions(path, privatePermissions(file.stats));
+    const { mode } = file.stats;
+    visitor.permissions(path, (mode & constants.S_IWUSR) === 0 ? mode & 0o777 : privatePermissions(file.stats));
     const pieces = readPieces(file.descriptor, file.stats.size);
     if (isGitConfig(path)) visitor.file(path, [Buffer.from(harmlessConfig(Buffer.concat([...pieces]).toString()).text)], false);
     else visitor.file(path, pieces, modeOf(file.stats) === "executable");
     return null;
   };
-  for (const entry of TreeEntry.root(workspace).children({ onUnreadable() {} })) visit(entry);
+  // A session need not have a workspace.
+  const onUnreadable = () => existsSync(workspace) && visitor.leftOut("", UNREADABLE_FOLDER);
+  for (const entry of TreeEntry.root(workspace).children({ onUnreadable })) visit(entry);
   return empty;
 }
