@@ -23,15 +23,19 @@ export async function bootstrap(): Promise<Bootstrap> {
   // The environment has keys, and somebody may send a diagnostic report on.
   process.report.excludeEnv = true;
   const config = await orExit(async () => readConfig(process.env));
-  for (const [variable, folder] of Object.entries({ DATA_DIR: config.dataDir, FILES_DIR: config.cluster?.filesDir })) {
-    const problem = folder === undefined ? null : writeProblemOf(folder);
-    // Not a configuration error, so that a supervisor tries again: the folder may be mounted later.
-    if (problem !== null) fail([problem, folderRemedy(variable)], EXIT_FAILURE);
-  }
+  exitUnlessWritable("DATA_DIR", config.dataDir);
+  if (config.cluster !== null) exitUnlessWritable("FILES_DIR", config.cluster.filesDir);
   const listener = await HttpListener.open(config, await findHeldSockets(config)).catch((error: NodeJS.ErrnoException) => {
     fail([`It cannot listen on ${config.host}, port ${config.port}: ${error.code ?? error.message}.`], EXIT_FAILURE);
   });
   return { config, listener };
+}
+
+/** Exits the process if it cannot write to the folder that a variable names. */
+export function exitUnlessWritable(variable: string, folder: string): void {
+  const problem = writeProblemOf(folder);
+  // Not a configuration error, so that a supervisor tries again: the folder may be mounted later.
+  if (problem !== null) fail([problem, folderRemedy(variable)], EXIT_FAILURE);
 }
 
 /** Says how to repair a folder that the gateway cannot write. @param variable the one that names the folder */

@@ -1,4 +1,4 @@
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parsedRecord } from "../core/util/json.ts";
 
@@ -24,13 +24,14 @@ export function writeDrainReport(dataDir: string, report: DrainReport): void {
   try {
     writeFileSync(join(dataDir, REPORT), JSON.stringify(report));
   } catch {
-    // The command then reports only the exit.
+    // The command takes the empty file for an incomplete drain.
   }
 }
 
 /** Returns null if the gateway has not reported yet, or is of a version that does not. */
 export function readDrainReport(dataDir: string): DrainReport | null {
-  return parsedRecord(read(join(dataDir, REPORT))) as DrainReport | null;
+  if (!existsSync(join(dataDir, REPORT))) return null;
+  return (parsedRecord(read(join(dataDir, REPORT))) as DrainReport | null) ?? { state: "draining", sessionIds: [] };
 }
 
 /** Removes the report of an earlier drain. @param acceptedFor see `readProcess`; null unless the loss of files is accepted */

@@ -1,4 +1,5 @@
-import { statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
+import { join } from "node:path";
 import { writeProblemOf } from "../../../packages/event-log/folder-access.ts";
 
 /** A command cannot be carried out. The message explains why, and what to do. */
@@ -26,6 +27,12 @@ export function expectWritable(dataDir: string, { creates = false } = {}): void 
   const problem = writeProblemOf(dataDir);
   if (problem === null || (!creates && isMissing(dataDir))) return;
   throw new CommandFailure(`${problem} Run the command as the gateway's user, or check the folder's path and owner.`);
+}
+
+/** Rejects the folder of a cluster, for a command that runs without `DATABASE_URL`. @throws CommandFailure */
+export function expectSingleGateway(dataDir: string): void {
+  if (!["gateway-id", "cluster-id"].some((name) => existsSync(join(dataDir, name)))) return;
+  throw new CommandFailure(`${dataDir} belongs to a cluster. Set DATABASE_URL, and OBJECTS_URL or FILES_DIR, as for its gateways.`);
 }
 
 function isMissing(path: string): boolean {

@@ -1,7 +1,6 @@
-import { writeProblemOf } from "../../../../packages/event-log/folder-access.ts";
 import { runHost } from "../../../sessions/hosting/host-process.ts";
 import { keptSocket } from "../../../sessions/hosting/host-sockets.ts";
-import { EXIT_FAILURE, folderRemedy } from "../../bootstrap.ts";
+import { EXIT_FAILURE, exitUnlessWritable } from "../../bootstrap.ts";
 
 if (process.env["DATABASE_URL"]) {
   process.stderr.write(
@@ -11,11 +10,7 @@ if (process.env["DATABASE_URL"]) {
 }
 // `diminuendo` has checked the arguments, and has set DATA_DIR.
 const dataDir = process.env["DATA_DIR"] || "./data";
-const problem = writeProblemOf(dataDir);
-if (problem !== null) {
-  process.stderr.write(`${problem} ${folderRemedy("DATA_DIR")}\n`);
-  process.exit(EXIT_FAILURE);
-}
+exitUnlessWritable("DATA_DIR", dataDir);
 process.report.excludeEnv = true;
 await runHost({ socket: await keptSocket(dataDir), dataDir, isKept: true });
 process.stdout.write("The agent host is ready. Gateways on this data folder start their agents in it.\n");

@@ -1,14 +1,11 @@
-import { existsSync } from "node:fs";
 import { constants } from "node:os";
-import { join } from "node:path";
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
-import { CLUSTER_FILE } from "../../../cluster/files-folder.ts";
 import { readClusterOfCommand } from "../../../core/config/cluster.ts";
 import { readKeyRing } from "../../../core/config/environment.ts";
 import type { Env } from "../../../core/config/variables.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { EXIT_FAILURE } from "../../bootstrap.ts";
-import { CommandFailure } from "../command-failure.ts";
+import { CommandFailure, expectSingleGateway } from "../command-failure.ts";
 import type { DataPlace } from "./back-up.ts";
 import type { Report } from "./reports.ts";
 
@@ -58,8 +55,8 @@ export async function locateData(env: Env, option: string | undefined): Promise<
     return { ...place, transfer: new BucketTransfer(cluster.filesBucket, keys) };
   }
   const dataDir = env["DATA_DIR"] || "./data";
-  if (!existsSync(join(dataDir, "gateway-id")) && !existsSync(join(dataDir, CLUSTER_FILE))) return { dataDir };
-  throw new CommandFailure(`${dataDir} belongs to a cluster. Set DATABASE_URL, and OBJECTS_URL or FILES_DIR, as for its gateways.`);
+  expectSingleGateway(dataDir);
+  return { dataDir };
 }
 
 function explanationOf(error: unknown): string {

@@ -37,7 +37,7 @@ async function whenExited(pid: number, record: string | null): Promise<void> {
   const report = readDrainReport(dataDir);
   if (report === null) return;
   if (report.state !== "exited")
-    throw new CommandFailure("The gateway was killed before it was drained. Start it again on this data folder.");
+    throw new CommandFailure("The gateway was killed before it was drained, or its disk is full. Start it again on this data folder.");
   if (report.sessionIds.length === 0) return;
   const loss = drainLossText(report.sessionIds, true);
   if (!acceptsLoss) throw new CommandFailure(loss);

@@ -6,7 +6,7 @@ import { lockFolder } from "../../../core/storage/data-folder/folder-lock.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { EXIT_FAILURE, orExit } from "../../bootstrap.ts";
 import { migrateFolder } from "../../versions/trial-data.ts";
-import { CommandFailure, expectWritable } from "../command-failure.ts";
+import { CommandFailure, expectSingleGateway, expectWritable } from "../command-failure.ts";
 
 try {
   process.stdout.write(`${await migrate(await orExit(async () => readConfig(process.env)))}\n`);
@@ -20,6 +20,7 @@ async function migrate(config: Config): Promise<string> {
   expectWritable(dataDir, { creates: cluster !== null });
   const layout = new Layout(resolve(dataDir));
   if (existsSync(layout.unfinishedRestore)) throw new CommandFailure("A restore is not complete. Run `diminuendo restore` again.");
+  if (cluster === null) expectSingleGateway(dataDir);
   // The first start of an init container has to succeed too.
   if (cluster === null && !existsSync(layout.platform)) return `${layout.root} has no data, so there is nothing to migrate.`;
   // The lock ends with the process.

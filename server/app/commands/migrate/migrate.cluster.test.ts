@@ -18,7 +18,8 @@ test("init containers migrate a database side by side, and join no cluster", asy
   const init = async (env = {}) => migrate(await temporaryFolder(), { ...cluster.env, ...env });
   for (const output of await Promise.all([init(), init()])) expect(output).toContain("is ready");
   expect(await cluster.query("SELECT FROM gateways")).toEqual([]);
-  await cluster.start();
+  const { dataDir } = await cluster.start();
+  await expect(migrate(dataDir)).rejects.toThrow("belongs to a cluster. Set DATABASE_URL");
   await expect(init({ DATABASE_URL: `${cluster.databaseUrl}?sslmode=verify-full` })).rejects.toMatchObject({ code: 1 });
 });
 

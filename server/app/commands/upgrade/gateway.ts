@@ -24,8 +24,8 @@ interface User {
   readonly gid?: number;
 }
 
-/** Time in which a version has to become ready in its check, in ms. */
-const CHECK_MS = 120_000;
+/** Time in which a gateway has to become ready, in ms. */
+const READY_MS = 120_000;
 const PAUSE_MS = 100;
 
 /**
@@ -69,22 +69,29 @@ async function check(root: string, user: User): Promise<void> {
   };
   for (const stream of [child.stdout, child.stderr]) stream.on("data", collect);
   const closed = new Promise<true>((resolve) => child.on("error", collect).on("close", () => resolve(true)));
-  const timeout = AbortSignal.timeout(CHECK_MS);
-  try {
-    while (!(await isReady(/listens on (\S+)\s/.exec(output)?.[1], timeout))) {
-      const hasExited = await Promise.race([closed, delay(PAUSE_MS, false)]);
-      if (hasExited || timeout.aborted) throw new CommandFailure(`The new version does not start:\n${output.trim()}`);
-    }
-  } finally {
-    child.kill(timeout.aborted ? "SIGKILL" : "SIGTERM");
-    await closed;
-    await new Promise((done) => execFile("/bin/rm", ["-rf", folder], { ...user, cwd: "/", env: {} }, done));
-  }
+  const isUp = await becomesReady(() => /listens on (\S+)\s/.exec(output)?.[1], closed);
+  child.kill(isUp ? "SIGTERM" : "SIGKILL");
+  await closed;
+  await new Promise((done) => execFile("/bin/rm", ["-rf", folder], { ...user, cwd: "/", env: {} }, done));
+  if (!isUp) throw new CommandFailure(`The new version does not start:\n${output.trim()}`);
 }
 
-/** Whether a gateway responds, and all of its checks pass. */
-export async function isReady(url: string | undefined, signal: AbortSignal): Promise<boolean> {
-  if (url === undefined) return false;
-  const response = await directFetch(`${url}/ready`, { signal }).catch(() => null);
-  return response?.ok === true && ((await response.json()) as Readiness).checks.every(({ status }) => status === "ok");
+/**
+ * Returns whether a gateway responds in time, with all of its checks passing.
+ *
+ * @param address returns its URL; undefined while that is unknown
+ * @param exited resolves if its process ends
+ */
+export async function becomesReady(address: () => string | undefined, exited = new Promise<true>(() => undefined)): Promise<boolean> {
+  const signal = AbortSignal.timeout(READY_MS);
+  const isReady = async (url: string) => {
+    const response = await directFetch(`${url}/ready`, { signal });
+    return ((await response.json()) as Readiness).checks.every(({ status }) => status === "ok");
+  };
+  do {
+    const url = address();
+    // Another program may respond at the port.
+    if (url !== undefined && (await isReady(url).catch(() => false))) return true;
+  } while (!signal.aborted && !(await Promise.race([exited, delay(PAUSE_MS, false)])));
+  return false;
 }
