@@ -104,7 +104,7 @@ export class Bridge implements UplinkOwner {
         this.#called(message);
         break;
       case "notification":
-        this.#notified(message.method, message.params, text);
+        this.#notified(message.method, message.params);
         break;
       case "answer":
         this.#requests.answered(message.id, message.outcome);
@@ -135,7 +135,7 @@ export class Bridge implements UplinkOwner {
         this.#requests.asked(message.id, message.method, message.params);
         break;
       case "notification":
-        this.#handleNotification(message.method, message.params, text);
+        this.#handleNotification(message.method, message.params);
         break;
       case "answer":
         this.#calls.answered(message.id, message.outcome);
@@ -218,9 +218,9 @@ export class Bridge implements UplinkOwner {
     else this.#calls.settle(call, rejection("UNAUTHENTICATED", "No token is set. Use --token-file FILE or DIMINUENDO_TOKEN."));
   }
 
-  #notified(method: string, params: unknown, text: string): void {
+  #notified(method: string, params: unknown): void {
     if (method === "$/cancel_request") {
-      const id = cancelledId(params, text);
+      const id = cancelledId(params);
       if (id !== null) this.#calls.cancel(id);
     } else if (method === "session/cancel") {
       this.#calls.stop(params);
@@ -259,9 +259,9 @@ export class Bridge implements UplinkOwner {
     this.#calls.connected();
   }
 
-  #handleNotification(method: string, params: unknown, text: string): void {
+  #handleNotification(method: string, params: unknown): void {
     if (method === "$/cancel_request") {
-      const id = cancelledId(params, text);
+      const id = cancelledId(params);
       if (id !== null) this.#requests.cancelled(id);
       return;
     }

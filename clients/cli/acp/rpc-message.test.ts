@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import { answerText, callText, cancelledId, readMessage } from "./rpc-message.ts";
 
 test.each([
@@ -61,9 +62,9 @@ test("parameters are passed on as they are, and left out where there are none", 
 
 test("the call that is cancelled is named with every digit", () => {
   const params = (id: string) => `{"jsonrpc":"2.0","method":"$/cancel_request","params":{"requestId":${id}}}`;
-  const read = (text: string) => cancelledId((JSON.parse(text) as { params: unknown }).params, text);
+  const read = (text: string) => cancelledId((parseExact(text) as { params: unknown }).params);
   expect(read(params("9007199254740993"))).toBe("9007199254740993");
   expect(read(params('"x"'))).toBe('"x"');
   expect(read(params("{}"))).toBeNull();
-  expect(cancelledId(undefined, "{}")).toBeNull();
+  expect(cancelledId(undefined)).toBeNull();
 });

@@ -33,7 +33,7 @@ export function readMessage(text: string): RpcMessage {
   }
   if (Array.isArray(value)) return rejected("null", "Batches are not supported. Send one message at a time.");
   if (!isFields(value)) return rejected("null", "The message must be a JSON object.");
-  const id = value["id"] === undefined ? undefined : idText(value["id"], text, (message) => message["id"]);
+  const id = value["id"] === undefined ? undefined : idText(value["id"]);
   if (id === null) return rejected("null", "The id must be a string, an integer or null.");
   if (value["jsonrpc"] !== "2.0") return rejected(id, 'The field jsonrpc must be "2.0".');
   const { method, params } = value;
@@ -45,9 +45,9 @@ export function readMessage(text: string): RpcMessage {
   return { kind: "answer", id, outcome: { result: value["result"] } };
 }
 
-/** Returns the ID in a `$/cancel_request`; null if it has none. Pure. @param text the original message */
-export function cancelledId(params: unknown, text: string): IdText | null {
-  return idText(asFields(params)["requestId"], text, (message) => asFields(message["params"])["requestId"]);
+/** Returns the ID in a `$/cancel_request`; null if it has none. Pure. */
+export function cancelledId(params: unknown): IdText | null {
+  return idText(asFields(params)["requestId"]);
 }
 
 /** Returns the JSON of a call. */
@@ -93,26 +93,7 @@ function isFields(value: unknown): value is Fields {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-/** Returns an ID as JSON text; null if it is invalid. @param find returns the ID's value in the parsed message */
-function idText(id: unknown, text: string, find: (message: Fields) => unknown): IdText | null {
-  if (typeof id === "string" || id === null) return JSON.stringify(id);
-  if (typeof id === "bigint") return String(id);
-  if (!Number.isInteger(id)) return null;
-  return Number.isSafeInteger(id) ? String(id) : digitsOf(text, find);
-}
-
-/** Returns a number with all digits of the original text, where JavaScript would round it. */
-function digitsOf(text: string, find: (message: Fields) => unknown): string {
-  const withNumbersAsWritten = (_key: string, value: unknown, context?: { source?: string }) =>
-    typeof value === "number" ? new Written(context?.source ?? String(value)) : value;
-  const found = find(JSON.parse(text, withNumbersAsWritten as (key: string, value: unknown) => unknown) as Fields);
-  return found instanceof Written ? found.text : "null";
-}
-
-class Written {
-  readonly text: string;
-
-  constructor(text: string) {
-    this.text = text;
-  }
+/** Returns an ID as JSON text; null if it is invalid. */
+function idText(id: unknown): IdText | null {
+  return typeof id === "string" || typeof id === "bigint" || id === null || Number.isInteger(id) ? JSON.stringify(id) : null;
 }
