@@ -1,6 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { GatewayStatus, RestClient, Takeover } from "#sdk";
 import { ConnectionLostError, GatewayError } from "#sdk/shared/errors";
+import { unsentOf } from "#sdk/shared/unsent";
 import { drainLossText, unstoredText } from "../../../../packages/text-files/unstored-warnings.ts";
 import { strandedTexts } from "../../../shared/unstored-text.ts";
 import { waitingTexts } from "../../../shared/worker-labels.ts";
@@ -163,7 +164,8 @@ async function whenEnded(
     } catch (error) {
       if (error instanceof GatewayError && error.code === "NOT_FOUND") return leftUnstored(gateways, id);
       const isLost = error instanceof ConnectionLostError;
-      if (isLost && address === null) return [];
+      // A gateway that still runs can lose a connection, too.
+      if (address === null && unsentOf(error)?.kind === "connection") return [];
       if (!isLost && !(error instanceof GatewayError && error.retryable)) throw error;
       failures++;
     }

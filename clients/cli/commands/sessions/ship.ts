@@ -114,7 +114,12 @@ export const COMMANDS = [
       const outcome = await deliver(rest, plan, (begun, progress) => printProgress(progress ?? { step: ACTIVITIES[begun] }));
       const { committed, sent, failure } = outcome;
       const { message: _used, ...ofProposal } = texts;
-      file.write(sent !== undefined ? {} : committed !== undefined ? ofProposal : texts);
+      try {
+        file.write(sent !== undefined ? {} : committed !== undefined ? ofProposal : texts);
+      } catch (error) {
+        // The outcome of the delivery matters more.
+        report(`The texts for another attempt were not updated. ${(error as Error).message}`);
+      }
       if (sent !== undefined && chosen !== undefined) await rememberWay(rest, session, chosen);
       if (failure === undefined) return resultOf(plan, outcome);
       const { message: reason, exitCode } = (await import("../../failure.ts")).failureOf(failure.error, gateway);
