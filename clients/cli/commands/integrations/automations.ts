@@ -7,8 +7,8 @@ import type {
   NewAutomation,
   RecordedRun,
   RestClient,
-  RunHold,
 } from "#sdk";
+import { HOLD_REASONS, runStartText } from "../../../shared/automation-runs.ts";
 import { collect } from "../../../shared/collect.ts";
 import { agentChoicesOf } from "../../../shared/sandbox-notes.ts";
 import type { Options } from "../../arguments.ts";
@@ -23,12 +23,6 @@ import { oneLine, utcMinute } from "../../style.ts";
 const DEFAULT_LIMIT = 20;
 const MAX_PAGE = 200;
 const TEXT_LENGTH = 80;
-const HOLDS: Readonly<Record<RunHold, string>> = {
-  pause: "Waits until the automation is resumed.",
-  dailyLimit: "Waits because the daily limit is reached.",
-  overload: "Waits because the provider is overloaded.",
-};
-
 /** Options that specify what the agent of an automation may do. */
 const POLICY_OPTIONS = {
   permissions: {
@@ -166,7 +160,7 @@ export const COMMANDS = [
       const { body } = await rest.automations.run({ automationId });
       return {
         json: body,
-        note: body.status === "skipped" ? "Skipped the run, because an earlier one has not ended." : "Started a run.",
+        note: runStartText(body),
         text: body.id,
       };
     },
@@ -289,7 +283,7 @@ function automationRow({ id, state, nextRunAt, lastRun, name }: Automation): str
 }
 
 function runRow({ id, status, cause, plannedAt, sessionId, error, answer, heldBy, retriedBy, github }: RecordedRun): string[] {
-  const result = heldBy === undefined ? (error?.message ?? answer ?? "") : HOLDS[heldBy];
+  const result = heldBy === undefined ? (error?.message ?? answer ?? "") : HOLD_REASONS[heldBy];
   const shown = retriedBy === undefined ? status : `${status}, repeated`;
   return [id, shown, cause, utcMinute(plannedAt), sessionId ?? "", githubPostText(github) ?? oneLine(result, TEXT_LENGTH)];
 }

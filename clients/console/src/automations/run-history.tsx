@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { RecordedRun, RunCause } from "#sdk";
+import { HOLD_REASONS } from "../../../shared/automation-runs.ts";
 import { collect } from "../../../shared/collect.ts";
 import { creditText } from "../../../shared/cost-text.ts";
 import { may } from "../gateway/client.ts";
@@ -13,7 +14,7 @@ import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { GithubOutcome } from "./github-outcome.tsx";
 import { CancelRunButton, RetryRunButton } from "./run-buttons.tsx";
-import { HOLD_REASONS, RunState } from "./run-state.tsx";
+import { RunState } from "./run-state.tsx";
 import { isOpen } from "./use-run-changes.ts";
 
 const CAUSES: Record<RunCause, string> = {

@@ -1,5 +1,6 @@
 import type { JSX } from "preact";
 import type { Automation } from "#sdk";
+import { runStartText } from "../../../shared/automation-runs.ts";
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
@@ -19,8 +20,8 @@ export function RunNowButton({ automation, isSmall = false, onStarted }: RunNowB
   const { id: automationId, name, createdBy } = automation;
   if (!may("automation:write") || createdBy !== identity.value?.userId) return null;
   const start = async () => {
-    await requested(() => rest.automations.run({ automationId }));
-    announce(`${name} is running.`);
+    const { body } = await requested(() => rest.automations.run({ automationId }));
+    announce(`${name}: ${runStartText(body)}`);
     onStarted();
   };
   return (

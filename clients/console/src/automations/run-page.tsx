@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useId, useState } from "preact/hooks";
 import type { RecordedRun, RecordedStep, StepStatus } from "#sdk";
+import { HOLD_REASONS } from "../../../shared/automation-runs.ts";
 import { creditText } from "../../../shared/cost-text.ts";
 import { Markdown } from "../content/markdown/markdown.tsx";
 import { may } from "../gateway/client.ts";
@@ -19,7 +20,7 @@ import { Dot, Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { GithubOutcome } from "./github-outcome.tsx";
 import { CancelRunButton, RetryRunButton } from "./run-buttons.tsx";
-import { HOLD_REASONS, RunState } from "./run-state.tsx";
+import { RunState } from "./run-state.tsx";
 import { isOpen, useRunChanges } from "./use-run-changes.ts";
 
 const STEP_STATUSES: Record<StepStatus, string> = {

@@ -1,16 +1,9 @@
 import type { JSX } from "preact";
-import type { RecordedRun, RunHold, RunStatus } from "#sdk";
+import type { RecordedRun, RunStatus } from "#sdk";
 import { now } from "../page/clock.ts";
 import { ago } from "../page/format.ts";
 import { Link } from "../ui/link.tsx";
 import { Dot } from "../ui/status.tsx";
-
-/** Reasons why a run waits to start. */
-export const HOLD_REASONS: Record<RunHold, string> = {
-  pause: "Starts when the automation is resumed.",
-  dailyLimit: "The daily limit is reached. The run starts at midnight UTC, or when the limit is raised.",
-  overload: "The provider of the model was overloaded. The run starts after a short wait.",
-};
 
 const STATUSES: Record<RunStatus, string> = {
   queued: "Waiting to start",
