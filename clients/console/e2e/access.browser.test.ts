@@ -46,7 +46,7 @@ test("a colleague joins by the link that an owner hands on, gets another role, a
   await expectGoodPage(opened);
   await page.getByRole("button", { name: "Remove grace@example.com" }).click();
   await page.getByRole("dialog").getByRole("button", { name: "Remove" }).click();
-  await joining.page.getByText("no longer a member of this tenant").waitFor();
+  await joining.page.getByText(/^You are no longer a member of this tenant\./).waitFor();
   await expect.poll(() => page.getByText("grace@example.com").count()).toBe(0);
   await page.goto(joining.page.url());
   await page.locator(".prompt").getByText("Grace", { exact: true }).waitFor();

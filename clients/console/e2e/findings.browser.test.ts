@@ -20,6 +20,7 @@ test("a dialog with the estimate leads from a finished turn to findings, which f
 
   await button("Review").click();
   await page.getByRole("dialog").getByText("tokens). It runs commands without asking, and it has no sandbox.").waitFor();
+  expect(await page.getByRole("dialog").evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBe(0);
   await button("Start the review").click();
   await card.getByText("1 reproduced, 1 unchecked").waitFor();
   expect(await card.getByRole("list").innerText()).toMatch(/Reproduced.*also fails on the base.*Unchecked.*The \*\*name\*\* is/s);

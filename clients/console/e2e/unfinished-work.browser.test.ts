@@ -62,3 +62,17 @@ test("a usage limit reads as a pause, and the start page names it", async () => 
   await page.getByRole("combobox", { name: "Agent" }).selectOption("scripted");
   await page.getByText(/5-hour limit is reached\. It resets at \d\d:\d\d/).waitFor();
 });
+
+test("Stop at a pause returns only the person's own prompts to the text field", async () => {
+  const { turn, page } = await working();
+  const field = page.locator(".composer textarea");
+  const pause = { reason: "usageLimit", resetsAt: new Date(Date.now() + HOUR_MS).toISOString() } as const;
+  turn.end({ kind: "failed", code: "AGENT_FAILED", message: "Limit.", pause, limitsSignIn: true });
+  const queue = page.getByRole("list", { name: "Next tasks" });
+  await queue.getByText("Diminuendo").waitFor();
+  await field.fill("Then the tests");
+  await field.press("Enter");
+  await queue.getByText("Then the tests").waitFor();
+  await page.getByRole("region", { name: "Pause" }).getByRole("button", { name: "Stop" }).click();
+  await expect.poll(() => field.inputValue()).toBe("Then the tests");
+});

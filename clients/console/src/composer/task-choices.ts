@@ -1,7 +1,7 @@
-import { useEffect } from "preact/hooks";
 import type { Agent, AgentSettings, SettingValues } from "#sdk";
 import { remembered } from "../gateway/remembered.ts";
 import { chosenProject } from "../gateway/repositories.ts";
+import { useLoaded } from "../ui/use-loaded.ts";
 import { isOffer, type Offer } from "./main-settings.ts";
 
 /** Age of an offer at which the start page asks the agent again, in ms. */
@@ -24,17 +24,18 @@ export async function loadOffer(agentType: string): Promise<void> {
 }
 
 /** Returns the offer of an agent, and keeps it current. Failures are not shown, because opening a setting or sending a task reports them. */
-export function useOffer(agent: Agent | undefined): Offer | undefined {
-  const offer = agent && offers.all.value.get(agent.agentType);
-  useEffect(() => {
-    if (agent === undefined || agent.problem !== undefined) return;
+export function useOffer(agent: Agent | undefined): { offer: Offer | undefined; isLoading: boolean } {
+  const offer = agent && (offers.all.value.get(agent.agentType) ?? agent.settings);
+  const { value: asked } = useLoaded(async () => {
+    if (agent === undefined || agent.problem !== undefined) return agent?.agentType;
     // An edit can change the model of the built-in agent, which is cheap to ask.
-    const isOld = agent.kind === "ensemble" || Date.now() - (offer?.receivedAt ?? 0) > MAX_OFFER_AGE_MS;
+    const isOld = agent.kind === "ensemble" || Date.now() - (offers.all.value.get(agent.agentType)?.receivedAt ?? 0) > MAX_OFFER_AGE_MS;
     if (agent.settings !== undefined) keepOffer(agent.agentType, agent.settings);
     // A mere visit must not create an instance at Podium.
-    else if (isOld && agent.kind !== "podium") loadOffer(agent.agentType).catch(() => undefined);
+    else if (isOld && agent.kind !== "podium") await loadOffer(agent.agentType).catch(() => undefined);
+    return agent.agentType;
   }, [agent?.agentType, agent?.problem]);
-  return offer;
+  return { offer, isLoading: offer === undefined && asked !== agent?.agentType };
 }
 
 /** Returns the settings of a new task: those of the person, else those of the project. */

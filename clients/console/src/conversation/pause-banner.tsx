@@ -7,7 +7,8 @@ import { agents, agentTitle, loadAgents, useCurrentLimits } from "../gateway/age
 import { identity, may } from "../gateway/client.ts";
 import { isForeign } from "../gateway/may-change.ts";
 import { rest } from "../gateway/rest.ts";
-import { draftOf } from "../page/drafts.ts";
+import { draftOf, joined } from "../page/drafts.ts";
+import { attempt, showProblem } from "../page/problems.ts";
 import { agentChoices } from "../shell/features-in-use.ts";
 import { Button } from "../ui/button.tsx";
 import { Checkbox, Problem, useAction } from "../ui/form.tsx";
@@ -32,13 +33,16 @@ export function PauseBanner({ session, pause, queue }: PauseBannerProps): JSX.El
   const resume = async (body: { agentType?: string }) => void (await rest.sessionPauses.resume({ sessionId, body }));
   const switchTo = async (to: string) => {
     await resume({ agentType: to });
-    if (isStanding) await rest.limitChoices.write({ agentType, body: { action: "switch", to } }).then(loadAgents);
+    // The banner is gone by now, and cannot show a failure.
+    if (isStanding) attempt(rest.limitChoices.write({ agentType, body: { action: "switch", to } }).then(loadAgents));
   };
   const stop = async () => {
     await rest.sessionPauses.stop({ sessionId });
-    const own = queue.filter(({ userId }) => userId === identity.value?.userId).map(({ text }) => text);
+    const own = queue.filter(({ userId, writtenBy }) => userId === identity.value?.userId && writtenBy === undefined);
     const draft = draftOf(sessionId);
-    draft.value = [draft.value.trimEnd(), ...own].filter(Boolean).join("\n\n");
+    draft.value = own.map(({ text }) => text).reduce(joined, draft.value.trimEnd());
+    if (own.some(({ truncated, attachments }) => truncated || attachments?.length))
+      showProblem("The text field lacks the files of your queued turns, and the end of very long ones.");
   };
   return (
     <section class="pause" aria-label="Pause">

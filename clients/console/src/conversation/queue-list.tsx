@@ -4,7 +4,7 @@ import type { QueuedTurn } from "#sdk";
 import { visibleText } from "../content/visible-text.tsx";
 import { client, identity, may } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
-import { draftOf } from "../page/drafts.ts";
+import { draftOf, joined } from "../page/drafts.ts";
 import { attempt, showProblem } from "../page/problems.ts";
 import { Button } from "../ui/button.tsx";
 import { EditField } from "../ui/edit-field.tsx";
@@ -29,7 +29,7 @@ function Queued({ sessionId, turn, position }: { sessionId: string; turn: Queued
     client.changeQueuedTurn({ sessionId, turnId, text: changed }).catch((error: Error) => {
       // The turn may have started in the meantime, and then leaves the list.
       const draft = draftOf(sessionId);
-      draft.value = [draft.value.trimEnd(), changed].filter(Boolean).join("\n\n");
+      draft.value = joined(draft.value.trimEnd(), changed);
       showProblem(`The task could not be changed, and your text is now in the text field: ${error.message}`);
     });
   if (isEditing) {

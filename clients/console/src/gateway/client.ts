@@ -70,7 +70,8 @@ function closed({ error }: StateChange): void {
     connection.value = "lost";
     void client.connect();
   } else {
-    closedBy.value = error;
+    // The message of a closed socket also has its close code, which means nothing to people.
+    closedBy.value = error !== null && "reason" in error && error.reason ? new Error(String(error.reason), { cause: error }) : error;
     connection.value = "closed";
   }
 }

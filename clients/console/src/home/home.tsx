@@ -149,12 +149,12 @@ function NewTask(): JSX.Element {
     draftOf(DRAFT).value = prompt;
   };
   const [showsOptions, setShowsOptions] = useState(false);
-  const offer = useOffer(chosen);
+  const { offer, isLoading } = useOffer(chosen);
   const mcpCount = Object.keys(chosenMcpServers.value).length + chosenMcpNames.value.length;
   const summary = [
     project?.name,
     isPrivate && "Private",
-    chosen && (settingsSummary(chosen, offer, settingsOf(chosen)) || (offer === undefined && "Model and mode")),
+    chosen && (settingsSummary(chosen, offer, settingsOf(chosen)) || (isLoading && "Loading the model…")),
     mcpCount > 0 && counted(mcpCount, "MCP server"),
   ]
     .filter(Boolean)

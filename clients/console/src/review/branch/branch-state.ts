@@ -99,7 +99,7 @@ export async function updateBranch(sessionId: string, body: NewBranchUpdate): Pr
   try {
     const { outcome, prompt, warning } = (await rest.sessionBranch.update({ sessionId, body }, { onProgress })).body;
     if (prompt !== undefined) await runTurn(sessionId, prompt, [], "gateway");
-    else if (outcome !== "aborted") announce("The branch is up to date.");
+    else if (outcome !== "aborted" && warning === undefined) announce("The branch is up to date.");
     if (warning !== undefined) showProblem(warning);
   } finally {
     await loadBranch(sessionId);

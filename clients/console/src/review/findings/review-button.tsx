@@ -13,7 +13,7 @@ import { TestCommandHint } from "../../repositories/test-command-hint.tsx";
 import { agentChoices } from "../../shell/features-in-use.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
-import { Choice, entriesOf } from "../../ui/fields.tsx";
+import { Choice, entriesOf, FieldRow } from "../../ui/fields.tsx";
 import { Field, Form } from "../../ui/form.tsx";
 import { useLoaded } from "../../ui/use-loaded.ts";
 
@@ -76,7 +76,7 @@ function ReviewDialog({ session, onStarted, onClose }: ReviewButtonProps & { onC
     open(findingsRoute(session.id));
   };
   return (
-    <Dialog title="Review by another agent" isForm onClose={onClose}>
+    <Dialog title="Review by another agent" class="large" isForm onClose={onClose}>
       {isEstimated && estimate.testCommand === undefined && (
         <TestCommandHint effect="findings stay unchecked" repositoryId={session.source?.repositoryId} onSaved={reload} />
       )}
@@ -84,19 +84,23 @@ function ReviewDialog({ session, onStarted, onClose }: ReviewButtonProps & { onC
         terms
       ) : (
         <Form action="Start the review" onSubmit={submit}>
-          <Choice
-            label="Reviewer"
-            value={agentType}
-            choices={agentChoices(agentType)}
-            onChange={(other) => setChosen({ ...chosen, agentType: other })}
-          />
-          <SettingFields key={agentType} agentType={agentType} values={undefined} hasNote={permissions !== "allow"} />
-          <Choice
-            label="When it asks for a permission"
-            value={permissions}
-            choices={entriesOf(PERMISSION_CHOICES)}
-            onChange={(other) => setChosen({ ...chosen, permissions: other })}
-          />
+          <FieldRow>
+            <Choice
+              label="Reviewer"
+              value={agentType}
+              choices={agentChoices(agentType)}
+              onChange={(other) => setChosen({ ...chosen, agentType: other })}
+            />
+            <Choice
+              label="When it asks for a permission"
+              value={permissions}
+              choices={entriesOf(PERMISSION_CHOICES)}
+              onChange={(other) => setChosen({ ...chosen, permissions: other })}
+            />
+          </FieldRow>
+          <FieldRow>
+            <SettingFields key={agentType} agentType={agentType} values={undefined} hasNote={permissions !== "allow"} />
+          </FieldRow>
           <Field
             label="What to look at (optional)"
             name="note"
