@@ -1,4 +1,5 @@
 import { DiminuendoClient, type Identity, type JoinedSession } from "#sdk";
+import { wrapLines } from "../../packages/text-files/wrap-text.ts";
 import { sessionChoice } from "../shared/sandbox-notes.ts";
 import { checkUrl } from "./arguments.ts";
 import { Conversation } from "./chat/conversation.ts";
@@ -20,7 +21,6 @@ import { readMcpConfig } from "./options/mcp-config.ts";
 import { readTaskSource, withCurrentSource } from "./options/repository-options.ts";
 import { styleOf } from "./output.ts";
 import { findSession, latestSession } from "./session-reference.ts";
-import { wrapLines } from "./style.ts";
 
 const EXIT_FAILURE = 1;
 const EXIT_USAGE = 2;

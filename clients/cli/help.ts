@@ -1,7 +1,7 @@
+import { wrap } from "../../packages/text-files/wrap-text.ts";
 import type { Command } from "./command.ts";
 import { COMMANDS } from "./commands.ts";
 import { EXIT_MEANINGS } from "./exit-codes.ts";
-import { wrap } from "./style.ts";
 
 /** Columns that a description has at least. In narrower terminals, it begins below its subject. */
 const MIN_COLUMNS = 30;

@@ -97,7 +97,7 @@ async function run(command: Command, line: CommandLine): Promise<ExitCode> {
 /** Never rejects, because the command has succeeded. */
 async function warnOfUnstoredFiles(rest: Clients["rest"], sessionId: string): Promise<void> {
   const session = await rest.sessions.read({ sessionId }).catch(() => null);
-  if (session?.body.hasUnstoredFiles) process.stderr.write(`${UNSTORED_WARNING}\n`);
+  if (session?.body.hasUnstoredFiles) printMessage(UNSTORED_WARNING);
 }
 
 /** Prints the commands to choose from. */

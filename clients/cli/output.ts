@@ -3,8 +3,9 @@ import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { ReadableStream } from "node:stream/web";
 import { columns } from "../../packages/text-files/columns.ts";
+import { wrapMessage } from "../../packages/text-files/wrap-text.ts";
 import { EXIT, type ExitCode } from "./exit-codes.ts";
-import { coloured, harmless, plain, type Style, wrapMessage } from "./style.ts";
+import { coloured, harmless, plain, type Style } from "./style.ts";
 
 /** Outcome of a command: `json` for programs, the texts for people. */
 export interface Result {
@@ -25,11 +26,11 @@ export interface Result {
 /** Prints the outcome of a command. */
 export function printResult({ json, text, note, footer, warning }: Result, isJson: boolean): void {
   if (!isJson) {
-    if (note !== undefined) process.stderr.write(`${note}\n`);
+    if (note !== undefined) printMessage(note);
     if (text !== undefined) print(text);
-    if (footer !== undefined) process.stderr.write(`${footer}\n`);
+    if (footer !== undefined) printMessage(footer);
   } else if (json !== undefined) printJson(json);
-  if (warning !== undefined) process.stderr.write(`${warning}\n`);
+  if (warning !== undefined) printMessage(warning);
 }
 
 /** Returns the result of a command that lists items in a table. @param none note in place of an empty table */

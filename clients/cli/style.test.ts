@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { coloured, fewLines, harmless, oneLine, plain, wrapMessage } from "./style.ts";
+import { coloured, fewLines, harmless, oneLine, plain } from "./style.ts";
 
 test.each([
   ["plain text\n\twith a tab", "plain text\n\twith a tab"],
@@ -43,16 +43,6 @@ test.each([
   ["", 2, [""]],
 ])("%j in %i lines is %j", (text, count, lines) => {
   expect(fewLines(text, count)).toEqual(lines);
-});
-
-test.each([
-  ["One two three four five", 14, "One two three\nfour five"],
-  ["One two three four: git pull", 14, "One two three\nfour: git pull"],
-  ["One two three: git pull", 14, "One two three:\ngit pull"],
-  ["Run: git pull --rebase now\nOne", 14, "Run: git pull --rebase now\nOne"],
-  ["One two three: git pull", undefined, "One two three: git pull"],
-])("the message %j in %s columns is %j", (text, width, wrapped) => {
-  expect(wrapMessage(text, width)).toBe(wrapped);
 });
 
 test("a style without colours leaves everything as it is, one with colours ends what it begins", () => {

@@ -11,6 +11,7 @@ import {
   type Steered,
 } from "#sdk";
 import { advance, EMPTY_VIEW, failureOf, untakenGuidanceOf } from "#sdk/view";
+import { wrapLines } from "../../../packages/text-files/wrap-text.ts";
 import { pauseText } from "../../shared/pause-text.ts";
 import { backgroundText } from "../../shared/turn-text.ts";
 import { isYes } from "../confirmation.ts";
@@ -22,7 +23,7 @@ import { type Question, questionOf } from "../format/question.ts";
 import { lastTurnOf, rewindPreview } from "../format/rewind-preview.ts";
 import type { ActivityReader } from "../format/session-status.ts";
 import { shortId } from "../session-reference.ts";
-import { harmless, oneLine, type Style, wrapLines } from "../style.ts";
+import { harmless, oneLine, type Style } from "../style.ts";
 import { HELP, type InputLine, readLine } from "./input-line.ts";
 import { agentText, INITIAL_STATE, type Rendered, type RenderOptions, type RenderState, render, line as wholeLines } from "./render.ts";
 

@@ -1,7 +1,8 @@
 import { Lexer, type MarkedToken, type Token } from "marked";
 import { columns } from "../../../packages/text-files/columns.ts";
+import { wrapLines } from "../../../packages/text-files/wrap-text.ts";
 import { underscoredName } from "../../shared/underscored-name.ts";
-import { harmless, type Style, wrapLines } from "../style.ts";
+import { harmless, type Style } from "../style.ts";
 
 /** Length above which a line is not parsed, because that can take quadratic time. */
 const MAX_LINE_LENGTH = 5000;

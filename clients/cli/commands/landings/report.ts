@@ -1,9 +1,10 @@
 import type { Landing, RestClient } from "#sdk";
 import { columns } from "../../../../packages/text-files/columns.ts";
+import { wrap } from "../../../../packages/text-files/wrap-text.ts";
 import { landingDetail, landingStep, landingSummary } from "../../../shared/landing.ts";
 import type { Result } from "../../output.ts";
 import { shortId } from "../../session-reference.ts";
-import { harmless, oneLine, utcSecond, wrap } from "../../style.ts";
+import { harmless, oneLine, utcSecond } from "../../style.ts";
 
 const SUBJECT_LENGTH = 40;
 const INDENT = " ".repeat(10);

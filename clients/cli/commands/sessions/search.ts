@@ -1,5 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { MarkedText, RestClient, SearchHit, SearchPage } from "#sdk";
+import { wrapLines } from "../../../../packages/text-files/wrap-text.ts";
 import { relaxedText } from "../../../shared/search-text.ts";
 import type { Options } from "../../arguments.ts";
 import { command } from "../../command.ts";
@@ -10,7 +11,7 @@ import { COMMON } from "../../options/shared-options.ts";
 import { readTime } from "../../options/time-option.ts";
 import { styleOf } from "../../output.ts";
 import { shortId } from "../../session-reference.ts";
-import { harmless, localMinute, type Style, utcMinute, wrapLines } from "../../style.ts";
+import { harmless, localMinute, type Style, utcMinute } from "../../style.ts";
 
 type Request = Parameters<RestClient["search"]["find"]>[0];
 

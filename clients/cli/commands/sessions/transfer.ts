@@ -6,6 +6,7 @@ import type { Export, Import, RestClient, TransferProblem, UploadedFile } from "
 import { ConnectionLostError, GatewayError } from "#sdk/shared/errors";
 import { sizeText } from "#sdk/view/size-text";
 import { isOpen, positionOf, summaryOf } from "#sdk/view/transfer-text";
+import { wrapLines, wrapMessage } from "../../../../packages/text-files/wrap-text.ts";
 import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
 import { EXIT } from "../../exit-codes.ts";
@@ -14,7 +15,7 @@ import { localFile, saveDownload, showProgress, uploadLocalFile } from "../../lo
 import { VISIBILITY_OPTION } from "../../options/new-session.ts";
 import { COMMON } from "../../options/shared-options.ts";
 import { type Result, styleOf } from "../../output.ts";
-import { harmless, wrapLines, wrapMessage } from "../../style.ts";
+import { harmless } from "../../style.ts";
 import { withImportFile } from "./log-archive.ts";
 
 const PAGE = { limit: 200 };

@@ -1,4 +1,5 @@
 import type { Answer, PendingRequest, RestClient, SessionActivity } from "#sdk";
+import { wrapLines } from "../../../../packages/text-files/wrap-text.ts";
 import { pauseText } from "../../../shared/pause-text.ts";
 import { command } from "../../command.ts";
 import { askToConfirm, isInteractive } from "../../confirmation.ts";
@@ -11,7 +12,7 @@ import { follow } from "../../gateway/follow.ts";
 import { COMMON, SESSION } from "../../options/shared-options.ts";
 import { type Result, styleOf } from "../../output.ts";
 import { shortId } from "../../session-reference.ts";
-import { harmless, wrapLines } from "../../style.ts";
+import { harmless } from "../../style.ts";
 
 export const COMMANDS = [
   command({

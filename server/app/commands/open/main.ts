@@ -16,6 +16,7 @@ import type {
 import { directFetch } from "../../../../packages/network/fetch.ts";
 import { isOwnPort, readSocketTable } from "../../../../packages/network/tcp-sockets.ts";
 import { trustText } from "../../../../packages/project-setup/trust-text.ts";
+import { wrapMessage } from "../../../../packages/text-files/wrap-text.ts";
 import { PROGRAMS } from "../../../agents/agent-programs.ts";
 import { mainFolderOf } from "../../../agents/user-setup/project.ts";
 import type { Env } from "../../../core/config/variables.ts";
@@ -104,7 +105,8 @@ async function openRepository(folder: string, dataDir: string, flag: SandboxSwit
 async function askForTrust(url: string, agentType: string | undefined): Promise<void> {
   const { consent } = await request<SetupProposal>(`${url}/setup?${new URLSearchParams(agentType === undefined ? {} : { agentType })}`);
   if (consent === undefined) return;
-  print(`\n${trustText(consent)}`);
+  // A line break would change the commands that it shows.
+  process.stdout.write(`\n${trustText(consent)}\n`);
   const isYes = process.stdin.isTTY && process.stdout.isTTY && (await isAcceptedHere(url));
   // No leaves an acceptance in the browser as it is.
   const { isTrusted } = await request<Repository>(url, isYes ? withJson("PATCH", consent.acceptance) : {});
@@ -240,7 +242,7 @@ async function request<Body>(url: string, init?: RequestInit): Promise<Body> {
 }
 
 function print(line: string): void {
-  process.stdout.write(`${line}\n`);
+  process.stdout.write(`${wrapMessage(line, process.stdout.columns)}\n`);
 }
 
 /** Opens a URL in the user's browser, if there is one. Failures are ignored, because the caller prints the URL. */
