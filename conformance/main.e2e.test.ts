@@ -1,4 +1,5 @@
-import { execFile } from "node:child_process";
+import { execFile, spawn } from "node:child_process";
+import { once } from "node:events";
 import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -17,6 +18,8 @@ function suite(...args: string[]): Promise<{ status: unknown; stdout: string; st
 
 const newFile = () => join(mkdtempSync(join(tmpdir(), "expected-")), "expected.json");
 const node = (script: string) => `"${process.execPath}" -e "${script}" --`;
+const WRONG_SERVER = node(`const server = http.createServer((_, response) => response.writeHead(404).end());
+  server.listen(0, process.env.HOST, () => console.log('http://127.0.0.1:' + server.address().port))`);
 
 test("a written list covers its skips and no others, and JUnit has its progress on standard error", async () => {
   const gateway = await GatewayServer.start(OWN_GATEWAY, { DEV_MODE: "true" });
@@ -34,9 +37,7 @@ test("a written list covers its skips and no others, and JUnit has its progress 
 });
 
 test("the run that lists a violation warns of it and fails, and a list that cannot be written is an error", async () => {
-  const server = node(`const server = http.createServer((_, response) => response.writeHead(404).end());
-    server.listen(0, process.env.HOST, () => console.log('http://127.0.0.1:' + server.address().port))`);
-  const args = ["--start", server, "--only", "gateway-v1/connection/ping", "--write-expected", "--expected"];
+  const args = ["--start", WRONG_SERVER, "--only", "gateway-v1/connection/ping", "--write-expected", "--expected"];
   const warning = expect.stringContaining("now accepts that gateway-v1/connection/ping violates WS-");
   expect(await suite(...args, newFile())).toMatchObject({ status: 1, stderr: warning });
   expect(await suite(...args, join(newFile(), "below"))).toMatchObject({ status: 2, stderr: expect.stringMatching(/^Cannot write/) });
@@ -49,4 +50,16 @@ test.each(["--start", "--start-concordance"])("%s passes the named variables, an
     stdout: "",
     stderr: expect.stringMatching(/^Cannot start the server: .* ended with 7:\na=b yes undefined\s+$/),
   });
+});
+
+test("a run whose reader has closed the pipe does not pass", async () => {
+  const args = ["--start", WRONG_SERVER, "--only", "gateway-v1/connection"];
+  const child = spawn(process.execPath, [join(import.meta.dirname, "main.ts"), ...args], { stdio: ["ignore", "pipe", "inherit"] });
+  child.stdout.destroy();
+  expect(await once(child, "exit")).toEqual([141, null]);
+});
+
+test("a pattern that matches no check is rejected, also beside one that does", async () => {
+  const result = await suite("--start", WRONG_SERVER, "--only", "gateway-v1/connection/ping", "--only", "gateway-v1/conection");
+  expect(result).toMatchObject({ status: 2, stderr: expect.stringContaining("No check matches --only gateway-v1/conection.") });
 });

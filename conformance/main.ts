@@ -32,8 +32,8 @@ const EXIT_INCOMPLETE = 3;
 const EXIT_SIGNAL = 128;
 
 process.stdout.on("error", (error: NodeJS.ErrnoException) => {
-  // The reader of the report closed the pipe, for example `head`.
-  if (error.code === "EPIPE") process.exit();
+  // The reader of the report closed the pipe, for example `head`. An unfinished run must not count as passed.
+  if (error.code === "EPIPE") process.exit(process.exitCode ?? EXIT_SIGNAL + constants.signals.SIGPIPE);
   throw error;
 });
 
@@ -62,6 +62,8 @@ async function main(args: readonly string[]): Promise<number> {
   const mistakes = mistakesIn(all, spec);
   if (mistakes.length > 0) throw new Error(mistakes.join("\n"));
   const profiles = options.profiles.length === 0 ? spec.profiles : spec.versionsOf(options.profiles);
+  const unknown = options.only.find((pattern) => selectChecks(all, spec.profiles, [pattern]).length === 0);
+  if (unknown !== undefined && !options.list) throw new UsageError(`No check matches --only ${unknown}.`);
   const checks = selectChecks(all, profiles, options.only);
   if (options.list) {
     process.stdout.write(checks.map(({ id, about, covers }) => `${id}\n    ${about}\n    ${covers.join(" ")}\n`).join(""));

@@ -10,6 +10,11 @@ import { mutantTable, runMutants } from "./run-mutants.ts";
  */
 
 const names = process.argv.slice(2);
+const unknown = names.filter((name) => !MUTANTS.some((mutant) => mutant.name === name));
+if (unknown.length > 0) {
+  process.stderr.write(`Unknown mutant: ${unknown.join(", ")}.\n`);
+  process.exit(2);
+}
 const mutants = MUTANTS.filter(({ name }) => names.length === 0 || names.includes(name));
 const spec = await readSpec();
 const checks = await loadChecks();

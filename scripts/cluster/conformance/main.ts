@@ -58,7 +58,8 @@ if (values.help) {
       const exits = (await readFile(replacements, "utf8")).split("\n").filter(Boolean);
       const failed = exits.filter((line) => !line.startsWith("0 "));
       print([`${exits.length} gateways replaced, ${failed.length} of them exited with an error`, ...failed].join("\n"));
-      if (failed.length > 0) process.exitCode = 1;
+      // A few selected checks can end before the first replacement.
+      if (failed.length > 0 || (exits.length === 0 && values.only.length === 0)) process.exitCode = 1;
     }
   } finally {
     await Promise.all([postgres.stop(), s3Server?.stop(), folder.remove()]);
