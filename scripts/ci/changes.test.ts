@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
 import { NUMBER_FILE, readRunNumber } from "../test/shards.ts";
-import { baseOfSubmission, changesSince, git } from "./changes.ts";
+import { baseOfSubmission, changesSince, git, hashOfCheckout } from "./changes.ts";
 
 /** Appends commits that each write the files. */
 function commit(root: string, count: number, files: Record<string, string> = {}): void {
@@ -52,4 +52,14 @@ test("a base that is missing or more than 300 commits old is rejected, as is a d
   expect(() => baseOfSubmission(root)).toThrow("is 301 commits old, and the limit is 300");
   writeFileSync(join(root, NUMBER_FILE), "<<<<<<< HEAD");
   expect(() => readRunNumber(root)).toThrow("must contain only a positive whole number");
+});
+
+test("the hash of a checkout follows edits and untracked code, but no other untracked file", async () => {
+  const root = await checkout();
+  const hashes = [hashOfCheckout(root)];
+  for (const [index, name] of ["edited.ts", "new.ts", "new.ts", "notes.txt"].entries()) {
+    writeFileSync(join(root, name), String(index));
+    hashes.push(hashOfCheckout(root));
+  }
+  expect(hashes.map((hash) => hashes.indexOf(hash))).toEqual([0, 1, 2, 3, 3]);
 });

@@ -1,5 +1,7 @@
 import { execFileSync } from "node:child_process";
+import { hash } from "node:crypto";
 import { ROOT } from "../build/bundles.ts";
+import { isCounted } from "../size/sizes.ts";
 import { NUMBER_FILE } from "../test/shards.ts";
 
 /** An older number means that submissions have repeated one shard. */
@@ -29,4 +31,15 @@ export function changesSince(base: string, root = ROOT): string[] {
   const changed = git(["diff", "-z", "--name-only", "--find-renames=100%", "--diff-filter=r", "--end-of-options", base, "--"], root);
   const added = git(["ls-files", "-z", "--others", "--exclude-standard"], root);
   return `${changed}${added}`.split("\0").filter(Boolean);
+}
+
+/** Returns a hash of the commit, the uncommitted changes, and the code that git does not track yet. */
+export function hashOfCheckout(root = ROOT): string {
+  const added = git(["ls-files", "-z", "--others", "--exclude-standard"], root).split("\0").filter(isCounted);
+  const outputs = [
+    ["rev-parse", "HEAD"],
+    ["diff", "HEAD"],
+    ["hash-object", "--", ...added],
+  ].map((args) => git(args, root));
+  return hash("sha1", [...outputs, ...added].join("\0"));
 }

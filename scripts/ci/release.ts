@@ -1,17 +1,17 @@
-import { createHash, randomInt } from "node:crypto";
+import { randomInt } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { resolve } from "node:path";
 import { ROOT } from "../build/bundles.ts";
 import { releaseTestFiles, suiteOf } from "../test/suites.ts";
-import { git } from "./changes.ts";
+import { git, hashOfCheckout } from "./changes.ts";
 import { installAndCheck } from "./checks.ts";
 import { runStep } from "./steps.ts";
 import { failuresOf, finish, TestRun } from "./test-run.ts";
 
 /** The state of a verification, from which another run resumes. */
 export interface Progress {
-  /** Hash of the commit and the uncommitted changes. */
+  /** The result of `hashOfCheckout`. */
   readonly code: string;
   readonly seed: number;
   /** Test files and commands. */
@@ -53,9 +53,7 @@ export function batchesOf(files: readonly string[], { passed }: Progress): strin
 /** Runs every test file in full, with a new seed and with files on a disk, and then the simulators and the real agents. */
 export async function verifyRelease(seed?: number): Promise<void> {
   const file = resolve(ROOT, git(["rev-parse", "--git-path", "verify-release.json"]));
-  const code = createHash("sha1")
-    .update(git(["rev-parse", "HEAD"]) + git(["diff", "HEAD"]))
-    .digest("hex");
+  const code = hashOfCheckout();
   const progress = resume(existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as Progress) : null, code, seed);
   const save = (passed: readonly string[]) => {
     progress.passed.push(...passed);
@@ -76,6 +74,8 @@ export async function verifyRelease(seed?: number): Promise<void> {
     // Any file of the batch can have caused an error outside of the tests.
     if (run.errors.length === errors) save(results.filter((result) => failuresOf(result).length === 0).map(({ path }) => path));
   }
+  // Before the commands, which may rewrite files.
+  if (hashOfCheckout() !== code) run.errors.push("The checkout has changed while the tests ran, so they passed on different code.");
   for (const command of commandsOf(progress.seed).filter((command) => !progress.passed.includes(command))) {
     const step = await runStep(`npm run ${command}`, ["npm", "run", ...command.split(" ")], { isLive: true });
     run.note([step]);

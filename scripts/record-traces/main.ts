@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { existsSync } from "node:fs";
+import { statSync } from "node:fs";
 import { mkdtemp, realpath, rm } from "node:fs/promises";
 import { homedir, tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -15,8 +15,10 @@ import { SERVICE_FLOWS } from "./rest-flows.ts";
 
 const all = [...CONVERSATIONS, ...SERVICE_FLOWS].map(({ id }) => id);
 const needsService = (id: string) => SERVICE_FLOWS.some((flow) => flow.id === id);
-const isMissing = (id: string) => !existsSync(join(needsService(id) ? RECORDINGS : TRACES, `${id}.ndjson`));
-const ids = process.argv.length > 2 ? process.argv.slice(2) : all.filter(isMissing);
+const writtenAt = (id: string) =>
+  statSync(join(needsService(id) ? RECORDINGS : TRACES, `${id}.ndjson`), { throwIfNoEntry: false })?.mtimeMs;
+const ids = process.argv.length > 2 ? process.argv.slice(2) : all.filter((id) => writtenAt(id) === undefined);
+const before = ids.map(writtenAt);
 const problem = ids.every((id) => all.includes(id))
   ? (isolationProblem() ?? (installPrograms() ? null : "Cannot install the agents."))
   : `Usage: npm run conformance:record -- [ID…]\n\n${all.join("\n")}`;
@@ -33,6 +35,10 @@ process.once("SIGINT", () => interrupted.abort());
 if (!ids.every(needsService)) await runWorker("record.worker.ts");
 if (ids.some(needsService) && !interrupted.signal.aborted) await runWorker("services.worker.ts");
 await rm(folder, { recursive: true, force: true });
+for (const id of ids.filter((id, index) => writtenAt(id) === before[index])) {
+  console.error(`${id} was not written.`);
+  process.exitCode = 1;
+}
 
 async function runWorker(file: string): Promise<void> {
   const env = { HOME: folder, TMPDIR: folder, GOCACHE, PYTHON_ENVIRONMENT };

@@ -25,7 +25,7 @@ export const SPEC_TESTS: TestSelection = {
 
 /** Returns the tests of the implementation that a change concerns. @param changes paths of the changed files */
 export function serverTests(parts: readonly Part[], changes: readonly string[]): TestSelection {
-  const titles = `\\b(${parts.map(({ title }) => title).join("|")})\\b`;
+  const titles = new RegExp(`\\b(${parts.map(({ title }) => title).join("|")})\\b`);
   const hasChanged = (pattern: RegExp) => changes.some((path) => pattern.test(path));
   return {
     ...(parts.length > 0 && {

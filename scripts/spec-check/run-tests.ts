@@ -1,8 +1,11 @@
 import { stripVTControlCharacters } from "node:util";
 import { createVitest, type SerializedError, type TestModule } from "vitest/node";
 
-/** Test files by their path, each with a pattern for the names of the tests to run. An empty pattern selects all. */
-export type TestSelection = Readonly<Record<string, string>>;
+/**
+ * Test files by their path, each with a pattern for the names of the tests to run. A text has to match a test, and an empty one selects
+ * all. A `RegExp` is derived from a change, and may match none.
+ */
+export type TestSelection = Readonly<Record<string, string | RegExp>>;
 
 const MAX_DIFF_LINES = 10;
 
@@ -19,8 +22,11 @@ export async function runTests(selection: TestSelection): Promise<{ failures: st
       return found.map(({ project, moduleId }) => project.createSpecification(moduleId, { testNamePattern: new RegExp(names) }));
     });
     const { testModules, unhandledErrors } = await vitest.runTestSpecifications(selected);
+    const unmatched = testModules
+      .filter((module) => typeof selection[module.relativeModuleId] === "string" && module.state() === "skipped")
+      .map(({ relativeModuleId }) => `${relativeModuleId}: No test has run. Install what it needs, or correct the pattern of its tests.`);
     return {
-      failures: [...testModules.flatMap(failuresOf), ...(unhandledErrors as SerializedError[]).flatMap(linesOf)],
+      failures: [...testModules.flatMap(failuresOf), ...unmatched, ...(unhandledErrors as SerializedError[]).flatMap(linesOf)],
       denials: testModules.flatMap((module) => module.meta().denials ?? []),
     };
   } finally {

@@ -22,7 +22,7 @@ test("only a run of everything may rewrite the table", () => {
 
 test.each([
   [["claud"], "Unknown agent: claud."],
-  [["--only", "nothing of the kind"], 'No check has "nothing of the kind" in its name.'],
+  [["--only", "file", "--only", "nothing of the kind"], 'No check has "nothing of the kind" in its name.'],
   [["--quick"], "--quick"],
 ])("%j is rejected", (args, message) => {
   expect(() => parseOptions(args)).toThrow(message);

@@ -24,7 +24,7 @@ export interface VerifyOptions {
   readonly showsHelp: boolean;
 }
 
-/** @throws Error if the arguments are invalid, or select no check */
+/** @throws Error if the arguments are invalid, or one `--only` selects no check */
 export function parseOptions(args: readonly string[]): VerifyOptions {
   const { values, positionals } = parseArgs({
     args: [...args],
@@ -46,7 +46,8 @@ export function parseOptions(args: readonly string[]): VerifyOptions {
     (target) => [target, checksOf(target, short).filter((name) => only.some((text) => name.includes(text)))] as const,
   );
   const checks = new Map(selected.filter(([, names]) => names.length > 0));
-  if (checks.size === 0) throw new Error(`No check has "${only.join('" or "')}" in its name.`);
+  const unmatched = only.find((text) => !selected.some(([, names]) => names.some((name) => name.includes(text))));
+  if (unmatched !== undefined) throw new Error(`No check has "${unmatched}" in its name.`);
   const isSandboxed = values["no-sandbox"] !== true;
   return {
     checks,

@@ -2,18 +2,12 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { GatewayProcess } from "../../server/test/fixtures/gateway-process.ts";
-import { ALL_CHECKS } from "./checks/all-checks.ts";
-import { PLAN_CHECKS, QUESTION_CHECKS } from "./checks/questions.ts";
-import { REVIEW_SCENARIOS } from "./checks/reviews.ts";
-import { COMPARISON_SCENARIO, SHORT_SCENARIO } from "./checks/scenarios.ts";
-import { SIX_SESSIONS_SCENARIO } from "./checks/six-sessions.ts";
-import { TERMINAL_CHECKS } from "./checks/terminal.ts";
 import type { CheckResult } from "./expected-failures.ts";
 import { LLAMA_CHECKS } from "./llama/checks.ts";
 import { LlamaRig } from "./llama/llama-rig.ts";
 import type { Pace } from "./model/pace.ts";
 import { Rig, type RigOptions } from "./rig/rig.ts";
-import type { Target } from "./targets.ts";
+import { agentChecks, type Target } from "./targets.ts";
 
 /* Runs checks of one target. `main.ts` starts it in isolation, with a `CheckPlan` as JSON, and reads a `CheckResult` from each line. */
 
@@ -40,16 +34,7 @@ async function startSuite({ target, pace, ...options }: CheckPlan): Promise<Suit
     return { gateway: rig.gateway, checks: Object.entries(LLAMA_CHECKS).map(([name, check]) => [name, () => check(rig)]) };
   }
   const rig = await Rig.start({ ...options, agent: target });
-  const checks: Suite["checks"] = Object.entries({
-    ...SHORT_SCENARIO,
-    ...COMPARISON_SCENARIO,
-    ...REVIEW_SCENARIOS,
-    ...SIX_SESSIONS_SCENARIO,
-    ...QUESTION_CHECKS,
-    ...TERMINAL_CHECKS,
-    ...PLAN_CHECKS,
-    ...ALL_CHECKS,
-  }).map(([name, check]) => [
+  const checks: Suite["checks"] = Object.entries({ ...agentChecks(target, true), ...agentChecks(target, false) }).map(([name, check]) => [
     name,
     async () => {
       rig.model.pace = pace;

@@ -32,12 +32,14 @@ async function answerTo({ files, document, build, run }: Language, folder: strin
   return output(folder, [...run, url]);
 }
 
-const names = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(LANGUAGES);
+const isNamed = process.argv.length > 2;
+const names = isNamed ? process.argv.slice(2) : Object.keys(LANGUAGES);
 const unknown = names.filter((name) => !Object.hasOwn(LANGUAGES, name));
 if (unknown.length > 0) {
   console.error(`Unknown language: ${unknown.join(", ")}. Available: ${Object.keys(LANGUAGES).join(", ")}.`);
   process.exit(2);
 }
+let passed = 0;
 await inTemporaryFolder(async (folder) => {
   const gateway = await startGateway(join(folder, "data"));
   try {
@@ -51,7 +53,8 @@ await inTemporaryFolder(async (folder) => {
       const began = performance.now();
       const answer = await answerTo(language, join(folder, name), `http://127.0.0.1:${gateway.port}`).catch((error: Error) => error);
       const isFine = typeof answer === "string" && answer.includes(PROMPT);
-      if (!isFine) process.exitCode = 1;
+      if (isFine) passed++;
+      else process.exitCode = 1;
       const seconds = Math.round((performance.now() - began) / 1000);
       console.log(isFine ? `ok       ${name}: ${seconds} s` : `FAILED   ${name}: ${answer instanceof Error ? answer.message : answer}`);
     }
@@ -59,3 +62,4 @@ await inTemporaryFolder(async (folder) => {
     await gateway.end();
   }
 }, TIME_LIMIT_MS);
+if (passed < (isNamed ? names.length : 1)) process.exitCode = 1;
