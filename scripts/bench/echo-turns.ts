@@ -1,4 +1,5 @@
 import { GatewayClient } from "./gateway-client.ts";
+import { joinSession, runTurns } from "./whole/echo-load.ts";
 
 /** Requests per connection, below the rate limit. */
 export const PER_CONNECTION = 25;
@@ -8,11 +9,10 @@ export async function echoTurns(port: number, count: number): Promise<number[]> 
   const samples: number[] = [];
   while (samples.length < count) {
     const client = await GatewayClient.connect(port);
-    const sessionId = await client.createSession("echo");
-    await client.request({ type: "join_session", sessionId });
+    const session = await joinSession(client, await client.createSession("echo"));
     for (let turn = 0; turn < PER_CONNECTION; turn++) {
       const start = performance.now();
-      await client.runTurn(sessionId, "The quick brown fox jumps over the lazy dog.");
+      await runTurns(session, 1);
       samples.push(performance.now() - start);
     }
     client.close();

@@ -9,7 +9,7 @@ import { CONCORDANCE, GATEWAY } from "../build/bundles.ts";
 import { updateWebFolder, WEB_FOLDERS } from "../build/web/update.ts";
 import { CHECKOUT } from "./gateway-process.ts";
 import { type Options, parseOptions } from "./options.ts";
-import { type RowResult, secondsSince } from "./result.ts";
+import { hasFailed, type RowResult, secondsSince } from "./result.ts";
 import { runRow } from "./run-row.ts";
 import { lines, table } from "./table.ts";
 import { installCommit, RELEASES, releaseOf } from "./whole/baseline.ts";
@@ -45,6 +45,7 @@ for (const [index, name] of rows.entries()) {
   const began = performance.now();
   const result = await measure(name);
   results.push(result);
+  if (hasFailed(result)) process.exitCode ??= 1;
   console.error([...lines(result), `${name} took ${secondsSince(began)} s, the run so far ${secondsSince(0)} s.`].join("\n"));
 }
 const machine = {
@@ -64,7 +65,6 @@ async function measure(row: string): Promise<RowResult> {
   const environment = { BENCH_BASELINE: compared.get(releaseOf(row))?.checkout ?? "", BENCH_TINY: String(tiny) };
   const variables = isInMemory ? { ...environment, TMPDIR: IN_MEMORY.folder } : environment;
   return runRow(`${ROWS}${row}.ts`, AbortSignal.any([interruption.signal, timeLimit]), variables).catch((error: Error) => {
-    process.exitCode ??= 1;
     const note = timeLimit.aborted ? "The row exceeded its time limit; --minutes raises it." : error.message;
     return { row, figures: [{ name: "failed", value: null, unit: "", note }] };
   });

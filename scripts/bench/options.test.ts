@@ -16,9 +16,7 @@ test("rows of single parts do not install the baseline", () => {
 });
 
 test.each([
-  ["strem", "Unknown row strem"],
-  ["git", "The row git was removed after release 0.2.0; the closest one is repository."],
-  ["health stream", "The row health was removed after release 0.2.0. Available rows: "],
+  ["strem turns", "Unknown row strem. Available rows: "],
   ["--minutes 0", "above 0"],
   ["--tiny rooms", "applies only"],
 ])("%s is rejected", (line, message) => {

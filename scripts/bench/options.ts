@@ -7,16 +7,6 @@ const GROWTH_ROWS = ["growth-turns", "growth-sessions", "growth-tenants"];
 const WHOLE_ROWS = [...DEFAULT_ROWS, "sync", ...GROWTH_ROWS];
 const ROWS_WITH_BASELINE = [...DEFAULT_ROWS.filter((row) => row !== "review"), "growth-sessions"];
 
-/** Rows of release 0.2.0 that no longer exist, by the row that comes closest to them. */
-const REMOVED_ROWS: readonly (readonly [closest: string | null, names: string])[] = [
-  ["repository", "git sandbox"],
-  ["stream", "acp agent-host append"],
-  ["turns", "acp-turn latency model-turns validate"],
-  ["cluster-costs", "cluster cluster-cpu cluster-start cluster-turn"],
-  ["concordance", "concordance-failover concordance-latency concordance-life concordance-rest config"],
-  [null, "console diff files generate health idle jobs private-sessions rejoin terminal transfer webhooks"],
-];
-
 const OPTIONS = {
   all: { type: "boolean", default: false },
   baseline: { type: "string" },
@@ -48,15 +38,9 @@ export function parseOptions(args: string[], available: readonly string[]): Opti
   if (!(minutes > 0 && minutes <= 1440)) throw new Error(`--minutes must be above 0 and at most 1440, not "${values.minutes}".`);
   const named = positionals.flatMap((name) => (name === "growth" ? GROWTH_ROWS : [name]));
   const unknown = named.filter((name) => !available.includes(name));
-  if (unknown.length > 0) throw new Error(`${unknown.map(explainUnknown).join(" ")} Available rows: ${available.join(", ")}.`);
+  if (unknown.length > 0) throw new Error(`Unknown row ${unknown.join(", ")}. Available rows: ${available.join(", ")}.`);
   const selected = all ? [...new Set([...WHOLE_ROWS, ...available])] : named;
   const rows = selected.length > 0 ? selected : DEFAULT_ROWS;
   if (tiny && rows.some((row) => !WHOLE_ROWS.includes(row))) throw new Error(`--tiny applies only to ${WHOLE_ROWS.join(", ")}.`);
   return { rows, baseline: rows.some((row) => ROWS_WITH_BASELINE.includes(row)) ? baseline : "none", json, minutes, tiny };
-}
-
-function explainUnknown(name: string): string {
-  const [closest] = REMOVED_ROWS.find(([, names]) => names.split(" ").includes(name)) ?? [];
-  if (closest === undefined) return `Unknown row ${name}.`;
-  return `The row ${name} was removed after release 0.2.0${closest === null ? "" : `; the closest one is ${closest}`}.`;
 }

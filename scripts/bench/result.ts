@@ -28,9 +28,16 @@ export interface RowResult {
   figures: Figure[];
 }
 
+const NOT_MEASURED = "not measured: ";
+
 /** Returns a figure that reports why something is missing from the table. */
 export function notMeasured(name: string, reason: string): Figure {
-  return { name, value: null, unit: "", note: `not measured: ${reason}` };
+  return { name, value: null, unit: "", note: NOT_MEASURED + reason };
+}
+
+/** Whether a figure lacks its value for another reason than `notMeasured`. JSON turns a value that is not finite into null. */
+export function hasFailed({ figures }: RowResult): boolean {
+  return figures.some(({ value, note }) => value === null && !note?.startsWith(NOT_MEASURED));
 }
 
 /** Returns a quantile; 0.5 is the median. Sorts the samples. */

@@ -5,6 +5,7 @@ import { type AddressInfo, createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { hasFailed, notMeasured } from "./result.ts";
 import { runRow } from "./run-row.ts";
 
 async function rowWith(source: string): Promise<string> {
@@ -19,6 +20,13 @@ test("the result of a row is its last line, and a row without one fails", async 
   const reporting = await rowWith(`console.log("warming up"); console.log('{"row":"a","figures":[]}');`);
   expect(await runRow(reporting, signal)).toEqual({ row: "a", figures: [] });
   await expect(runRow(await rowWith("process.exit(1);"), signal)).rejects.toThrow("no result");
+  await expect(runRow(await rowWith(`console.log("{}"); throw 1;`), signal)).rejects.toThrow("exited with 1 after its result");
+});
+
+test("a value that is not a number fails its row, and a missing program does not", async () => {
+  const row = await rowWith(`console.log(JSON.stringify({ row: "a", figures: [{ name: "b", value: 0 / 0, unit: "ms" }] }));`);
+  expect(hasFailed(await runRow(row, new AbortController().signal))).toBe(true);
+  expect(hasFailed({ row: "a", figures: [{ name: "b", value: 0, unit: "ms" }, notMeasured("c", "no Bun")] })).toBe(false);
 });
 
 test("an aborted row leaves no files and no processes, not even one that has outlived its parent", async () => {

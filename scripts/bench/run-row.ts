@@ -16,7 +16,7 @@ const CLEAN_UP = fileURLToPath(new URL("programs/clean-up.ts", import.meta.url))
  * @param path program of the row
  * @param signal ends the row when it is aborted
  * @param environment further variables. The row gets its own folder below `TMPDIR`
- * @throws Error if the row reports no result, or the reason of the signal
+ * @throws Error if the row reports no result or exits with an error, or the reason of the signal
  */
 export async function runRow(path: string, signal: AbortSignal, environment: Record<string, string> = {}): Promise<RowResult> {
   const folder = mkdtempSync(join(environment["TMPDIR"] ?? tmpdir(), "bench-"));
@@ -38,5 +38,6 @@ export async function runRow(path: string, signal: AbortSignal, environment: Rec
   }
   const last = (await output).trimEnd().split("\n").at(-1) ?? "";
   if (!last.startsWith("{")) throw new Error("The row reported no result; its error is above the table.");
+  if (row.exitCode !== 0) throw new Error(`The row exited with ${row.exitCode ?? row.signalCode} after its result.`);
   return JSON.parse(last) as RowResult;
 }
