@@ -1,5 +1,5 @@
 import type { MessageModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
-import { camelCase, docComment, literal, propertyName } from "../../../spec/protocol/src/emit/source-code.ts";
+import { camelCase, docComment, importTypes, literal, propertyName } from "../../../spec/protocol/src/emit/source-code.ts";
 import { SpecError } from "../spec-error.ts";
 import { messageDoc } from "./needed-permissions.ts";
 import { sourceFile } from "./source-file.ts";
@@ -9,7 +9,10 @@ export function emitEventMap(protocol: ProtocolModel): string {
   const row = ({ type, model }: { type: string; model: string }) => `  ${propertyName(type)}: ${model};`;
   return sourceFile(
     "spec/gateway/*-events.tsp",
-    importTypes(protocol.events.map(({ model }) => model)),
+    importTypes(
+      protocol.events.map(({ model }) => model),
+      "./types.ts",
+    ),
     `/** All events of the gateway by \`type\`. */\nexport interface EventMap {\n${protocol.events.map(row).join("\n")}\n}`,
     "/** The `type` of an event. */\nexport type EventType = keyof EventMap;",
     "/** Any event sent by the gateway. */\nexport type ServerEvent = EventMap[EventType];",
@@ -35,7 +38,10 @@ export function emitCalls(protocol: ProtocolModel): string {
   });
   return sourceFile(
     "spec/gateway/client-messages.tsp",
-    importTypes(protocol.messages.flatMap((message) => [message.model, replyOf(protocol, message)])),
+    importTypes(
+      protocol.messages.flatMap((message) => [message.model, replyOf(protocol, message)]),
+      "./types.ts",
+    ),
     `/** All client messages by \`type\`, with their replies. */\nexport interface Calls {\n${rows.join("\n")}\n}`,
     "/** The `type` of a message. */\nexport type MessageType = keyof Calls;",
     `/** Fields of a message, without \`type\` and \`ref\`. */
@@ -91,11 +97,6 @@ export function readCondition(message: MessageModel): true | { property: string;
 
 function isRead(permission: string): boolean {
   return permission.endsWith(":read");
-}
-
-function importTypes(models: string[]): string {
-  const names = [...new Set(models)].sort();
-  return `import type {\n${names.map((name) => `  ${name},\n`).join("")}} from "./types.ts";`;
 }
 
 /** Returns the name of the model of the reply to a message. */

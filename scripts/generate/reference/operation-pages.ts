@@ -2,6 +2,7 @@ import { STATUS_CODES } from "node:http";
 import type { JsonSchema, OperationModel, ParameterModel, ProtocolModel, ResponseModel } from "@diminuendo/typespec-protocol/model";
 import { permissionsSentence } from "../emit/needed-permissions.ts";
 import { EVENT_STREAM } from "../emit/operations.ts";
+import { wordsOf } from "../emit/typed/types.ts";
 import { exampleRequestOf } from "../example-requests.ts";
 import { type Examples, typeName } from "../examples.ts";
 import type { OpenApi, OpenApiOperation } from "../openapi.ts";
@@ -34,10 +35,21 @@ export function operationsPage(source: RestSource, tag?: string): Page {
       ["purpose", "endpoint"],
       endpoints.map(({ described, name }) => [link(described.summary ?? "", `#${anchor(name)}`), name]),
     ),
+    ...Object.entries(protocol.resourceDocs ?? {}).map(([resource, doc]) => {
+      const links = endpoints.filter(({ operation }) => operation.resource === resource).map(({ name }) => link(name, `#${anchor(name)}`));
+      return links.length === 0 ? "" : page(heading(2, `About ${inWords(resource)}`), doc, list(links));
+    }),
     ...endpoints.map(({ operation, described }) => operationSection(source, operation, described)),
     ...Object.entries(openapi.webhooks ?? {}).map(([name, { post }]) => (post && isShown(post) ? webhookSection(name, post) : "")),
   );
   return { path: pagePath(protocol, tag === undefined ? "rest" : tagPageName(tag)), title, about: firstSentence(description), markdown };
+}
+
+/** Returns the name of a resource as part of a sentence: `ApiKeys` → `API keys`. */
+function inWords(resource: string): string {
+  return wordsOf(resource)
+    .join(" ")
+    .replace(/\b(api|mcp)\b/g, (letters) => letters.toUpperCase());
 }
 
 /** Returns the heading of an endpoint's section. */

@@ -102,6 +102,13 @@ test("an endpoint has the fields of its request and response before its errors",
   expect(found).toMatch(/### Request.*\| `name` \|.*### Response.*\| `createdAt` \|.*### Errors[^|]*$/s);
 });
 
+test("the description of a resource stands on the page of its endpoints, and links them", () => {
+  const [tag = ""] = OPENAPI.paths["/api/v1/api-keys"]?.["get"]?.tags ?? [];
+  const found = section(page(GATEWAY, tagPageName(tag)), "About API keys");
+  expect(found).toContain(GATEWAY.resourceDocs?.["ApiKeys"] ?? "a description");
+  expect(found).toContain("- [`GET /api/v1/api-keys`](#get-");
+});
+
 test("plain types are printed in place, with their descriptions, values and rules", () => {
   const to = (name: string) => ({ $ref: `#/$defs/${name}` });
   const properties = {

@@ -279,6 +279,8 @@ export interface ProtocolModel {
   limits: LimitModel[];
   stateMachines: StateMachineModel[];
   operations: OperationModel[];
+  /** Descriptions of the interfaces that have one, by the `resource` of their operations. */
+  resourceDocs?: Record<string, string>;
   /** Endpoints with `@customRoutes`, if there are any. */
   customOperations?: OperationModel[];
   requirements: RequirementModel[];

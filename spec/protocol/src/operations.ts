@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import type { ModelProperty, Namespace, Program, Type } from "@typespec/compiler";
+import { getDoc, type ModelProperty, type Namespace, type Program, type Type } from "@typespec/compiler";
 import {
   getHeaderFieldName,
   getHttpService,
@@ -24,13 +24,18 @@ export function operationsOf(
   program: Program,
   namespace: Namespace,
   schemas: SchemaWriter,
-): Pick<ProtocolModel, "operations" | "customOperations"> {
+): Pick<ProtocolModel, "operations" | "resourceDocs" | "customOperations"> {
   const [service] = getHttpService(program, namespace);
   const { usual = [], custom } = Object.groupBy(service.operations, ({ container }) =>
     decorated.customRoutes.get(program, container) ? "custom" : "usual",
   );
+  const docs = service.operations.flatMap(({ operation: { interface: resource } }) => {
+    const doc = resource && getDoc(program, resource);
+    return resource && doc ? [[resource.name, doc]] : [];
+  });
   return {
     operations: usual.map((http) => operationModel(program, namespace, schemas, http)),
+    ...(docs.length > 0 && { resourceDocs: Object.fromEntries(docs) }),
     ...(custom && { customOperations: custom.map((http) => operationModel(program, null, schemas, http)) }),
   };
 }
