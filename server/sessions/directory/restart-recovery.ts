@@ -47,7 +47,9 @@ export class RestartRecovery {
     if (this.#options.owners !== undefined) return;
     await this.#options.loader.settleAll(tenantId);
     const { working, idle } = await this.live(tenantId);
-    await this.#recover(tenantId, working);
+    // No row shows that an agent is open in a terminal.
+    const inTerminal = this.#options.hosts.processes.filter((one) => one.tenantId === tenantId && one.items.some(({ isAgent }) => isAgent));
+    await this.#recover(tenantId, [...working, ...inTerminal.map(({ sessionId }) => sessionId)]);
     this.#later(tenantId, idle);
   }
 
@@ -80,7 +82,7 @@ export class RestartRecovery {
 
   /** Recovers sessions whose databases are read without `SessionDirectory.find`. Resolves when their events are committed. */
   async complete(tenantId: string, sessionIds: readonly string[]): Promise<void> {
-    await Promise.all(sessionIds.map(async (id) => (await this.#tryLoad(tenantId, id))?.recovering));
+    await Promise.all(sessionIds.map(async (id) => (await this.#tryLoad(tenantId, id))?.recovery.pending));
   }
 
   /** Reads the sessions of a tenant that need a recovery unless a gateway has them in memory. */

@@ -168,7 +168,7 @@ export class SessionDirectory {
       try {
         const openTurn = await fill(record, log);
         const runtime = this.#loader.build(record, log, NO_TURNS, log.lastSeq === 0);
-        runtime.endForkedTurn(openTurn);
+        runtime.recovery.endForkedTurn(openTurn);
         this.#memory.add(tenantId, record.id, Promise.resolve(runtime));
         await Promise.all([log.whenCommitted(log.lastSeq), runtime.workspace.storeFolder()]);
         await this.#services.storage.transact({ kind: "registry", tenantId }, [
@@ -208,8 +208,8 @@ export class SessionDirectory {
   async find(tenantId: string, sessionId: string): Promise<SessionRuntime> {
     await this.openTenant(tenantId);
     const session = await this.#load(tenantId, sessionId);
-    if (session.recovering === null) return session;
-    await session.recovering;
+    if (session.recovery.pending === null) return session;
+    await session.recovery.pending;
     // It may have been deleted or handed over meanwhile.
     return this.find(tenantId, sessionId);
   }

@@ -8,13 +8,11 @@ import type { Query } from "../history/history.ts";
 import { readPendingWork } from "../history/pending-work.ts";
 import { readOpenTurn } from "../history/read-open-turn.ts";
 import { isTurnWaiting, readGuidance, readRunningTurn } from "../hosting/read-running-turn.ts";
-import { readUnloggedUsage } from "../hosting/usage-record.ts";
 import { SessionLog } from "../log/session-log.ts";
 import { SessionRuntime, type SessionRuntimeOptions } from "../runtime/session-runtime.ts";
 import type { DirectoryServices } from "../session-hooks.ts";
 import type { SessionRecord } from "../session-record.ts";
 import { incompleteForks, readSession, type StoredSession } from "../session-store.ts";
-import type { OpenTurn } from "../state/open-turn.ts";
 import { reportLosses, warnsOfUnstoredFiles } from "./report-loss.ts";
 
 /** Creates the sessions in memory, and loads stored ones. */
@@ -71,7 +69,7 @@ export class SessionLoader {
     const runtime = this.build(record, new SessionLog(eventLog, tenantId, sessionId, lastSeq), hydrated, false);
     const wasInterrupted = running !== null || LIVE_SESSION_STATUS.has(status);
     const open = wasInterrupted ? await readOpenTurn(query) : null;
-    if (LIVE_SESSION_STATUS.has(status)) runtime.awaitBackground(await readPendingWork(query, open !== null));
+    if (LIVE_SESSION_STATUS.has(status)) runtime.recovery.awaitBackground(await readPendingWork(query, open !== null));
     // The entry of the agent may have changed since the former gateway started it.
     const canContinue = LIVE_SESSION_STATUS.has(status) && entry !== null && !runtime.isHeld;
     if (!canContinue) {
@@ -86,13 +84,13 @@ export class SessionLoader {
       try {
         const turn =
           open === null ? null : { ...(await readRunningTurn(query)), work: open.work, requests: open.requests as PendingRequest[] };
-        await runtime.continue(former, turn, waits);
+        await runtime.recovery.continue(former, turn, waits);
       } catch (error) {
         runtime.slot.release();
         throw error;
       }
     } else {
-      runtime.recover(open && (await this.#withUnloggedUsage(runtime, open)), open === null ? undefined : await readGuidance(query));
+      await runtime.recovery.recover(open, open === null ? undefined : await readGuidance(query));
     }
     await storage.files.sessions.afterRestore(sessionId, async (loss, isLate) => {
       if (isLate) await this.#finishRestore(tenantId, row);
@@ -101,19 +99,8 @@ export class SessionLoader {
     });
     if (runtime.isHeld) placement.watch(runtime);
     else await this.#services.hooks.onLoaded(tenantId, runtime);
-    runtime.resume();
+    runtime.recovery.resume();
     return runtime;
-  }
-
-  /** Adds what the key proxy has counted after the loss of the turn's gateway. */
-  async #withUnloggedUsage(runtime: SessionRuntime, turn: OpenTurn): Promise<OpenTurn> {
-    const { storage, logger } = this.#services;
-    const sessionId = runtime.record.id;
-    const usage = await readUnloggedUsage(storage.layout.usageRecord(sessionId), turn).catch((error: unknown) => {
-      logger.warn({ sessionId, error }, "reading the recorded usage of a turn failed");
-      return null;
-    });
-    return usage === null ? turn : { ...turn, usage: await runtime.priced(turn.turnId, usage) };
   }
 
   /** Does for a session that was claimed what `settleAll` does for all. @throws GatewayError SESSION_NOT_FOUND for an incomplete fork */

@@ -1,27 +1,19 @@
 import type { McpServer } from "@agentclientprotocol/sdk";
 import type { RunTurnReceived } from "../../../generated/gateway/handlers.ts";
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
-import type { AgentCommand, StateSnapshot, TurnUsage } from "../../../generated/gateway/types.ts";
+import type { AgentCommand, StateSnapshot } from "../../../generated/gateway/types.ts";
 import { withTimeout } from "../../../packages/async/timeout.ts";
-import type { DrivenAgent } from "../../agents/driven-agent.ts";
 import type { BackgroundResult, ConfigResponse, McpToken, McpTokenRequest } from "../../agents/runtime/agent-runtime.ts";
 import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
-import { uncoveredAgents } from "../../billing/budget.ts";
-import { TurnCharges, type TurnCredits } from "../../billing/turn-charges.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import { TurnCharges } from "../../billing/turn-charges.ts";
 import type { FileActivity } from "../../core/storage/file-store/session-files.ts";
 import type { OpenTurns } from "../../core/storage/projections/session-database.ts";
 import { FileVersions } from "../../files/workspace/versions/file-versions.ts";
-import { AgentDriver } from "../agent/agent-driver.ts";
-import type { SessionDriver } from "../agent/session-driver.ts";
 import { LastSettings } from "../agent/settings/last-settings.ts";
 import { TurnHosts } from "../agent/turn-hosts.ts";
 import { CredentialScopeGuard } from "../credential-scope.ts";
 import { assertPlaced, sessionArchived, sessionChanging, sessionInTerminal, sessionNotFound, turnInProgress } from "../errors.ts";
 import { CheckpointFiles } from "../git/checkpoint-files.ts";
-import type { PendingWork } from "../history/pending-work.ts";
-import type { FormerAgent } from "../hosting/agent-hosts.ts";
-import { type ContinuedTurn, continuedState, passOn } from "../hosting/continue-session.ts";
 import type { Subscriber } from "../log/broadcaster.ts";
 import type { SessionLog } from "../log/session-log.ts";
 import { SessionNaming } from "../session-naming.ts";
@@ -29,19 +21,16 @@ import { type SessionRecord, toSession } from "../session-record.ts";
 import type { SessionServices } from "../session-services.ts";
 import { setSessionFields } from "../session-store.ts";
 import { isDown } from "../state/agent-steps.ts";
-import type { TurnGuidance } from "../state/guidance.ts";
-import type { OpenTurn, ReadTurn } from "../state/open-turn.ts";
 import { turnSnapshot } from "../state/open-turn.ts";
-import { resume } from "../state/session-machine.ts";
-import { endForkedTurn, recover } from "../state/session-recovery.ts";
 import { type ClosingReason, initialState, isWorking, type SessionState } from "../state/session-state.ts";
 import { turnsBefore } from "../state/turn-checks.ts";
 import { AgentControl } from "./agent-control.ts";
 import { AgentSlot } from "./agent-slot.ts";
 import { EffectRunner } from "./effect-runner.ts";
 import { PauseWatch } from "./pause-watch.ts";
-import { RemoteDriver } from "./remote-driver.ts";
+import { RuntimeRecovery } from "./runtime-recovery.ts";
 import { type Activity, activityOf } from "./session-activity.ts";
+import { SessionDrivers } from "./session-drivers.ts";
 import { SessionLoop } from "./session-loop.ts";
 import { type Intervention, SessionProjection } from "./session-projection.ts";
 import { SessionTelemetry } from "./session-telemetry.ts";
@@ -78,7 +67,7 @@ export interface SessionRuntimeOptions {
   readonly isNew: boolean;
 }
 
-/** A session in memory: connects its parts, and leads it from loading or recovery to closing. */
+/** A session in memory: connects its parts, coordinates changes with turns, and closes it. */
 export class SessionRuntime {
   readonly record: SessionRecord;
   readonly log: SessionLog;
@@ -87,6 +76,7 @@ export class SessionRuntime {
   readonly agent: AgentControl;
   readonly slot: AgentSlot;
   readonly workspace: SessionWorkspace;
+  readonly recovery: RuntimeRecovery;
   readonly naming: SessionNaming;
   readonly scope: CredentialScopeGuard;
   /** The settings that the agent reported last, for clients. */
@@ -97,8 +87,6 @@ export class SessionRuntime {
   mcpServers: readonly McpServer[] = [];
   /** Resolves when the session is deleted. Null if nobody deletes it. */
   deletion: Promise<void> | null = null;
-  /** Resolves when the events of `recover` are committed, or delayed by a full disk. Null from then on, and if there are none. */
-  recovering: Promise<void> | null = null;
   /** Whether a terminal may have changed files since the last turn has begun. */
   hadProcesses = false;
   /** Resolves when the session is back from the terminal interface of its agent. Null if it is not there. */
@@ -108,21 +96,13 @@ export class SessionRuntime {
   /** False if the session is known to be in its first conversation, so that the start of an agent need not read the log. */
   mayBeCleared: boolean;
   readonly #services: SessionRuntimeOptions["services"];
-  readonly #logger: Logger;
-  /** The agent if it runs in the gateway; null if it runs in an agent host. */
-  #localAgent: DrivenAgent | null = null;
-  readonly #files: FileVersions;
   readonly #telemetry: SessionTelemetry;
-  #driver: SessionDriver;
+  readonly #drivers: SessionDrivers;
   readonly #projection: SessionProjection;
   readonly #intake: TurnIntake;
   readonly #loop: SessionLoop;
-  readonly #pauses: PauseWatch;
-  readonly #effects: EffectRunner;
-  readonly #charges: TurnCharges;
   /** Whether a waiting turn was left open for the next owner. */
   #hasLeftTurn = false;
-  readonly #hosts = new TurnHosts((turnId) => this.#driver.clientChanged?.(turnId));
   /** Resolves when a change between two turns is complete; null if there is none. */
   #change: Promise<void> | null = null;
 
@@ -136,38 +116,38 @@ export class SessionRuntime {
     this.mayHaveDiscards = !isNew;
     this.mayBeCleared = !isNew;
     this.#services = services;
-    this.#logger = logger;
     const checkpoints = new CheckpointFiles(storage.layout, sessionId);
-    this.#files = new FileVersions(storage, sessionId, { isNew, hasRunTurns, project: record, checkpoints });
-    this.#telemetry = new SessionTelemetry(services, tenantId, record);
-    this.#projection = new SessionProjection(record, (event) => hooks.onIntervention(this, event));
-    this.lastSettings = new LastSettings({ storage, sessionId, isNew, logger });
+    const files = new FileVersions(storage, sessionId, { isNew, hasRunTurns, project: record, checkpoints });
+    const telemetry = new SessionTelemetry(services, tenantId, record);
+    const projection = new SessionProjection(record, (event) => hooks.onIntervention(this, event));
+    const lastSettings = new LastSettings({ storage, sessionId, isNew, logger });
+    this.#telemetry = telemetry;
+    this.#projection = projection;
+    this.lastSettings = lastSettings;
     this.naming = new SessionNaming(record, hadTurns);
     this.scope = new CredentialScopeGuard(record, (state) =>
       storage.transact({ kind: "registry", tenantId }, [setSessionFields(sessionId, state)]),
     );
     const charges = new TurnCharges({
-      credits: () => this.#credits(),
+      credits: () => this.#drivers.credits(),
       onUnfunded: (turnId, { code, message }) => this.#loop.dispatch({ kind: "revoke", turnId, code, message }),
       logger,
     });
-    this.#charges = charges;
     const switchAgent = (agentType: string, userId: string) => hooks.switchAgent(this, agentType, userId);
     const pauses = new PauseWatch({ services, record, log, loop: () => this.#loop, switchAgent });
-    this.#pauses = pauses;
     const loop: SessionLoop = new SessionLoop(initialState(record.status, queued, record.archived ? "archived" : null, withdrawn), {
       log,
-      projection: this.#projection,
-      lastSettings: this.lastSettings,
+      projection,
+      lastSettings,
       charges,
-      files: this.#files,
-      telemetry: this.#telemetry,
+      files,
+      telemetry,
       pauses,
       onActivity: () => {
         services.onActivity(tenantId, this);
         storage.files.sessions.touch(sessionId, loop.state.status === "activating" ? undefined : "status");
       },
-      onEffects: (effects) => this.#effects.run(effects),
+      onEffects: (effects) => runner.run(effects),
       now,
     });
     this.#loop = loop;
@@ -176,111 +156,31 @@ export class SessionRuntime {
       () => ({ writer: this.#writer, seq: log.lastSeq, isCloning: record.source?.state === "cloning" }),
       (isUnstored, isAwaited) => this.workspace.reportUnstored(isUnstored, isAwaited),
     );
-    const hosts = this.#hosts;
+    const driver = () => this.#drivers.current;
+    const hosts = new TurnHosts((turnId) => driver().clientChanged?.(turnId));
     for (const { turnId } of queued) hosts.open(turnId);
-    this.turn = new TurnControl({ record, loop, log, hosts, approvers, hooks });
-    this.queue = new TurnQueue({ loop, log, control: this.turn, broadcaster });
+    const parts = { services, session: this, record, loop, log, driver, charges, hosts, files, lastSettings, pauses, logger };
+    this.turn = new TurnControl({ ...parts, approvers, hooks });
+    this.queue = new TurnQueue({ ...parts, control: this.turn, broadcaster });
     const change = () => (loop.state.isHeld ? null : this.#change);
     const assertNoTerminal = () => {
       if (this.inTerminal !== null) throw sessionInTerminal("INVALID_STATE");
     };
-    this.#intake = new TurnIntake({ services, loop, log, charges, hosts, pauses, logger, isNew, change, assertNoTerminal });
-    const workspace = new SessionWorkspace({ services, session: this, loop, files: this.#files, lastSettings: this.lastSettings, logger });
-    this.workspace = workspace;
-    this.#driver = this.#createDriver();
-    const driver = () => this.#driver;
-    this.agent = new AgentControl({ record, loop, log, driver, approvers, assertNoTerminal, assertPlaced: () => this.assertPlaced() });
-    const slot = new AgentSlot({ services, session: this, tenantId, record, loop, driver });
-    this.slot = slot;
-    const onTitle = (title: string) => hooks.onTitle(title, this, log.tenantId);
-    const { queue } = this;
-    this.#effects = new EffectRunner({
-      storage,
-      loop,
-      log,
-      driver,
-      slot,
-      charges,
-      hosts,
-      workspace,
-      queue,
-      access: record,
-      onTitle,
-      logger,
-    });
-  }
-
-  /** Creates the driver of the agent that the record names. */
-  #createDriver(): SessionDriver {
-    const services = this.#services;
-    const { agentType } = this.record;
-    // The agents of a tenant can change while a session is loaded. All of them outlive the gateway.
-    const { operator } = services.catalogues;
-    this.#localAgent = operator.entries.has(agentType) && operator.outliving(agentType) === null ? operator.driven(agentType) : null;
-    if (this.#localAgent !== null) return this.#localDriver(this.#localAgent);
-    return new RemoteDriver({
-      services,
-      agentType,
-      loop: this.#loop,
-      log: this.log,
-      workspace: this.workspace,
-      charges: this.#charges,
-      turnHosts: this.#hosts,
-      turn: this.turn,
-      logger: this.#logger,
-      mcpServers: () => this.mcpServers,
-      mcpToken: (request) => this.#mcpToken(request),
-      readConfig: (key) => this.#readConfig(key),
-      startInBackground: (processId, command) => services.hooks.startInBackground(this, processId, command),
-    });
+    this.#intake = new TurnIntake({ ...parts, isNew, change, assertNoTerminal });
+    this.workspace = new SessionWorkspace(parts);
+    this.#drivers = new SessionDrivers(parts);
+    this.agent = new AgentControl({ ...parts, approvers, assertNoTerminal, assertPlaced: () => this.assertPlaced() });
+    this.slot = new AgentSlot({ ...parts, tenantId });
+    const { slot, workspace, queue } = this;
+    this.recovery = new RuntimeRecovery({ ...parts, slot, telemetry, projection });
+    const onTitle = (title: string) => hooks.onTitle(title, this, tenantId);
+    const runner: EffectRunner = new EffectRunner({ ...parts, storage, slot, workspace, queue, access: record, onTitle });
   }
 
   /** Continues with the agent that the record names now. Call it in `betweenTurns`, after the former one was shut down. */
   replaceAgent(): void {
-    this.#driver.detach?.();
-    this.#driver = this.#createDriver();
+    this.#drivers.replace();
     this.#loop.dispatch({ kind: "replaced" });
-  }
-
-  /** Creates the driver of an agent in the gateway. It takes functions, because it also runs in agent hosts, which have no services. */
-  #localDriver(agent: DrivenAgent): AgentDriver {
-    return new AgentDriver({
-      agent,
-      log: this.log,
-      files: this.workspace,
-      prepareWorkspace: async (signal) => ({
-        ...(await this.workspace.prepare(signal)),
-        mcpToken: (request) => this.#mcpToken(request),
-        readConfig: (key) => this.#readConfig(key),
-      }),
-      pathOf: (hash) => this.#services.storage.layout.blob(this.record.id, hash),
-      report: (input) => this.#loop.dispatch(input),
-      state: () => this.#loop.state,
-      mcpServers: () => this.mcpServers,
-      hostOf: (turnId) => this.#hosts.of(turnId),
-      whenFunded: (turnId, next) => this.#charges.whenFunded(turnId, next),
-      cover: (turnId, need) => this.#charges.cover(turnId, need),
-      warn: (message, error) => this.#logger.warn({ error }, message),
-    });
-  }
-
-  #readConfig(key: string | null): Promise<ConfigResponse> {
-    return this.#services.hooks.readConfig(this.log.tenantId, this.record.id, key);
-  }
-
-  #mcpToken(request: McpTokenRequest): Promise<McpToken> {
-    return this.#services.hooks.mcpToken(this.log.tenantId, this.record, request);
-  }
-
-  /** Returns the credits of the session with the current price of its agent. */
-  async #credits(): Promise<TurnCredits> {
-    const { catalogues, credits } = this.#services;
-    const { id, agentType } = this.record;
-    const agents = await catalogues.of(this.log.tenantId, agentType);
-    // The key proxy reserves credits by the price in this entry. An agent host receives it when the agent starts.
-    if (this.#localAgent !== null) this.#localAgent.entry = agents.entries.get(agentType);
-    const uncovered = uncoveredAgents(agents.entries).find((one) => one === agentType);
-    return credits.forSession(this.log.tenantId, id, agents.pricing(agentType), uncovered);
   }
 
   get state(): SessionState {
@@ -314,12 +214,12 @@ export class SessionRuntime {
 
   /** Whether the agent runs in a process that outlives the gateway. */
   get outlivesGateway(): boolean {
-    return this.#localAgent === null;
+    return this.#drivers.localAgent === null;
   }
 
   /** Whether the agent follows a fixed script, and so has no context. */
   get hasDemoAgent(): boolean {
-    return this.#localAgent?.entry?.runtime === "demo";
+    return this.#drivers.localAgent?.entry?.runtime === "demo";
   }
 
   /** Whether a turn started by a user is running, queued or being recorded, or the session is changed between two turns or in a terminal. */
@@ -345,65 +245,6 @@ export class SessionRuntime {
   get isSettled(): boolean {
     const idle = isDown(this.#loop.state) && this.#loop.state.active === null;
     return idle && this.#change === null && this.#intake.recording === 0 && this.log.committedSeq === this.log.lastSeq;
-  }
-
-  /** See `TurnCharges.priced`. */
-  priced(turnId: string, usage: TurnUsage): Promise<TurnUsage> {
-    return this.#charges.priced(turnId, usage);
-  }
-
-  /** Restores the work that the agent continues by itself. Call it before `recover` or `continue`. */
-  awaitBackground(work: PendingWork | null): void {
-    if (work !== null) this.#loop.continueFrom({ ...this.#loop.state, ...work });
-  }
-
-  /** Ends the turn that a restart of the gateway interrupted. */
-  recover(interrupted: OpenTurn | null, guidance?: TurnGuidance): void {
-    const step = recover(this.#loop.state, interrupted, guidance);
-    this.#loop.apply(step);
-    if (step.events.length === 0) return;
-    const end = () => {
-      this.recovering = null;
-    };
-    this.recovering = this.log.whenPersisted().then(end, end);
-  }
-
-  /**
-   * Continues with the agent of a former gateway, and with the turn that it was running.
-   *
-   * @param former null if the gateway ended before it had started the agent
-   * @param hasWaited whether the log records that the turn waits
-   */
-  async continue(former: FormerAgent | null, turn: ContinuedTurn | null, hasWaited = false): Promise<void> {
-    await this.lastSettings.load();
-    this.#loop.continueFrom(continuedState(this.#loop.state, former?.agent ?? null, turn, this.lastSettings.current));
-    if (turn !== null) {
-      const { turnId } = turn.turn;
-      this.#hosts.open(turnId);
-      void this.#files.continueTurn(turnId).catch((error: unknown) => this.#logger.warn({ error }, "reading the start of a turn failed"));
-      this.#telemetry.turnStarted(turnId);
-      this.#projection.resume(turn.requests);
-      const charging = this.#charges.resume(turn.turn, turn.usage);
-      await charging.catch((error: unknown) => this.#logger.warn({ error }, "reserving credits failed"));
-      if (this.#loop.state.active?.phase !== "starting") this.#charges.prompted(turnId, turn.turn.startedBy === "agent");
-    }
-    if (former === null) {
-      void this.slot.activate(hasWaited);
-    } else if (this.#driver instanceof RemoteDriver) {
-      this.slot.inherit();
-      this.#driver.resume(former);
-      passOn(this.#driver, this.#loop.state, former.agent, turn);
-    }
-  }
-
-  /** Ends the turn that was open at the event from which this session was forked. */
-  endForkedTurn(cut: ReadTurn | null): void {
-    this.#loop.apply(endForkedTurn(this.#loop.state, cut));
-  }
-
-  /** Starts the turns that were queued when the session was loaded. */
-  resume(): void {
-    this.#loop.apply(resume(this.#loop.state, this.#services.now(), this.#pauses));
   }
 
   /**
@@ -531,7 +372,7 @@ export class SessionRuntime {
     // Reject turns at once. One that arrived during the flush would be accepted and then lost.
     if (this.isSettled && (reason === "archived" || reason === "deleted")) this.#loop.dispatch({ kind: "close", reason });
     // Only a shutdown lets the turn continue.
-    const flushing = this.#driver.flush(reason !== "shutdown");
+    const flushing = this.#drivers.current.flush(reason !== "shutdown");
     if (flushing !== undefined) await flushing;
     if (reason === "shutdown" && this.#services.owners !== undefined && this.slot.hasWaitingTurn) this.#leaveTurn();
     this.#loop.dispatch({ kind: "close", reason });
