@@ -32,13 +32,13 @@ export const TERMINAL_CHECKS: Checks = {
     assert(wasSent(next, "MANGO"), "The next turn lacks what was said in the terminal.");
     // The agent has no conversation of its own after a rewind.
     await rig.client.rewindSession({ sessionId: session.id, turnId: next.end.turnId });
-    await talkInTerminal(session, rig, "LYCHEE", rig.agent === "claude");
+    await talkInTerminal(session, rig, "LYCHEE", true);
     assert.deepEqual({ marks: await marksOf(session), requests: other.requests }, { marks: ["user"], requests: 0 });
   }),
 };
 
 /** Runs `sessions continue`, and one turn in it. Asserts that the session has the answer afterwards. */
-async function talkInTerminal(session: ScriptedSession, rig: Rig, answer: string, isTrusted = false): Promise<void> {
+async function talkInTerminal(session: ScriptedSession, rig: Rig, answer: string, isRewound = false): Promise<void> {
   let screen = "";
   const answers: string[] = [];
   session.joined.on("turn_complete", ({ finalText }) => void answers.push(finalText));
@@ -64,7 +64,7 @@ async function talkInTerminal(session: ScriptedSession, rig: Rig, answer: string
       assert(Date.now() < deadline, `The terminal does not show ${wanted}: ${screen}`);
       assert(!screen.includes(API_KEY), "The terminal shows the key.");
       if (/trust this folder/i.test(screen)) {
-        assert(!isTrusted, "The agent asks for trust again.");
+        assert(!isRewound || rig.agent !== "claude", "The agent asks for trust again.");
         await enter(/❯ *(\d\. )?No/.test(screen) ? "\x1b[B" : "");
       }
       terminal.requestSnapshot();
@@ -72,6 +72,7 @@ async function talkInTerminal(session: ScriptedSession, rig: Rig, answer: string
   };
   try {
     await until(/← for agents/);
+    assert.equal(screen.includes("has the earlier conversation as text"), isRewound, screen);
     await assert.rejects(session.begin([]), /open in a terminal/);
     await enter(`Continue ${rig.model.script([{ say: answer }])}`);
     await until(new RegExp(answer));

@@ -22,6 +22,8 @@ export interface TerminalConversation {
   readonly id?: string;
   /** Instructions and earlier messages for a new session. */
   readonly context?: string;
+  /** See `PtySettings`. */
+  readonly banner?: string;
 }
 
 const ARGUMENTS = { claude: claudeArguments, codex: codexArguments };
@@ -63,7 +65,7 @@ export async function startAgentTerminal(
     ...Object.entries(env).flatMap(([name, key]) => (isModelKey(name) ? [key, key.slice(-KEY_SUFFIX_LENGTH)] : [])),
   ]);
   return PtyProcess.start({
-    ...{ ...terminal, sandbox, isolation, cwd, command: undefined },
+    ...{ ...terminal, sandbox, isolation, cwd, command: undefined, banner: conversation.banner },
     env: await withSessionTools({ ...env, ...terminal.env }, cwd, launchSettings),
     warn: (message, detail) => warn(message, { detail }),
     onUpdate: (update) => terminal.onUpdate(secrets.removeFrom(update)),

@@ -13,18 +13,29 @@ import { Tally } from "./tally.ts";
 /** Reads what Claude Code or Codex has added to its logs since a session was opened in a terminal. */
 export const readVisit: ReadVisit = async ({ processId, since, logs: { root, path }, id, folder }, userId) => {
   const omit = () => undefined;
-  const logs = new LogFolder({ limits: LIMITS, tally: new Tally(), onBytes: omit });
-  for (const name of (await filesBelow(root, path)).filter(isLogName)) {
+  const tally = new Tally();
+  const logs = new LogFolder({ limits: LIMITS, tally, onBytes: omit });
+  const names = (await filesBelow(root, path)).filter(isLogName);
+  const isResumed = (name: string) => id !== undefined && name.includes(id);
+  let isComplete = id === undefined || names.some(isResumed);
+  for (const name of names) {
     const facts = await lstat(join(root, name)).catch(nullIfAbsent);
-    if (facts?.isFile() && facts.mtimeMs >= since) await logs.add({ name, size: facts.size, read: () => piecesOf(root, name) });
+    if (!facts?.isFile() || facts.mtimeMs < since) continue;
+    const isLog = await logs.add({ name, size: facts.size, read: () => piecesOf(root, name) }).catch(() => null);
+    // A file that cannot be opened may belong to this session.
+    if (isLog === null || (!isLog && name.endsWith(`${id}.jsonl`))) isComplete = false;
   }
   const ids: string[] = [];
   // A fork within the terminal repeats the messages of its original.
   const found = new Map<string, Message>();
-  for (const file of logs.sessions().filter(({ parentId }) => parentId === null)) {
-    // The log of other work must not prevent the import.
-    const log = await logs.read(file, omit).catch((error: unknown) => (file.id === id ? Promise.reject(error) : null));
-    if (log === null || (log.id !== id && log.checkout.folder !== folder)) continue;
+  for (const file of logs.sessions()) {
+    // The folder may also have the logs of the user's other work.
+    if (file.parentId !== null || (file.folder !== folder && !isResumed(file.name))) continue;
+    const { errors } = tally.findings;
+    const log = await logs.read(file, omit).catch(() => null);
+    // The damaged lines of a resumed log may be older than the visit.
+    if (log === null || (tally.findings.errors > errors && !isResumed(file.name))) isComplete = false;
+    if (log === null) continue;
     const added = withoutExit(log.messages.filter(({ time }) => time !== null && time >= since));
     if (added.length > 0) ids.push(log.id);
     for (const message of added) found.set(JSON.stringify(message), message);
@@ -32,7 +43,7 @@ export const readVisit: ReadVisit = async ({ processId, since, logs: { root, pat
   const messages = [...found.values()].sort((one, other) => (one.time ?? 0) - (other.time ?? 0));
   const mediaOf = ({ name }: FilePart) => ({ name, mimeType: "application/octet-stream" });
   const events = conversationEvents(messages, { sessionId: processId, callPrefix: processId, userId, start: since, mediaOf, omit });
-  return { events: events.map(([event]) => event), ids };
+  return { events: events.map(([event]) => event), ids, isComplete };
 };
 
 async function* piecesOf(root: string, name: string): AsyncGenerator<Buffer> {

@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { existsSync } from "node:fs";
+import { existsSync, globSync } from "node:fs";
 import { readFile, realpath, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -27,11 +27,14 @@ test("a session is locked while its agent is in a terminal, and gets its turns o
     source: { repositoryId: (await post("repositories", { kind: "folder", location })).id },
   });
   const folder = join(dataDir, "sessions", sessionId);
+  /** Returns the list of sessions from before any request has named one. */
   const restart = async (signal: "SIGKILL" | "SIGTERM") => {
     await gateway.end(signal);
     await gateway.restart();
+    const listed = await get("sessions");
     client = await TestClient.connect(gateway.url);
     await client.join(sessionId, { afterSeq: 0 });
+    return listed;
   };
   const say = async (text: string) => {
     const opened = await post(`sessions/${sessionId}/processes`, { isAgent: true });
@@ -46,12 +49,11 @@ test("a session is locked while its agent is in a terminal, and gets its turns o
   await client.next("session_updated", ({ session }) => session.isInTerminal === true);
   expect(first.text).not.toContain("sk-made-up-key");
 
-  await restart("SIGKILL");
+  expect(await restart("SIGKILL")).toMatchObject({ items: [{ isInTerminal: true }] });
   expect(await client.refusal({ type: "run_turn", sessionId, text: "Hello", whenBusy: "queue" })).toBe("INVALID_STATE");
   expect(await client.refusal({ type: "set_mode", sessionId, modeId: "plan" })).toBe("INVALID_STATE");
   expect(await client.refusal({ type: "archive_session", sessionId })).toBe("TURN_IN_PROGRESS");
   expect(await client.refusal({ type: "rewind_session", sessionId, turnId: sessionId })).toBe("TURN_IN_PROGRESS");
-  expect(await get("sessions")).toMatchObject({ items: [{ isInTerminal: true }] });
   expect(JSON.stringify(await post(`sessions/${sessionId}/stop`, {}))).toContain("open in a terminal");
   expect((await say("banana")).target).toEqual(first.target);
   // The user accepts the question whether they trust the folder.
@@ -62,7 +64,7 @@ test("a session is locked while its agent is in a terminal, and gets its turns o
   // As if the gateway were killed before its last step.
   await writeFile(join(folder, "agent.json"), unfinished);
   await restart("SIGKILL");
-  expect((await say("cherry")).text).toContain("banana");
+  expect((await say("cherry")).text).toMatch(/^The agent has the earlier conversation.*banana/s);
   expect(JSON.parse(await readFile(join(home, ".claude.json"), "utf8"))).toMatchObject(trust);
 
   await restart("SIGTERM");
@@ -88,5 +90,13 @@ test("a session is locked while its agent is in a terminal, and gets its turns o
   expect(await get(`sessions/${sessionId}/rewind?turnId=${banana?.turnId}`)).toMatchObject({ earlierTerminalTurns: 1 });
   await client.request({ type: "rewind_session", sessionId, turnId: banana?.turnId ?? "" }, "ack");
   expect(await stateOf(sessionId)).toEqual({ said: 0, files: [] });
+
+  // A log that cannot be read fails the visit, which still has its files.
+  const { processId } = (await say("damson")).target;
+  for (const log of globSync(`${home}/.claude/projects/p/*`)) await writeFile(log, `damaged\n${await readFile(log, "utf8")}`);
+  await fetch(`${gateway.url}/api/v1/sessions/${sessionId}/processes/${processId}`, { method: "DELETE" });
+  const failure = { turnId: processId, message: expect.stringContaining("could not be read") };
+  expect(await get(`sessions/${sessionId}`)).toMatchObject({ failure });
+  expect(await client.next("file_changed", ({ path }) => path === "damson")).toMatchObject({ turnId: processId });
   await gateway.end("SIGTERM");
 });

@@ -98,7 +98,7 @@ export class AgentTerminals {
       if (session.deletion === null) await session.besideTurns(() => endVisit(storage, session, readVisit));
     } catch (error) {
       logger.warn({ sessionId: session.record.id, error }, "reading the turns of a terminal failed");
-      session.warn("The session lacks what was said in the terminal, because the agent's log could not be read.");
+      session.warn("The session may lack what was said in the terminal, because storing it has failed.");
     }
     session.inTerminal = null;
     this.#announce(session, false);

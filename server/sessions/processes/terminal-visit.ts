@@ -21,6 +21,7 @@ import { EarlierConversation } from "../history/earlier-conversation.ts";
 import { type Query, upToDateQuery } from "../history/history.ts";
 import type { ProcessOrder } from "../hosting/session-terminals.ts";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";
+import { SYSTEM_USER, turnError } from "../state/session-state.ts";
 
 type Storage = ModuleContext["storage"];
 
@@ -41,13 +42,21 @@ export interface TerminalVisit {
   readonly trust: Parameters<typeof hasTrust>[0] | null;
 }
 
-/** Returns the turns of a visit, and the IDs of the agent's sessions that have them. */
-export type ReadVisit = (visit: TerminalVisit, userId: string) => Promise<{ events: DurableEventBody[]; ids: string[] }>;
+/** Returns the turns of a visit, the IDs of the agent's sessions that have them, and whether all logs could be read. */
+export type ReadVisit = (
+  visit: TerminalVisit,
+  userId: string,
+) => Promise<{ events: DurableEventBody[]; ids: string[]; isComplete: boolean }>;
+
+const UNREAD = {
+  code: "AGENT_FAILED",
+  message: "The session may lack what was said in the terminal, because a log of the agent could not be read. It has the changed files.",
+} as const;
 
 /** Maximum size of the messages for a new session of the agent. They have to fit into one argument. */
 const CONTEXT_BYTES = 48 * 1024;
-const TURN_EVENTS =
-  "SELECT type FROM events WHERE seq BETWEEN ? AND ? AND type IN ('turn_started', 'turn_complete', 'turn_stopped') ORDER BY seq DESC LIMIT 1";
+const TURN_EVENTS = `SELECT type FROM events
+  WHERE seq BETWEEN ? AND ? AND type IN ('turn_started', 'turn_complete', 'turn_stopped', 'turn_error') ORDER BY seq DESC LIMIT 1`;
 const CHECKPOINT = "SELECT json FROM events WHERE seq <= ? AND type = 'checkpoint.created' ORDER BY seq DESC LIMIT 1";
 
 /** Records the start of a visit, and returns its conversation. @throws GatewayError INVALID_STATE */
@@ -81,7 +90,8 @@ export async function beginVisit(
   const earlier = new EarlierConversation(storage, record.id);
   const count = log.lastSeq === 0 ? 0 : await earlier.count();
   const history = count === 0 ? "" : formatConversation(await earlier.newest(CONTEXT_BYTES), count, CONTEXT_BYTES).text;
-  return { context: `${provisions.instructions}\n\n${history}`.replaceAll("\0", "").trim() };
+  const context = `${provisions.instructions}\n\n${history}`.replaceAll("\0", "").trim();
+  return { context, ...(count > 0 && { banner: "The agent has the earlier conversation as text, but does not show it." }) };
 }
 
 /** Returns the visit of a session that has not ended yet. */
@@ -94,7 +104,11 @@ export async function endVisit(storage: Storage, session: SessionRuntime, read: 
   const { record, log, workspace } = session;
   const visit = await openVisit(storage, record.id);
   if (visit === undefined) return;
-  const { events, ids } = await read(visit, record.createdBy);
+  const { events, ids, isComplete } = await read(visit, record.createdBy);
+  if (!isComplete) {
+    const turnId = visit.processId;
+    events.push({ type: "turn_started", turnId, text: "", userId: SYSTEM_USER, startedBy: "agent" }, turnError(turnId, UNREAD));
+  }
   if (visit.trust && (await hasTrust(visit.trust))) await writeHomeFile(storage.layout.session(record.id), TRUST_MARK, "");
   // An empty log has no database yet.
   const query: Query = log.lastSeq === 0 ? async () => [] : await upToDateQuery(storage, record.id);

@@ -3,7 +3,7 @@ import { GatewayError } from "#sdk/shared/errors";
 import { InputQueue } from "../../../shared/input-queue.ts";
 import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
-import { COMMON, SESSION } from "../../options/shared-options.ts";
+import { SESSION } from "../../options/shared-options.ts";
 
 /** Queries that the gateway has answered already. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: They are escape sequences.
@@ -21,7 +21,6 @@ export const COMMANDS = [
       "The session accepts no turn until you exit the agent. It then has the changes and what was said. Run it on the gateway's machine.",
     example: "diminuendo sessions continue $ID",
     arguments: [SESSION],
-    options: COMMON,
     async run({ args: [sessionId], rest, withSocket }) {
       if (!process.stdin.isTTY || !process.stdout.isTTY) throw new UsageError("This command needs a terminal.");
       const { body } = await rest.sessionProcesses.create({ sessionId, body: { isAgent: true, ...size() } });
@@ -30,6 +29,8 @@ export const COMMANDS = [
       await rest.sessionProcesses.delete(target).catch((error: unknown) => {
         if (!(error instanceof GatewayError && error.code === "NOT_FOUND")) throw error;
       });
+      const { failure } = (await rest.sessions.get({ sessionId })).body;
+      if (failure?.turnId === body.id) throw new CommandError(failure.message);
       if (exitCode) throw new CommandError(`The agent exited with code ${exitCode}. The session accepts turns again.`);
       return { json: { ...body, exitCode }, note: "Back in the session. It accepts turns again." };
     },

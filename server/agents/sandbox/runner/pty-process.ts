@@ -34,10 +34,12 @@ export interface PtySettings extends Size {
   readonly libraries: PtyLibraries;
   /** Undefined for an interactive shell. */
   readonly command: string | undefined;
+  /** A line that the screen shows before the output of the program. */
+  readonly banner?: string | undefined;
   readonly limits: typeof PTY_LIMITS;
 }
 
-export interface PtyOptions extends Size, Pick<PtySettings, "command"> {
+export interface PtyOptions extends Size, Pick<PtySettings, "command" | "banner"> {
   readonly sandbox: Pick<Sandbox, "start">;
   readonly isolation: Isolation | undefined;
   readonly cwd: string;
@@ -77,10 +79,11 @@ export class PtyProcess {
   }
 
   /** @throws GatewayError AGENT_UNAVAILABLE; AgentError if the sandbox cannot be opened */
-  static async start({ sandbox, isolation, cwd, env, command, columns, rows, onUpdate, onExit, warn }: PtyOptions): Promise<PtyProcess> {
+  static async start(options: PtyOptions): Promise<PtyProcess> {
+    const { sandbox, isolation, cwd, env, command, banner, columns, rows, onUpdate, onExit, warn } = options;
     const libraries = ptyLibraries();
     if (libraries === null) throw unavailable("The package @lydell/node-pty is not installed for the gateway's platform.");
-    const settings: PtySettings = { libraries, command, columns, rows, limits: PTY_LIMITS };
+    const settings: PtySettings = { libraries, command, banner, columns, rows, limits: PTY_LIMITS };
     // A container has its own Node.js, which is that of the runner.
     const node = isolation?.launcher.kind === "command" ? "/proc/self/exe" : process.execPath;
     const args = [...RUNNER_OPTIONS, PTY_PROGRAM, JSON.stringify(settings)];

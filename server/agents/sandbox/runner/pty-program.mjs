@@ -22,7 +22,7 @@ const BURST_BYTES = 128 * 1024;
 const OMITTED_MODES = { 25: true, 1006: false, 1016: false };
 
 /** @type {import("./pty-process.ts").PtySettings} */
-const { libraries, command, limits, ...size } = JSON.parse(process.argv[2]);
+const { libraries, command, banner, limits, ...size } = JSON.parse(process.argv[2]);
 // Keeps `pkill node` from ending the terminal.
 process.title = "terminal";
 
@@ -43,6 +43,7 @@ for (const final of ["h", "l"]) {
   });
 }
 screen.parser.registerEscHandler({ final: "c" }, () => !Object.assign(modes, OMITTED_MODES));
+if (banner !== undefined) screen.write(`${banner}\r\n`);
 
 // The addon is used directly: its wrapper drops the end of the output, and blocks while the terminal is full.
 const addon = load(libraries.addon);

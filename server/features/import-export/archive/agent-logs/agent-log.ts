@@ -28,6 +28,8 @@ export interface LogHeader {
   readonly id: string;
   /** ID of the log that has started this sub-agent; empty if it is unknown, and null for a session. */
   readonly parentId: string | null;
+  /** The agent's working folder; empty if it is unknown. */
+  readonly folder: string;
   /** The log whose lines, up to an ordinal, precede those of this one. */
   readonly base?: { readonly id: string; readonly end: number };
 }

@@ -22,10 +22,11 @@ interface Thread {
 }
 
 /** Returns null unless a line is a message of Claude Code. */
-export function claudeCodeHeader({ sessionId, uuid, message, isSidechain, agentId }: Fields, fileName: string): LogHeader | null {
+export function claudeCodeHeader({ sessionId, uuid, message, isSidechain, agentId, cwd }: Fields, fileName: string): LogHeader | null {
   if (typeof sessionId !== "string" || typeof uuid !== "string" || !isRecord(message)) return null;
   const isSubagent = isSidechain === true && (typeof agentId === "string" || fileName.startsWith("agent-"));
-  return { product: "claude-code", id: isSubagent ? textIn(agentId) || uuid : sessionId, parentId: isSubagent ? sessionId : null };
+  const id = isSubagent ? textIn(agentId) || uuid : sessionId;
+  return { product: "claude-code", id, parentId: isSubagent ? sessionId : null, folder: textIn(cwd) };
 }
 
 /** Reads a log of Claude Code: a tree of lines, of which the branch of the last message is the conversation. */

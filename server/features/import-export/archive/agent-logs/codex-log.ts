@@ -33,12 +33,12 @@ const DATA_URL = /^data:([^;,]*);base64,/;
 
 /** Returns null unless a line is the first one of a log of Codex. */
 export function codexHeader(line: Fields): LogHeader | null {
-  const { id, source, parent_thread_id: parent, history_base: base } = metadataOf(line) ?? {};
+  const { id, cwd, source, parent_thread_id: parent, history_base: base } = metadataOf(line) ?? {};
   if (typeof id !== "string") return null;
   const { subagent } = fieldsOf(source);
   const parentId = subagent === undefined ? null : textIn(parent ?? fieldsOf(fieldsOf(subagent)["thread_spawn"])["parent_thread_id"]);
   const { thread_id: baseId, end_ordinal_exclusive: end } = fieldsOf(base);
-  return { product: "codex", id, parentId, ...(typeof end === "number" && { base: { id: textIn(baseId), end } }) };
+  return { product: "codex", id, parentId, folder: textIn(cwd), ...(typeof end === "number" && { base: { id: textIn(baseId), end } }) };
 }
 
 /** The first versions wrote metadata and items without an envelope. */
