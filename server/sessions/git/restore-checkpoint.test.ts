@@ -90,6 +90,14 @@ test("the repository of a user keeps its locks, its index and its lender, and is
   expect((await take()).id).toBe(checkpoint.id);
 });
 
+test("a restore that fails after it has written files leaves HEAD and the index as they were", async () => {
+  const { sh, take, restore } = await repository(`${FIRST}; echo u > untracked`);
+  const checkpoint = await take();
+  sh("echo new > a; git commit -qam second; echo s > d/b; git add d/b; touch .git/refs/heads/main.lock");
+  await expect(restore(checkpoint, { isInPlace: true })).rejects.toThrow("lock file main.lock");
+  expect(sh("cat a; git log -1 --format=%s; git diff --cached --name-status")).toBe("a\nsecond\nM\td/b\n");
+});
+
 test("a store takes commits with harmless flaws, but no incomplete pack, and loses nothing when it combines 64 packs", async () => {
   const { sh, take, store } = await repository(FIRST);
   const { signal } = new AbortController();

@@ -4,7 +4,7 @@ import { pathText, toBytePath } from "../../core/util/byte-path.ts";
 import { Spellings } from "../../files/workspace/spellings.ts";
 import { withWritableFolders } from "../../files/workspace/versions/write-version.ts";
 import { listFolder, removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
-import { withFolder } from "../../files/workspace/workspace-path.ts";
+import { readInside, withFolder } from "../../files/workspace/workspace-path.ts";
 import { absentPaths, type Checkpoint, EMPTY_TREE } from "./checkpoint.ts";
 import { ALTERNATES, alternatesLine, type CheckpointStore } from "./checkpoint-store.ts";
 import { copyObjects } from "./copy-objects.ts";
@@ -19,6 +19,7 @@ import {
   isBelow,
   joined,
   LARGE_FILES_MARK,
+  MAX_COPIED_BYTES,
   OWN_GIT,
   openWorkTree,
   renamedInCase,
@@ -29,6 +30,7 @@ import {
 /** Entries of `.git` that stay in place: they cannot make a restore fail, or were set aside earlier. */
 const KEPT_GIT_ENTRIES = /^(hooks|info|lfs|modules|damaged-\d+)$/;
 const MAX_GIT_ENTRIES = 100_000;
+const INDEX = ".git/index";
 
 export interface Restore {
   readonly place: GitPlace;
@@ -96,7 +98,7 @@ async function attempt(restore: Restore): Promise<void> {
   if (!isInPlace && (await restoreLfsContent(workspace, store, signal)) && isNew) await writeWorkspaceFile(workspace, LARGE_FILES_MARK, "");
   const git = (await openWorkTree(place)).with({
     GIT_OBJECT_DIRECTORY: join(workspace, ".git/objects"),
-    GIT_INDEX_FILE: join(workspace, ".git/index"),
+    GIT_INDEX_FILE: join(workspace, INDEX),
   });
   await copyObjects({
     from: store.git,
@@ -105,10 +107,18 @@ async function attempt(restore: Restore): Promise<void> {
     receive: (pack) => git.bytes(["index-pack", "--stdin"], { input: pack, signal }),
     signal,
   });
-  await restoreFiles(git, restore);
-  await git.bytes(["read-tree", "--reset", checkpoint.index], { signal });
-  await restoreIntended(git, restore);
-  await restoreHead(workspaceGit(place), checkpoint, signal);
+  const formerIndex = await readInside(workspace, INDEX, MAX_COPIED_BYTES).catch(() => null);
+  await stageFiles(git, restore);
+  try {
+    await restoreFiles(git, restore);
+    await git.bytes(["read-tree", "--reset", checkpoint.index], { signal });
+    await restoreIntended(git, restore);
+    await restoreHead(workspaceGit(place), checkpoint, signal);
+  } catch (error) {
+    // HEAD has not moved, so the next commit would contain all files of the checkpoint, also its untracked ones.
+    if (formerIndex !== null) await writeWorkspaceFile(workspace, INDEX, formerIndex).catch(() => undefined);
+    throw error;
+  }
   for (const name of OPERATIONS) await removeTreeInside(workspace, `.git/${name}`);
   await restoreMerge(git, workspace, checkpoint, signal);
 }
@@ -149,10 +159,8 @@ async function repair({ place: { workspace, mirror }, checkpoint }: Restore): Pr
   return mirror !== null;
 }
 
-/** Writes the files that differ. Only then does it delete others, so that the checkpoint's own rules decide what is ignored. */
-async function restoreFiles(git: Git, restore: Restore): Promise<void> {
-  const { checkpoint, isInPlace, signal } = restore;
-  const { workspace, scratch } = restore.place;
+/** Fills the index with the working files of the checkpoint. Replaces a damaged index. */
+async function stageFiles(git: Git, { place: { workspace, scratch }, checkpoint, isInPlace, signal }: Restore): Promise<void> {
   const readTree = () => git.bytes(["read-tree", "--reset", checkpoint.tree], { signal });
   await readTree().catch(async (error: unknown) => {
     if (isInPlace || !(error instanceof GitError)) throw error;
@@ -161,9 +169,15 @@ async function restoreFiles(git: Git, restore: Restore): Promise<void> {
       environment: { GIT_INDEX_FILE: join(scratch, OWN_GIT, "none") },
       signal,
     });
-    await removeTreeInside(workspace, ".git/index");
+    await removeTreeInside(workspace, INDEX);
     await readTree();
   });
+}
+
+/** Writes the staged files that differ. Only then does it delete others, so that the checkpoint's own rules decide what is ignored. */
+async function restoreFiles(git: Git, restore: Restore): Promise<void> {
+  const { checkpoint, signal } = restore;
+  const { workspace, scratch } = restore.place;
   const kept = new Set([...absentPaths(checkpoint.skipped), ...(restore.kept ?? [])].map(toBytePath));
   await updateIndex(git, ["--force-remove", "--stdin"], [...kept], signal);
   // A file that differs from its object only in what git converts, such as line endings, keeps its bytes.
