@@ -3,7 +3,7 @@ import { type ClientConnection, type ContentBlock, methods } from "@agentclientp
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AcpAgent, ErrorCode } from "../../../generated/gateway/types.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
-import { type Fields, fieldsAt, fieldsOf, isRecord } from "../../core/util/objects.ts";
+import { type Fields, fieldsAt, fieldsOf, isRecord, objectsIn } from "../../core/util/objects.ts";
 import { type KnownAgent, knownAgentOf } from "../known-agents.ts";
 import type { Environment } from "../process/process-environment.ts";
 import type { RunningProcess } from "../process/process-group.ts";
@@ -404,7 +404,11 @@ export class AcpInstance implements AgentInstance, RequestContext {
 
   async setOption(configId: string, value: string | boolean): Promise<void> {
     const { method, params } = this.#setup.optionRequest(configId, value);
-    await this.#pending.readUntil(this.#prompts.set(method, params));
+    const former = this.#setup.optionValue(configId);
+    const { configOptions } = fieldsOf(await this.#pending.readUntil(this.#prompts.set(method, params)));
+    if (former !== value && objectsIn(configOptions).some(({ id, currentValue }) => id === configId && currentValue === former)) {
+      throw new AgentError({ code: "AGENT_FAILED", message: "The agent has kept the former value of the option." });
+    }
   }
 
   /** Keeps the agent from asking a model for the title of its session. Never rejects, because older versions lack the method. */

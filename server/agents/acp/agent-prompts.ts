@@ -111,10 +111,10 @@ export class AgentPrompts {
   }
 
   /** Changes a setting. `AgentSetup` reads the new value from the response. */
-  async set(method: string, params: object): Promise<void> {
+  async set(method: string, params: object): Promise<unknown> {
     const { connection, authentication, sessionId } = this.#options;
     try {
-      await authentication.run(() => connection.agent.request(method, { sessionId: sessionId(), ...params }));
+      return await authentication.run(() => connection.agent.request(method, { sessionId: sessionId(), ...params }));
     } catch (error) {
       if (connection.signal.aborted) await new Promise<never>(() => undefined);
       throw agentErrorOf(error, "AGENT_FAILED");

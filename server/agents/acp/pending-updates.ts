@@ -80,10 +80,10 @@ export class PendingUpdates {
   }
 
   /** Keeps reading from the agent until it has answered a request. While the agent starts, no turn can take the updates before. */
-  async readUntil(answered: Promise<void>): Promise<void> {
+  readUntil<Result>(answered: Promise<Result>): Promise<Result> {
     this.#requests++;
     this.#resume();
-    await answered.finally(() => this.#requests--);
+    return answered.finally(() => this.#requests--);
   }
 
   /** Passes the buffered updates to a turn. Null discards them, because there will be no further turn. */

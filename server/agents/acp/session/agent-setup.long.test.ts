@@ -103,6 +103,12 @@ test("an agent that dies over a mode leaves that open: its end tells", async () 
   expect([settled, mode()]).toEqual([false, "ask"]);
 });
 
+test("a change of an option fails if the agent's response has the former value", async () => {
+  const { instance } = await start({ configOptions: [{ ...LOUD, id: "fixed" }] });
+  await instance.setOption?.("fixed", false);
+  await expect(instance.setOption?.("fixed", true)).rejects.toThrow("kept the former value");
+});
+
 test("an answer without the list of options changes nothing", async () => {
   const { instance, settings } = await start({ configOptions: [{ ...LOUD, id: "silent" }] });
   await instance.setOption?.("silent", true).catch(() => undefined);

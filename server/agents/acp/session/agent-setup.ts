@@ -55,6 +55,10 @@ export class AgentSetup {
     return oldest !== undefined && this.#version !== undefined && this.#version.localeCompare(oldest, "en", { numeric: true }) >= 0;
   }
 
+  optionValue(id: string): SessionOption["value"] | undefined {
+    return this.#options.find(({ optionId }) => optionId === id)?.value;
+  }
+
   /** Returns the request that sets an option, without the ID of the session. */
   optionRequest(configId: string, value: string | boolean): { method: string; params: object } {
     if (configId === this.#modelOption?.optionId) return { method: SET_MODEL_METHOD, params: { modelId: value } };

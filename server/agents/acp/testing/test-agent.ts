@@ -636,7 +636,7 @@ if (has("--deaf")) {
       const { configId, value } = params;
       if (configId === "silent") return {} as never;
       setup.configOptions = (setup.configOptions ?? []).map((option) =>
-        option.id === configId ? ({ ...option, currentValue: value } as SessionConfigOption) : option,
+        option.id === configId && configId !== "fixed" ? ({ ...option, currentValue: value } as SessionConfigOption) : option,
       );
       return { configOptions: setup.configOptions };
     })
