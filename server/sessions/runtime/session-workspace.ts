@@ -263,15 +263,23 @@ export class SessionWorkspace {
 
   /** Takes the checkpoint at the end of a turn, stores the versions of all files that the turn has changed, and waits for the bucket. */
   async captureAll(stop: AbortSignal, report: CaptureReport): Promise<void> {
-    const { services, session, files } = this.#options;
+    const { services, session } = this.#options;
     const turnId = session.state.active?.turn.turnId;
     const checkpoint = services.checkpoints.afterTurn(session.log.tenantId, session, stop);
-    const capturing = files.captureAll(stop, report, checkpoint.then(readingOf)).finally(() => checkpoint);
+    const capturing = this.#captureVersions(stop, report, checkpoint).finally(() => checkpoint);
     // The end of the turn follows.
     session.log.deferCommit(capturing);
     await capturing.finally(() => {
       this.#captured = turnId;
       return this.storeOrWarn(stop);
+    });
+  }
+
+  /** Also reports a failure as skipped files, so that the turn does not seem to have changed nothing. */
+  async #captureVersions(stop: AbortSignal, report: CaptureReport, checkpoint: Promise<TakenCheckpoint | null>): Promise<void> {
+    await this.#options.files.captureAll(stop, report, checkpoint.then(readingOf)).catch((error: unknown) => {
+      report.skipped({ reason: stop.aborted ? "stopped" : "storage", count: 1 });
+      throw error;
     });
   }
 
@@ -296,7 +304,7 @@ export class SessionWorkspace {
         changed: (change) => session.append([{ type: "file_changed", turnId, ...change }]),
         skipped: (skipped) => session.append([{ type: "files_skipped", turnId, ...skipped }]),
       };
-      await files.captureAll(signal, report, Promise.resolve(readingOf(taken)));
+      await this.#captureVersions(signal, report, Promise.resolve(taken));
     } catch (error) {
       logger.warn({ error }, "storing file versions failed");
     }
