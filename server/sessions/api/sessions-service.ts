@@ -307,10 +307,10 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     if (session.record.archived) return { session: toSession(session.record) };
     session.assertNotBusy();
     await session.close("archived");
-    await this.#options.repositories.end(session.record.id);
-    // Its terminals and background commands have written until now.
-    await session.workspace.storeOrWarn();
     try {
+      await this.#options.repositories.end(session.record.id);
+      // Its terminals and background commands have written until now.
+      await session.workspace.storeOrWarn();
       const changed = await change();
       this.#options.onArchived({ tenantId: call.membership.tenantId, sessionId: session.record.id });
       return await this.#announced(call, serializeSessionArchived, changed.session);

@@ -2,6 +2,7 @@ import { Ajv } from "ajv";
 import { Ajv2020, type ErrorObject, type FuncKeywordDefinition, type ValidateFunction } from "ajv/dist/2020.js";
 import formats from "ajv-formats";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { truncate } from "../../core/security/error-message.ts";
 import { compilePattern, parseSchema } from "./dialects.ts";
 import { findJson } from "./find-json.ts";
 
@@ -86,7 +87,7 @@ function describe({ instancePath, message = "is invalid", params }: ErrorObject)
 }
 
 function cut(problem: string): string {
-  return (problem.length > MAX_PROBLEM_LENGTH ? `${problem.slice(0, MAX_PROBLEM_LENGTH)}…` : problem).toWellFormed();
+  return truncate(problem, MAX_PROBLEM_LENGTH).toWellFormed();
 }
 
 /** Checks whether a number is a multiple of another one as both are written. In binary, 19.99 is not a multiple of 0.01. */

@@ -1,5 +1,6 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { truncate } from "../../core/security/error-message.ts";
 import { TaskPool } from "../../core/threads/task-pool.ts";
 import { TaskLimitError } from "../../core/threads/task-protocol.ts";
 import type { OutputCheck } from "./check-output.ts";
@@ -61,5 +62,5 @@ export class OutputChecker {
 
 /** Truncates a text to the length of an error message. */
 export function errorMessage(text: string): string {
-  return text.length > LIMITS.errorMessageLength ? `${text.slice(0, LIMITS.errorMessageLength - 1).toWellFormed()}…` : text;
+  return truncate(text, LIMITS.errorMessageLength);
 }
