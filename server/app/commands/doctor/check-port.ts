@@ -37,17 +37,21 @@ async function checkPublicUrl(url: string): Promise<Finding> {
   const problem = await outgoingFetch(`${url.replace(/\/+$/, "")}/api/v1/me`, {
     signal: AbortSignal.timeout(RESPONSE_MS),
     redirect: "manual",
-  }).then(
-    ({ ok, status }) => (ok || status === UNAUTHORIZED ? null : `status ${status}`),
-    (error: Error & { cause?: NodeJS.ErrnoException }) => error.cause?.code ?? error.message,
-  );
+  }).then(problemOfResponse, (error: Error & { cause?: NodeJS.ErrnoException }) => error.cause?.code ?? error.message);
   if (problem === null) return { check: "port", status: "ok", message: `The gateway can be reached at ${url}.` };
   const remedy = "Check the DNS record of this name, the firewall, and the log of your reverse proxy. A new certificate can take a minute.";
   return { check: "port", status: "warning", message: `The gateway cannot be reached at ${url} from this machine (${problem}).`, remedy };
 }
 
+/** Reads the body too, because a proxy's default page or its own sign-in can have the expected status. */
+async function problemOfResponse(response: Response): Promise<string | null> {
+  const body: unknown = await response.json().catch(() => null);
+  if (!response.ok && response.status !== UNAUTHORIZED) return `status ${response.status}`;
+  return isRecord(body) && (response.ok ? "permissions" : "instance") in body ? null : `status ${response.status} from another program`;
+}
+
 function dependency({ name, status, required, reason }: Readiness["checks"][number]): Finding {
-  if (status === "ok") return { check: name, status: "ok", message: `The running gateway reaches its ${name}.` };
+  if (status === "ok") return { check: name, status: "ok", message: `The running gateway reports no problem with its ${name}.` };
   const message = `The running gateway reports a problem with its ${name}${reason === undefined ? "." : `: ${reason}`}`;
   return { check: name, status: required ? "failed" : "warning", message, remedy: "Its log has the cause." };
 }

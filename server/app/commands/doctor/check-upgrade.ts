@@ -74,7 +74,7 @@ const BACK_UP: Finding = {
   check,
   status: "warning",
   message: "An earlier version has written the data, and this version will migrate it.",
-  remedy: "Make a backup first, with: diminuendo backup FILE --include-keys",
+  remedy: "Run diminuendo backup FILE --include-keys first. In a cluster, use the earlier version for that.",
 };
 const SKIPS_RELEASES: Finding = {
   check,

@@ -41,6 +41,16 @@ test("a port is free, used by a gateway, or used by something else", async () =>
   ]);
 });
 
+test("the public address counts as reached only if the gateway responds there", async () => {
+  const { url } = await useGateway();
+  const atAddress = async (publicUrl) => (await checkPort({ host, port: Number(new URL(url).port) }, publicUrl)).at(-1);
+  expect(await atAddress(url)).toMatchObject({ status: "ok", message: expect.stringContaining("can be reached") });
+  expect(await atAddress(`http://${host}:${await otherProgram()}`)).toMatchObject({
+    status: "warning",
+    message: expect.stringContaining("status 200 from another program"),
+  });
+});
+
 test("an agent needs its program and its variables", async () => {
   const folder = await temporaryFolder();
   const file = join(folder, "agents.json");
