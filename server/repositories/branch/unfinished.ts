@@ -6,7 +6,7 @@ import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { changedPaths } from "../../sessions/changes/tree-diff.ts";
 import { type Checkpoint, EMPTY_TREE } from "../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
-import { splitRecords } from "../../sessions/git/git.ts";
+import { expectSuccess, splitRecords } from "../../sessions/git/git.ts";
 import { MAX_NAMED_PATHS } from "../../sessions/git/store-queries.ts";
 import { OPERATIONS } from "../git-commands.ts";
 import { resolvePrompt } from "./prompts.ts";
@@ -82,8 +82,9 @@ export async function markedPaths({ git }: CheckpointStore, tree: string, paths:
   const marked: string[] = [];
   for (let at = 0; at < paths.length; at += MAX_NAMED_PATHS) {
     const some = paths.slice(at, at + MAX_NAMED_PATHS);
-    const { output } = await git.run(["--literal-pathspecs", "grep", "-l", "-z", "-E", MARKER, tree, "--", ...some]);
-    marked.push(...splitRecords(output).map((entry) => entry.slice(`${tree}:`.length)));
+    const search = await git.run(["--literal-pathspecs", "grep", "-l", "-z", "-E", MARKER, tree, "--", ...some]);
+    if (search.exitCode !== 1) expectSuccess(search);
+    marked.push(...splitRecords(search.output).map((entry) => entry.slice(`${tree}:`.length)));
   }
   return marked;
 }

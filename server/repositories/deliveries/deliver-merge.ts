@@ -47,7 +47,8 @@ export async function deliverMerge(
   const { git, bare } = staging;
   const isElsewhere = wanted !== undefined && wanted !== (await git.text(["branch", "--show-current"]));
   const branch = isElsewhere ? wanted : await currentBranch(staging);
-  const [head = null] = await resolveRevisions(git, [`refs/heads/${branch}`]);
+  const readTip = async () => (await resolveRevisions(git, [`refs/heads/${branch}`]))[0] ?? null;
+  const head = await readTip();
   if ((expectedBase ?? head) !== head) {
     const details = [{ path: "/expectedBase", message: `must be ${head ?? "omitted"}` }];
     throw new GatewayError("CONFLICT", `The branch ${branch} is not at the expected commit. Nothing was changed.`, { details });
@@ -67,12 +68,17 @@ export async function deliverMerge(
   const objects = await newObjects(staging, merged);
   await copyLfsContent(staging, objects, true);
   await addObjects(staging, objects);
+  // Hooks and signing can take minutes, and git merges into whatever is checked out then.
+  if ((await currentBranch(staging)) !== branch || (await readTip()) !== head) {
+    throw new GatewayError("CONFLICT", `The folder has left this commit of ${branch} during the merge. Nothing was changed. Try again.`);
+  }
   // The options of the branch could ask for a squash.
   const environment = { ...configVariables([...NO_PROGRAMS, [`branch.${branch}.mergeOptions`, ""]]), GIT_REFLOG_ACTION: `merge ${source}` };
   const options = ["--quiet", "--ff-only", "--no-overwrite-ignore", "--no-autostash", "--no-stat"];
   await writeFolder(staging, {
     changes,
     write: (signal) => git.run(["merge", ...options, merged], { environment, signal }),
+    isComplete: async () => (await readTip()) === merged,
     // Git writes the index before the branch, which may be locked.
     revert: () => git.bytes(["read-tree", "-i", "-m", merged, before]),
   });

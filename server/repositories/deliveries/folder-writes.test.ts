@@ -1,7 +1,9 @@
 import { existsSync } from "node:fs";
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
+import { stub } from "../../core/request/testing/access-checks.ts";
+import { GitError } from "../../sessions/git/git.ts";
 import { commitFiles, createRepository } from "../../test/fixtures/git-repository.ts";
 import { deliverBranch } from "./deliver-branch.ts";
 import { deliverMerge } from "./deliver-merge.ts";
@@ -115,4 +117,25 @@ test("a branch of a shallow worktree moves forward, but not back or while it is 
     await expect(set(first, first)).rejects.toThrow("would be lost");
   });
   expect(await sh(main, "git log --format=%s work")).toBe("Work\nChange");
+});
+
+test("a merge is not reported for a branch that was left during its hooks, nor undone if git is killed after it", async () => {
+  const folder = await createRepository({ a: "1\n" });
+  const { options, work } = await startWork(folder);
+  const commit = await work("echo 2 > a; git commit -qam Work; git rev-parse HEAD");
+  const head = await commitFiles(folder, { b: "1\n" });
+  await withStaging(options, async (staging) => {
+    for (const script of ["git switch -qc other", "git reset -q --hard HEAD~"]) {
+      const hooks = { checkMerge: () => sh(folder, script).then(() => "Merge\n"), signMerge: async () => undefined };
+      await expect(deliverMerge(staging, "work", commit, stub(hooks))).rejects.toThrow("Nothing was changed");
+      expect(await sh(folder, `cat a; git switch -q main; git reset -q --hard ${head}`)).toBe("1");
+    }
+    const run = staging.git.run.bind(staging.git);
+    vi.spyOn(staging.git, "run").mockImplementation(async (args, call) => {
+      const exit = await run(args, call);
+      return args[0] === "merge" ? Promise.reject(new GitError("Killed.")) : exit;
+    });
+    expect((await deliverMerge(staging, "work", commit, null)).commit).toBe(await sh(folder, "git rev-parse main"));
+  });
+  expect(await sh(folder, "git status -s; cat a")).toBe("2");
 });

@@ -9,7 +9,8 @@ import { runScript } from "../folders/user-git.ts";
 /** Number of last lines of the hooks' output that an error contains. */
 const SHOWN_LINES = 50;
 /** Runs the hook `$1` if there is one. `git hook run` passes standard input only from version 2.40 on. */
-const RUN_HOOK = 'hook=$(git rev-parse --path-format=absolute --git-path hooks)/$1; shift; test -x "$hook" || return 0; "$hook" "$@" >&2';
+const RUN_HOOK =
+  'hook=$(git rev-parse --path-format=absolute --git-path hooks)/$1 || return; shift; test -x "$hook" || return 0; "$hook" "$@" >&2';
 
 /** Keeps the end of what hooks print, and reports it as the progress of the request. */
 export class HookOutput {

@@ -5,6 +5,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { Git, OUTSIDE } from "../../sessions/git/git.ts";
 import { createRepository } from "../../test/fixtures/git-repository.ts";
 import { Committer } from "./committer.ts";
+import { HookOutput, runHook } from "./hook-output.ts";
 import { sh } from "./testing/test-review.ts";
 import { commitInWorkspace, type PlannedCommit } from "./workspace-commit.ts";
 
@@ -74,4 +75,12 @@ test("a new HEAD counts as the commit unless another one was checked out, and ho
   ]);
   await expect(commit("CONFLICT", {})).rejects.toMatchObject({ code: "CONFLICT" });
   expect(filesPlaced.mock.calls).toEqual([[""]]);
+});
+
+test("a hook does not count as passed if git cannot look it up", async () => {
+  const workspace = await createRepository();
+  const run = () => runHook(Git.outside(workspace), ["pre-push"], new HookOutput());
+  await run();
+  await rm(join(workspace, ".git/HEAD"));
+  await expect(run()).rejects.toThrow("The hook pre-push has failed.");
 });

@@ -12,6 +12,8 @@ export interface FolderWrite {
   readonly changes: readonly TreeChange[];
   /** Runs the git command that writes them. */
   readonly write: (signal: AbortSignal) => Promise<GitExit>;
+  /** Whether the command has had its whole effect, although it was stopped. */
+  readonly isComplete?: () => Promise<boolean>;
   /** Reverts what the command may have changed besides working files. */
   readonly revert?: () => Promise<unknown>;
 }
@@ -25,7 +27,7 @@ const NOT_BEGUN = /^(error|fatal): .*(would (be overwritten|be removed|lose)|not
  *
  * @throws GitError; GatewayError INVALID_STATE if the earlier files cannot be restored either
  */
-export async function writeFolder({ folder, scratch }: Staging, { changes, write, revert }: FolderWrite): Promise<void> {
+export async function writeFolder({ folder, scratch }: Staging, { changes, write, isComplete, revert }: FolderWrite): Promise<void> {
   const paths = changes.map(({ bytes }) => bytes);
   const backup = await FolderBackup.take(folder, paths, scratch);
   const signal = AbortSignal.timeout(LIMITS.commitTimeout);
@@ -34,7 +36,7 @@ export async function writeFolder({ folder, scratch }: Staging, { changes, write
     if (error instanceof GitError) return { exitCode: null, lines: [`fatal: ${error.message}`] };
     throw error;
   });
-  if (exitCode === 0) return new FolderFiles(folder, changes).restoreCase(changes);
+  if (exitCode === 0 || (await isComplete?.())) return new FolderFiles(folder, changes).restoreCase(changes);
   if (!lines.some((line) => NOT_BEGUN.test(line))) {
     const left = await backup.restore();
     await revert?.();
