@@ -1,5 +1,5 @@
 import { ERROR_CODES } from "../../../generated/gateway/error-codes.ts";
-import type { AutomationReview } from "../../../generated/gateway/types.ts";
+import type { AutomationReview, RunError } from "../../../generated/gateway/types.ts";
 import { type JobDefinition, LaterError } from "../../core/jobs/job.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Member } from "../../core/request/membership.ts";
@@ -17,7 +17,7 @@ import { blameDailyLimit, dayOf } from "./limits/daily-limits.ts";
 import { type FinishOptions, finishRun } from "./limits/finish-run.ts";
 import { countCost, holdDuringPause } from "./limits/limit-store.ts";
 import { RunAgents, type RunAgentsOptions } from "./limits/run-agents.ts";
-import { type RunDeadlineOptions, watchDeadline } from "./limits/run-deadline.ts";
+import { watchDeadline } from "./limits/run-deadline.ts";
 import { agentTerms, fitsOwnSession } from "./policy.ts";
 import { postResult } from "./posts/post-result.ts";
 import { giveUpRun, reportRun } from "./run-notices.ts";
@@ -30,7 +30,6 @@ import type { ReviewRun } from "./turns/review-run.ts";
 export type RunJobOptions = WorkflowOptions &
   AdmissionOptions &
   FinishOptions &
-  RunDeadlineOptions &
   RunAgentsOptions & {
     readonly members: Pick<MemberDirectory, "current">;
     readonly reviewRun: ReviewRun;
@@ -65,11 +64,10 @@ export function runJob(options: RunJobOptions): JobDefinition<RunInput> {
       const { steps } = run.definition;
       const agents = new RunAgents(options);
       const onWaiting = (cost: string) => countCost(runId, dayOf(now()), cost);
-      const watch = (deadline: number, onExceeded: () => void) => watchDeadline(options, tenantId, runId, deadline, onExceeded);
       const end =
         steps === undefined
           ? work({ ...options, agents }, run, automation, owner, signal)
-          : new WorkflowRun({ ...options, agents }, { run, steps, automation, owner, onWaiting, watchDeadline: watch, signal }).end();
+          : new WorkflowRun({ ...options, agents }, { run, steps, automation, owner, onWaiting, signal }).end();
       // Agents outlast a gateway that shuts down.
       const outcome = await end.finally(() => (signal.reason instanceof LaterError ? undefined : agents.close(tenantId, runId)));
       const ended = blameDailyLimit(outcome, automation.definition, run.definition.maxCost);
@@ -103,13 +101,12 @@ async function work(
   const { agents, now } = options;
   const { prompt = "", agentType, projectId, session, timeoutMinutes, maxCost, report, github, review } = run.definition;
   const deadline = run.startedAt + timeoutMinutes * MINUTE_MS;
-  const timeout = new AbortController();
-  const cancelTimeout = watchDeadline(options, owner.tenantId, run.id, deadline, () => timeout.abort());
-  const tooLong = { code: "UPSTREAM_TIMEOUT", message: `The run exceeded its time limit of ${timeoutMinutes} minutes.` } as const;
   const text = await reportedPrompt(prompt, templateData(run), review ? "never" : report, review ? undefined : github);
   if (text === "") return { status: "failed", cost: null, answer: null, error: EMPTY_PROMPT };
   // The automation may have been changed since the run was added.
   const isOwn = session === "own" && fitsOwnSession(run, automation.definition);
+  const timeout = new AbortController();
+  const cancelTimeout = watchDeadline(options, owner.tenantId, run, run.startedAt, (error) => timeout.abort(error));
   try {
     const turn: AgentTurn = {
       owner,
@@ -126,10 +123,10 @@ async function work(
     };
     const { outcome, text: answer, cost, error } = await (review ? reviewPullRequest(options, run, review, turn) : agents.run(turn));
     if (outcome === "completed") return { status: "succeeded", cost, answer };
-    if (timeout.signal.aborted) return { status: "failed", cost, answer: null, error: tooLong };
+    if (timeout.signal.aborted) return { status: "failed", cost, answer: null, error: timeout.signal.reason as RunError };
     return error === null ? { status: "cancelled", cost, answer: null } : { status: "failed", cost, answer: answer || null, error };
   } catch (error) {
-    if (timeout.signal.aborted) return { status: "failed", cost: null, answer: null, error: tooLong };
+    if (timeout.signal.aborted) return { status: "failed", cost: null, answer: null, error: timeout.signal.reason as RunError };
     if (!(error instanceof GatewayError)) throw error;
     const again = now() + Math.max(TRY_AGAIN_MS, error.data.retryAfterMs ?? 0);
     if (ERROR_CODES[error.code].retryable && again < deadline) throw new LaterError(again, error.message);

@@ -1,5 +1,7 @@
+import type { RunError } from "../../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { type BackgroundSessions, nullIfDeleted, type Period } from "../../../sessions/api/background/background-sessions.ts";
+import type { StoredRun } from "../automation.ts";
 import type { RunStore } from "../run-store.ts";
 import type { StepStore } from "../steps/step-store.ts";
 import { coveredMs } from "../steps/stored-step.ts";
@@ -16,17 +18,18 @@ const CHECK_MS = 15_000;
 /**
  * Calls a function when a run exceeds its time limit. The time for which its sessions are paused does not count.
  *
- * @param deadline end of the time limit without pauses, in Unix milliseconds
+ * @param startedAt time from which the limit counts, in Unix milliseconds
  * @returns a function that cancels the call
  */
 export function watchDeadline(
   options: RunDeadlineOptions,
   tenantId: string,
-  runId: string,
-  deadline: number,
-  onExceeded: () => void,
+  { id: runId, definition: { timeoutMinutes } }: StoredRun,
+  startedAt: number,
+  onExceeded: (error: RunError) => void,
 ): () => void {
   const { now, logger } = options;
+  const deadline = startedAt + timeoutMinutes * 60_000;
   let isCancelled = false;
   const check = async () => {
     const paused = await pausedMs(options, tenantId, runId).catch((error: unknown) => {
@@ -36,7 +39,7 @@ export function watchDeadline(
     if (isCancelled) return;
     const left = deadline + paused - now();
     if (paused > 0 && left > 0) timer = setTimeout(check, Math.max(CHECK_MS, left));
-    else onExceeded();
+    else onExceeded({ code: "UPSTREAM_TIMEOUT", message: `The run exceeded its time limit of ${timeoutMinutes} minutes.` });
   };
   let timer = setTimeout(check, Math.max(0, deadline - now()));
   return () => {

@@ -3,7 +3,6 @@ import { ERROR_CODES } from "../../../../generated/gateway/error-codes.ts";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import type { AgentStep, AutomationStep, RunError } from "../../../../generated/gateway/types.ts";
 import { LaterError } from "../../../core/jobs/job.ts";
-import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Member } from "../../../core/request/membership.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
@@ -14,6 +13,7 @@ import type { AgentTurnResult } from "../../../sessions/api/background/turn-outc
 import { EMPTY_PROMPT, reportedPrompt } from "../answer.ts";
 import type { StoredAutomation, StoredRun } from "../automation.ts";
 import { stepAgent } from "../automation.ts";
+import { type RunDeadlineOptions, watchDeadline } from "../limits/run-deadline.ts";
 import { agentTerms } from "../policy.ts";
 import { askForDecision, withdrawQuestions } from "../run-notices.ts";
 import { type RunEnd, resumeRun, suspendRun } from "../run-store.ts";
@@ -21,22 +21,10 @@ import { renderTemplate } from "../template.ts";
 import type { AgentTurns } from "../turns/agent-turns.ts";
 import type { Decisions } from "./decisions.ts";
 import { planRun } from "./plan.ts";
-import {
-  addSteps,
-  askStep,
-  assignSession,
-  assignTurn,
-  decideStep,
-  endStep,
-  type StepEnd,
-  type StepStore,
-  skipStep,
-  startStep,
-} from "./step-store.ts";
+import { addSteps, askStep, assignSession, assignTurn, decideStep, endStep, type StepEnd, skipStep, startStep } from "./step-store.ts";
 import { type StoredStep, stepsBefore, templateData, workedMs } from "./stored-step.ts";
 
-export interface WorkflowOptions extends Pick<ModuleContext, "storage" | "now"> {
-  readonly steps: Pick<StepStore, "list">;
+export interface WorkflowOptions extends RunDeadlineOptions {
   readonly agents: Pick<AgentTurns, "run">;
   readonly decisions: Decisions;
 }
@@ -49,13 +37,10 @@ export interface Workflow {
   readonly owner: Member;
   /** Returns statements to store when nothing but decisions is missing, for the credits that the run has cost so far. */
   readonly onWaiting: (cost: string) => Statement[];
-  /** Calls a function at a time that the pauses of the sessions postpone. Returns a function that cancels the call. */
-  readonly watchDeadline: (deadline: number, onExceeded: () => void) => () => void;
   /** Stops the agents. A `LaterError` as the reason interrupts the run instead; the agents are not affected. */
   readonly signal: AbortSignal;
 }
 
-const MINUTE_MS = 60_000;
 /** Delay before a step is tried again that could not start, in ms. */
 const TRY_AGAIN_MS = 30_000;
 /** Number of decimal places of credits. */
@@ -90,14 +75,12 @@ export class WorkflowRun {
    */
   async end(): Promise<RunEnd> {
     const { decisions, now } = this.#options;
-    const { run, steps } = this.#workflow;
-    const { timeoutMinutes } = run.definition;
+    const { run, steps, owner } = this.#workflow;
     await this.#transact(addSteps(run.id, steps));
     const known = await this.#list();
     for (const { place, cost } of known) this.#spend(place, cost);
-    const tooLong: RunError = { code: "UPSTREAM_TIMEOUT", message: `The run exceeded its time limit of ${timeoutMinutes} minutes.` };
-    const left = timeoutMinutes * MINUTE_MS - workedMs(known, now());
-    const cancelTimeout = this.#workflow.watchDeadline(now() + left, () => this.#limit.abort(tooLong));
+    const startedAt = now() - workedMs(known, now());
+    const cancelTimeout = watchDeadline(this.#options, owner.tenantId, run, startedAt, (error) => this.#limit.abort(error));
     try {
       for (;;) {
         const decided = decisions.next(run.id);
