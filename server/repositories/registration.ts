@@ -104,12 +104,10 @@ export function storedCloneSettings(given: Partial<CloneSettings>): CloneSetting
 export function presentCloneSettings(stored: CloneSettings): Pick<NewRepository, keyof CloneSettings> {
   const { setupCommand, copyFiles, runCommand, branchPattern, testCommand, testPaths, testTimeLimitMs, workerLabels } = stored;
   return {
-    ...(setupCommand !== null && { setupCommand }),
-    ...(copyFiles !== null && { copyFiles: [...copyFiles] }),
-    ...omitNull({ runCommand, branchPattern, testCommand }),
-    ...(testPaths !== null && { testPaths: [...testPaths] }),
-    ...(testTimeLimitMs !== null && { testTimeLimitMs }),
-    ...(workerLabels !== null && { workerLabels: [...workerLabels] }),
+    ...omitNull({ setupCommand, runCommand, branchPattern, testCommand, testTimeLimitMs }),
+    ...(copyFiles && { copyFiles: [...copyFiles] }),
+    ...(testPaths && { testPaths: [...testPaths] }),
+    ...(workerLabels && { workerLabels: [...workerLabels] }),
     ...(!stored.isTrusted && { isTrusted: false }),
   };
 }

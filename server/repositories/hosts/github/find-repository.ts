@@ -2,43 +2,33 @@ import type { RepositoryReference, SessionRepository } from "../../../../generat
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { NotInstalledError } from "./app/app-errors.ts";
 import type { GithubIntegration } from "./github-integration.ts";
-
-type Github = Pick<GithubIntegration, "ask">;
+import { repositoryRequest } from "./repository-request.ts";
 
 /** Finds a repository at GitHub, and the branch or tag to check out. @throws GatewayError NOT_FOUND; errors of GitHub */
 export async function findRepository(
-  github: Github,
+  github: Pick<GithubIntegration, "ask">,
   tenantId: string,
   { owner, name, ref }: RepositoryReference,
 ): Promise<SessionRepository> {
-  const found = await github
-    .ask(tenantId, { owner, name }, (octokit) => octokit.request("GET /repos/{owner}/{repo}", { owner, repo: name }))
-    .catch(inField("/repository"));
+  const at = (owner: string, name: string) =>
+    repositoryRequest((request) => github.ask(tenantId, { owner, name }, request), { owner, repo: name });
+  const found = await at(owner, name)("GET .", {}).catch(namingRepository);
   // A repository that was renamed is found under its old name, too.
-  const repository = { owner: found.owner.login, name: found.name };
-  if (ref !== undefined && ref !== found.default_branch) await checkRef(github, tenantId, repository.owner, repository.name, ref);
-  return { ...repository, ref: ref ?? found.default_branch, state: "cloning" };
-}
-
-async function checkRef(github: Github, tenantId: string, owner: string, repo: string, ref: string): Promise<void> {
-  const matching = (kind: string) =>
-    github.ask(tenantId, { owner, name: repo }, (octokit) =>
-      octokit.request("GET /repos/{owner}/{repo}/git/matching-refs/{ref}", { owner, repo, ref: `${kind}/${ref}` }),
-    );
+  const repository = { owner: found.owner.login, name: found.name, ref: ref ?? found.default_branch, state: "cloning" } as const;
+  if (repository.ref === found.default_branch) return repository;
   for (const kind of ["heads", "tags"]) {
-    if ((await matching(kind)).some((found) => found.ref === `refs/${kind}/${ref}`)) return;
+    const matching = await at(repository.owner, repository.name)("GET ./git/matching-refs/{ref}", { ref: `${kind}/${ref}` });
+    if (matching.some((each) => each.ref === `refs/${kind}/${ref}`)) return repository;
   }
-  throw new GatewayError("NOT_FOUND", `${owner}/${repo} has no branch or tag ${ref}.`, {
+  throw new GatewayError("NOT_FOUND", `${repository.owner}/${repository.name} has no branch or tag ${ref}.`, {
     details: [{ path: "/repository/ref", message: "must be a branch or tag of the repository" }],
   });
 }
 
-/** Returns a handler that names the field of the request in a `NOT_FOUND`. */
-function inField(path: string): (error: unknown) => never {
-  return (error) => {
-    if (!(error instanceof GatewayError) || error.code !== "NOT_FOUND") throw error;
-    const details = [{ path, message: "must be a repository that the token has access to" }];
-    if (error instanceof NotInstalledError) throw new GatewayError("NOT_FOUND", error.message, { details });
-    throw new GatewayError("NOT_FOUND", "GitHub has no such repository, or the tenant's token has no access to it.", { details });
-  };
+/** Names the field of the request in a `NOT_FOUND`. */
+function namingRepository(error: unknown): never {
+  if (!(error instanceof GatewayError) || error.code !== "NOT_FOUND") throw error;
+  const details = [{ path: "/repository", message: "must be a repository that the token has access to" }];
+  if (error instanceof NotInstalledError) throw new GatewayError("NOT_FOUND", error.message, { details });
+  throw new GatewayError("NOT_FOUND", "GitHub has no such repository, or the tenant's token has no access to it.", { details });
 }

@@ -5,6 +5,7 @@ import { downloadEnd } from "../job-log.ts";
 import { isSatisfied } from "../merge-blockers.ts";
 import { type AskGithub, GithubRejection, type RepositoryPath } from "./github-client.ts";
 import { allPages } from "./github-pages.ts";
+import { type RepositoryRequest, repositoryRequest } from "./repository-request.ts";
 
 /** By the conclusion of a run or the state of a commit status. All others count as failures. */
 const RESULTS: Readonly<Record<string, CheckResult>> = {
@@ -49,12 +50,14 @@ interface WorkflowRun extends Run {
 /** Check runs, workflow runs and commit statuses at GitHub. Its methods are those of a `CodeHost`. */
 export class GithubChecks {
   readonly #ask: AskGithub;
+  readonly #request: RepositoryRequest;
   readonly #repository: RepositoryPath;
   readonly #networks: readonly string[];
 
   /** @param networks private networks in which logs may be */
   constructor(ask: AskGithub, repository: RepositoryPath, networks: readonly string[]) {
     this.#ask = ask;
+    this.#request = repositoryRequest(ask, repository);
     this.#repository = repository;
     this.#networks = networks;
   }
@@ -90,21 +93,16 @@ export class GithubChecks {
   }
 
   async rerun(key: string): Promise<void> {
-    const [scope, id] = key.split(" ");
-    const run = { ...this.#repository, run_id: Number(id) };
-    await this.#ask((octokit) =>
-      scope === "all"
-        ? octokit.request("POST /repos/{owner}/{repo}/actions/runs/{run_id}/rerun", run)
-        : octokit.request("POST /repos/{owner}/{repo}/actions/runs/{run_id}/rerun-failed-jobs", run),
-    );
+    const [operation, id] = key.split(" ") as ["rerun" | "rerun-failed-jobs", string];
+    await this.#request(`POST ./actions/runs/{run_id}/${operation}`, { run_id: Number(id) });
   }
 
   /** Returns the check runs by the ID of their suite. Each workflow run has its own suite. */
   async #checkRuns(ref: string): Promise<Map<Run["id"] | undefined, HostedCheck[]>> {
-    const runs = await allPages(MAX_PAGES, async (paging) => {
-      const query = { ...this.#repository, ref, ...paging };
-      return (await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/commits/{ref}/check-runs", query))).check_runs;
-    });
+    const runs = await allPages(
+      MAX_PAGES,
+      async (page) => (await this.#request("GET ./commits/{ref}/check-runs", { ref, ...page })).check_runs,
+    );
     const toHostedCheck = ({ app, output, ...run }: (typeof runs)[number]): HostedCheck => ({
       ...checkOf(run),
       description: [output.title, output.summary, output.text].filter(Boolean).join("\n"),
@@ -116,24 +114,19 @@ export class GithubChecks {
   }
 
   #workflowRuns(commit: string): Promise<WorkflowRun[]> {
-    return allPages(MAX_PAGES, async (paging) => {
-      const query = { ...this.#repository, head_sha: commit, ...paging };
-      return (await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/actions/runs", query))).workflow_runs;
-    });
+    return allPages(MAX_PAGES, async (page) => (await this.#request("GET ./actions/runs", { head_sha: commit, ...page })).workflow_runs);
   }
 
   #jobs({ id }: Run): Promise<HostedCheck[]> {
     return allPages(MAX_PAGES, async (paging) => {
-      const query = { ...this.#repository, run_id: Number(id), ...paging };
-      const { jobs } = await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/actions/runs/{run_id}/jobs", query));
+      const { jobs } = await this.#request("GET ./actions/runs/{run_id}/jobs", { run_id: Number(id), ...paging });
       return jobs.map((job) => ({ ...checkOf(job), readLog: () => this.#log(job) }));
     });
   }
 
   #statuses(ref: string): Promise<HostedCheck[]> {
     return allPages(MAX_PAGES, async (paging) => {
-      const query = { ...this.#repository, ref, ...paging };
-      const { statuses } = await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/commits/{ref}/status", query));
+      const { statuses } = await this.#request("GET ./commits/{ref}/status", { ref, ...paging });
       return statuses.map(({ context, state, target_url: url, description }) => ({
         ...toCheck(context, RESULTS[state] ?? "failed", url),
         description,
@@ -143,15 +136,13 @@ export class GithubChecks {
 
   /** Whether GitHub allows the merge of a commit although a check has not passed. */
   async #isUnstable(number: number, commit: string): Promise<boolean> {
-    const path = { ...this.#repository, pull_number: number };
-    const pull = await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/pulls/{pull_number}", path));
+    const pull = await this.#request("GET ./pulls/{pull_number}", { pull_number: number });
     return pull.head.sha === commit && pull.mergeable_state === "unstable";
   }
 
   /** Reads the annotations of a check run. Warnings are left out if there are failures. */
   async #annotations({ id }: Run): Promise<string[]> {
-    const query = { ...this.#repository, check_run_id: Number(id), per_page: 100 };
-    const all = await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/check-runs/{check_run_id}/annotations", query));
+    const all = await this.#request("GET ./check-runs/{check_run_id}/annotations", { check_run_id: Number(id), per_page: 100 });
     const failures = all.filter(({ annotation_level: level }) => level === "failure");
     return (failures.length > 0 ? failures : all).map(({ path, start_line: line, title, message }) =>
       // Actions uses this path for messages that are about no file.
@@ -195,7 +186,7 @@ function checksOfRun(run: WorkflowRun, jobs: readonly HostedCheck[]): HostedChec
   const description = own.state === "failed" ? "The workflow has failed outside of its jobs. Its file may be invalid." : undefined;
   const checks = isShown ? jobs : [...jobs, { ...own, description }];
   const canRerun = own.state !== "pending" && run.conclusion !== "startup_failure";
-  const rerunKey = `${isShown ? "failed" : "all"} ${run.id}`;
+  const rerunKey = `${isShown ? "rerun-failed-jobs" : "rerun"} ${run.id}`;
   return checks.map((check) => (canRerun && (check.state === "failed" || check.cancelled) ? { ...check, rerunKey } : check));
 }
 

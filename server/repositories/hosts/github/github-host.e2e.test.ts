@@ -215,7 +215,7 @@ test("a rejection has GitHub's reason and link", async () => {
   ];
   for (const [answer, message] of rejections) {
     github.nextAnswers.push(answer);
-    await expect(host.rerun("failed 1")).rejects.toThrow(message);
+    await expect(host.rerun("rerun-failed-jobs 1")).rejects.toThrow(message);
   }
   github.ssoUrl = `${github.url}/orgs/acme/sso?authorization_request=${"AB3".repeat(50)}`;
   for (const request of [checks, () => host.resolve(1, "thread")]) {

@@ -12,12 +12,13 @@ import {
   type PullRequestFields,
 } from "../code-host.ts";
 import { GithubChecks } from "./github-checks.ts";
-import { type AskGithub, type GithubRequest, invalidRequest, type RepositoryPath, unconfirmed } from "./github-client.ts";
+import { type AskGithub, invalidRequest, type RepositoryPath, unconfirmed } from "./github-client.ts";
 import { mutate, queryPullRequest } from "./github-graphql.ts";
 import { MERGE_FIELDS, type MergeFields, toMergeStatus } from "./github-merge-status.ts";
 import { allPages, PER_PAGE } from "./github-pages.ts";
 import { firstLineComment, type ThreadState, toThreads } from "./github-threads.ts";
 import { toPullRequest } from "./github-views.ts";
+import { type RepositoryRequest, repositoryRequest } from "./repository-request.ts";
 
 const METHODS = { merge: "merge", squash: "squash", rebase: "rebase", fastForward: "rebase" } as const;
 /** Time for which a merge in the background is awaited, and the interval at which its result is read, in ms. */
@@ -37,6 +38,8 @@ export class GithubHost implements CodeHost {
   readonly #ask: AskGithub;
   /** Like `#ask`, but a rejection does not count against the tenant's integration: tokens may lack the rights to read checks or merge. */
   readonly #askQuietly: AskGithub;
+  readonly #request: RepositoryRequest;
+  readonly #requestQuietly: RepositoryRequest;
   readonly #repository: RepositoryPath;
   readonly #checks: GithubChecks;
   readonly #networks: readonly string[];
@@ -50,12 +53,14 @@ export class GithubHost implements CodeHost {
     this.#ask = ask;
     this.#askQuietly = askQuietly;
     this.#repository = { owner, repo };
+    this.#request = repositoryRequest(ask, this.#repository);
+    this.#requestQuietly = repositoryRequest(askQuietly, this.#repository);
     this.#checks = new GithubChecks(askQuietly, this.#repository, networks);
     this.#networks = networks;
   }
 
   async upstream(path: string): Promise<CodeHost | null> {
-    this.#isFork ??= (await this.#settings()).fork;
+    this.#isFork ??= (await this.#request("GET .", {})).fork;
     return this.#isFork ? new GithubHost(this.#ask, this.#askQuietly, path, this.#networks, this) : null;
   }
 
@@ -69,13 +74,8 @@ export class GithubHost implements CodeHost {
 
   async #list(head: string, state: "open" | "merged"): Promise<HostedPullRequest[]> {
     const { owner } = await this.#currentPath(this.#fork);
-    const query = {
-      ...this.#repository,
-      state: state === "open" ? state : "closed",
-      head: `${owner}:${head}`,
-      per_page: PER_PAGE,
-    } as const;
-    const listed = await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/pulls", query));
+    const query = { state: state === "open" ? state : "closed", head: `${owner}:${head}`, per_page: PER_PAGE } as const;
+    const listed = await this.#request("GET ./pulls", query);
     return listed.map(toHostedPullRequest).filter((found) => found.head === head && found.state === state);
   }
 
@@ -86,15 +86,15 @@ export class GithubHost implements CodeHost {
   async create(head: string, fields: PullRequestFields): Promise<HostedPullRequest> {
     const fork = this.#fork && (await this.#currentPath(this.#fork));
     const from = fork === undefined ? { head } : { head: `${fork.owner}:${head}`, head_repo: `${fork.owner}/${fork.repo}` };
-    return toHostedPullRequest(
-      await this.#ask((octokit) => octokit.request("POST /repos/{owner}/{repo}/pulls", { ...this.#repository, ...from, ...fields })),
-    );
+    return toHostedPullRequest(await this.#request("POST ./pulls", { ...from, ...fields }));
   }
 
   async update(current: HostedPullRequest, { draft, title, body, base }: PullRequestFields): Promise<HostedPullRequest> {
-    if (draft !== current.draft) await this.#setDraft(current.number, draft);
-    const change = { ...this.#repository, pull_number: current.number, title, body, ...(base !== current.base && { base }) };
-    return toHostedPullRequest(await this.#ask((octokit) => octokit.request("PATCH /repos/{owner}/{repo}/pulls/{pull_number}", change)));
+    const mutation = draft ? "convertPullRequestToDraft" : "markPullRequestReadyForReview";
+    // Only the GraphQL API can change this.
+    if (draft !== current.draft) await mutate(this.#ask, mutation, await this.#node(current.number), "/draft");
+    const change = { pull_number: current.number, title, body, ...(base !== current.base && { base }) };
+    return toHostedPullRequest(await this.#request("PATCH ./pulls/{pull_number}", change));
   }
 
   checks(pullRequest: Pick<SessionPullRequest, "number" | "commit">): Promise<HostedChecks> {
@@ -110,42 +110,28 @@ export class GithubHost implements CodeHost {
   }
 
   async threads({ number }: { number: number }): Promise<HostedThread[]> {
-    const [pull, issue] = [
-      { ...this.#repository, pull_number: number },
-      { ...this.#repository, issue_number: number },
-    ];
-    const list = <Item>(request: (paging: object) => GithubRequest<Item[]>) =>
-      allPages(MAX_PAGES, (paging) => this.#askQuietly(request(paging)));
-    const reviews = await list(
-      (paging) => (octokit) => octokit.request("GET /repos/{owner}/{repo}/pulls/{pull_number}/reviews", { ...pull, ...paging }),
-    );
-    const onLines = await list(
-      (paging) => (octokit) => octokit.request("GET /repos/{owner}/{repo}/pulls/{pull_number}/comments", { ...pull, ...paging }),
-    );
-    const general = await list(
-      (paging) => (octokit) => octokit.request("GET /repos/{owner}/{repo}/issues/{issue_number}/comments", { ...issue, ...paging }),
-    );
+    const [request, pull, issue] = [this.#requestQuietly, { pull_number: number }, { issue_number: number }];
+    const reviews = await allPages(MAX_PAGES, (page) => request("GET ./pulls/{pull_number}/reviews", { ...pull, ...page }));
+    const onLines = await allPages(MAX_PAGES, (page) => request("GET ./pulls/{pull_number}/comments", { ...pull, ...page }));
+    const general = await allPages(MAX_PAGES, (page) => request("GET ./issues/{issue_number}/comments", { ...issue, ...page }));
     return toThreads({ reviews, onLines, general, states: onLines.length === 0 ? [] : await this.#threadStates(number) });
   }
 
   async canWrite(username: string): Promise<boolean> {
     // The lookup throws for a hidden repository, so the status 404 below means an unknown account.
-    const path = { ...(await this.#currentPath()), username };
-    const found = this.#askQuietly((octokit) => octokit.request("GET /repos/{owner}/{repo}/collaborators/{username}/permission", path));
+    const found = this.#requestQuietly("GET ./collaborators/{username}/permission", { ...(await this.#currentPath()), username });
     return found.then(({ permission }) => permission === "write" || permission === "admin", orElse(false, "NOT_FOUND"));
   }
 
   async reply(number: number, thread: HostedThread, body: string): Promise<void> {
     const first = firstLineComment(thread);
-    if (first === null) {
-      const comment = { ...this.#repository, issue_number: number, body };
-      await this.#askQuietly((octokit) => octokit.request("POST /repos/{owner}/{repo}/issues/{issue_number}/comments", comment));
-      return;
-    }
-    const reply = { ...this.#repository, pull_number: number, comment_id: first, body };
-    await this.#askQuietly((octokit) =>
-      octokit.request("POST /repos/{owner}/{repo}/pulls/{pull_number}/comments/{comment_id}/replies", reply),
-    );
+    if (first === null) await this.#requestQuietly("POST ./issues/{issue_number}/comments", { issue_number: number, body });
+    else
+      await this.#requestQuietly("POST ./pulls/{pull_number}/comments/{comment_id}/replies", {
+        pull_number: number,
+        comment_id: first,
+        body,
+      });
   }
 
   resolve(_number: number, key: string): Promise<void> {
@@ -158,21 +144,16 @@ export class GithubHost implements CodeHost {
     if (!teams.every((team) => team.toLowerCase().startsWith(`${owner.toLowerCase()}/`))) {
       throw invalidField("/reviewers", `must be accounts, or teams of ${owner}`, `Only teams of ${owner} can review in this repository.`);
     }
-    const fields = {
-      ...this.#repository,
-      pull_number: number,
-      reviewers,
-      team_reviewers: teams.map((team) => team.slice(owner.length + 1)),
-    };
-    await this.#askQuietly((octokit) => octokit.request("POST /repos/{owner}/{repo}/pulls/{pull_number}/requested_reviewers", fields));
+    const fields = { pull_number: number, reviewers, team_reviewers: teams.map((team) => team.slice(owner.length + 1)) };
+    await this.#requestQuietly("POST ./pulls/{pull_number}/requested_reviewers", fields);
   }
 
   async mergeStatus({ number, checks }: Pick<SessionPullRequest, "number" | "checks">): Promise<MergeStatus> {
-    const [pull, settings] = await Promise.all([this.#read(number), this.#settings()]);
+    const [pull, settings] = await Promise.all([this.#read(number), this.#request("GET .", {})]);
     const path = { owner: settings.owner.login, repo: settings.name };
     const branch = (pull.stack ?? pull).base.ref;
     const rules = await allPages(MAX_PAGES, (paging) =>
-      this.#askQuietly((octokit) => octokit.request("GET /repos/{owner}/{repo}/rules/branches/{branch}", { ...path, branch, ...paging })),
+      this.#requestQuietly("GET ./rules/branches/{branch}", { ...path, branch, ...paging }),
     ).catch(orElse([], "NOT_FOUND", "INTEGRATION_REFUSED"));
     if (pull.draft) return toMergeStatus({ pull, settings, rules, checks });
     // A server that is too old for merge queues rejects the query.
@@ -187,17 +168,13 @@ export class GithubHost implements CodeHost {
     const { node_id: pullRequestId, stack } = await this.#read(number);
     if (stack) return this.#mergeInBackground(request);
     if (usesQueue) return mutate(this.#askQuietly, "enqueuePullRequest", { pullRequestId, expectedHeadOid: commit });
-    const fields = { ...this.#repository, pull_number: number, sha: commit, merge_method: METHODS[method] };
-    const { merged } = await this.#askQuietly((octokit) => octokit.request("PUT /repos/{owner}/{repo}/pulls/{pull_number}/merge", fields));
+    const fields = { pull_number: number, sha: commit, merge_method: METHODS[method] };
+    const { merged } = await this.#requestQuietly("PUT ./pulls/{pull_number}/merge", fields);
     if (!merged) throw unconfirmed(200);
   }
 
   async enableAutoMerge({ number, commit, method }: MergeRequest): Promise<void> {
-    const input = {
-      pullRequestId: (await this.#read(number)).node_id,
-      expectedHeadOid: commit,
-      mergeMethod: METHODS[method].toUpperCase(),
-    };
+    const input = { ...(await this.#node(number)), expectedHeadOid: commit, mergeMethod: METHODS[method].toUpperCase() };
     await mutate(this.#askQuietly, "enablePullRequestAutoMerge", input);
   }
 
@@ -206,7 +183,7 @@ export class GithubHost implements CodeHost {
   }
 
   async cancelAutoMerge(number: number): Promise<void> {
-    await mutate(this.#askQuietly, "disablePullRequestAutoMerge", { pullRequestId: (await this.#read(number)).node_id });
+    await mutate(this.#askQuietly, "disablePullRequestAutoMerge", await this.#node(number));
   }
 
   async leaveQueue(number: number): Promise<void> {
@@ -216,36 +193,32 @@ export class GithubHost implements CodeHost {
   }
 
   branchCommit(branch: string): Promise<string | null> {
-    const ref = { ...(this.#fork ?? this.#repository), ref: `heads/${branch}` };
-    const found = this.#askQuietly((octokit) => octokit.request("GET /repos/{owner}/{repo}/git/ref/{ref}", ref));
+    const found = this.#requestQuietly("GET ./git/ref/{ref}", { ...this.#fork, ref: `heads/${branch}` });
     return found.then(({ object }) => object.sha, orElse(null, "NOT_FOUND"));
   }
 
   async basedOn(base: string): Promise<HostedPullRequest[]> {
-    const query = { ...(this.#fork ?? this.#repository), base };
-    const listed = await this.#askQuietly((octokit) => octokit.request("GET /repos/{owner}/{repo}/pulls", query));
+    const listed = await this.#requestQuietly("GET ./pulls", { ...this.#fork, base });
     return listed.map(toHostedPullRequest).filter((found) => found.base === base);
   }
 
   async deleteBranch(branch: string): Promise<void> {
-    const ref = { ...(this.#fork ?? this.#repository), ref: `heads/${branch}` };
-    await this.#askQuietly((octokit) => octokit.request("DELETE /repos/{owner}/{repo}/git/refs/{ref}", ref));
+    await this.#requestQuietly("DELETE ./git/refs/{ref}", { ...this.#fork, ref: `heads/${branch}` });
   }
 
   /** Uses the only API that merges a pull request of a stack. It checks the rules after it has accepted the request. */
   async #mergeInBackground({ number, commit, method, usesQueue }: MergeRequest): Promise<void> {
-    const pull = { ...this.#repository, pull_number: number };
-    const fields = { ...pull, sha: commit, ...(!usesQueue && { merge_method: METHODS[method] }) };
-    let result = await this.#askQuietly((octokit) => octokit.request("PUT /repos/{owner}/{repo}/pulls/{pull_number}/merge-async", fields));
+    const fields = { pull_number: number, sha: commit, ...(!usesQueue && { merge_method: METHODS[method] }) };
+    let result = await this.#requestQuietly("PUT ./pulls/{pull_number}/merge-async", fields);
     const deadline = Date.now() + BACKGROUND_MERGE.timeoutMs;
     while (result.status === "pending" && "uuid" in result.details) {
       if (Date.now() > deadline)
         throw new GatewayError("INTEGRATION_UNAVAILABLE", "GitHub is still merging. Check the pull request later.");
       await sleep(BACKGROUND_MERGE.intervalMs);
-      const path = { ...pull, uuid: result.details.uuid };
-      result = await this.#askQuietly((octokit) =>
-        octokit.request("GET /repos/{owner}/{repo}/pulls/{pull_number}/merge-async/{uuid}", path),
-      );
+      result = await this.#requestQuietly("GET ./pulls/{pull_number}/merge-async/{uuid}", {
+        pull_number: number,
+        uuid: result.details.uuid,
+      });
     }
     if (result.status === "failed") throw invalidRequest(result.details.message);
     if (result.status !== "merged" && result.status !== "enqueued") throw unconfirmed(200);
@@ -265,24 +238,17 @@ export class GithubHost implements CodeHost {
 
   /** Returns the present owner and name of a repository. Redirects correct only the path of a request, not its query or body. */
   async #currentPath(repository?: RepositoryPath): Promise<RepositoryPath> {
-    const { owner, name } = await this.#settings(repository);
+    const { owner, name } = await this.#request("GET .", { ...repository });
     return { owner: owner.login, repo: name };
   }
 
-  #settings(repository = this.#repository) {
-    return this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}", { ...repository }));
-  }
-
   #read(number: number) {
-    return this.#ask((octokit) =>
-      octokit.request("GET /repos/{owner}/{repo}/pulls/{pull_number}", { ...this.#repository, pull_number: number }),
-    );
+    return this.#request("GET ./pulls/{pull_number}", { pull_number: number });
   }
 
-  /** Only GitHub's GraphQL API can change this. */
-  async #setDraft(number: number, draft: boolean): Promise<void> {
-    const mutation = draft ? "convertPullRequestToDraft" : "markPullRequestReadyForReview";
-    await mutate(this.#ask, mutation, { pullRequestId: (await this.#read(number)).node_id }, "/draft");
+  /** Returns the input that names a pull request in a mutation. */
+  async #node(number: number): Promise<{ pullRequestId: string }> {
+    return { pullRequestId: (await this.#read(number)).node_id };
   }
 }
 

@@ -1,11 +1,11 @@
 import type * as rest from "../../../../generated/gateway/operations.ts";
 import type { Call } from "../../../core/request/call.ts";
 import type { ListingContext } from "../../../core/request/listing.ts";
-import type { GithubRequest } from "./github-client.ts";
 import type { GithubIntegration } from "./github-integration.ts";
 import type { GithubJournal } from "./github-journal.ts";
 import { pageOfGithub } from "./github-pages.ts";
 import { toBranch, toComment, toIssue, toPullRequest, toRepository } from "./github-views.ts";
+import { type RepositoryRequest, repositoryRequest } from "./repository-request.ts";
 
 /** `/api/v1/github` */
 export class GithubOperations implements rest.GithubOperations<Call> {
@@ -31,65 +31,55 @@ export class GithubOperations implements rest.GithubOperations<Call> {
     );
   }
 
-  async branches({ owner, repository: repo, ...page }: rest.GithubBranchesInput, call: Call) {
+  async branches({ owner, repository, ...page }: rest.GithubBranchesInput, call: Call) {
     return pageOfGithub(this.#context, call, page, toBranch, isAny, (paging) =>
-      this.#ask(call, owner, repo, (octokit) => octokit.request("GET /repos/{owner}/{repo}/branches", { owner, repo, ...paging })),
+      this.#at(call, owner, repository)("GET ./branches", paging),
     );
   }
 
-  async issues({ owner, repository: repo, state, ...page }: rest.GithubIssuesInput, call: Call) {
+  async issues({ owner, repository, state, ...page }: rest.GithubIssuesInput, call: Call) {
     return pageOfGithub(this.#context, call, page, toIssue, isAny, (paging) =>
-      this.#ask(call, owner, repo, (octokit) => octokit.request("GET /repos/{owner}/{repo}/issues", { owner, repo, state, ...paging })),
+      this.#at(call, owner, repository)("GET ./issues", { state, ...paging }),
     );
   }
 
-  async createIssue({ owner, repository: repo, body }: rest.GithubCreateIssueInput, call: Call) {
-    const issue = toIssue(
-      await this.#ask(call, owner, repo, (octokit) => octokit.request("POST /repos/{owner}/{repo}/issues", { owner, repo, ...body })),
-    );
-    await this.#journal.created(call, "issue.created", { owner, repository: repo, number: issue.number });
+  async createIssue({ owner, repository, body }: rest.GithubCreateIssueInput, call: Call) {
+    const issue = toIssue(await this.#at(call, owner, repository)("POST ./issues", body));
+    await this.#journal.created(call, "issue.created", { owner, repository, number: issue.number });
     return created(issue);
   }
 
-  async issue({ owner, repository: repo, number }: rest.GithubIssueInput, call: Call) {
-    const found = await this.#ask(call, owner, repo, (octokit) =>
-      octokit.request("GET /repos/{owner}/{repo}/issues/{issue_number}", { owner, repo, issue_number: number }),
-    );
+  async issue({ owner, repository, number }: rest.GithubIssueInput, call: Call) {
+    const found = await this.#at(call, owner, repository)("GET ./issues/{issue_number}", { issue_number: number });
     return { status: 200, body: toIssue(found) } as const;
   }
 
-  async comments({ owner, repository: repo, number, ...page }: rest.GithubCommentsInput, call: Call) {
+  async comments({ owner, repository, number, ...page }: rest.GithubCommentsInput, call: Call) {
     return pageOfGithub(this.#context, call, page, toComment, isAny, (paging) =>
-      this.#ask(call, owner, repo, (octokit) =>
-        octokit.request("GET /repos/{owner}/{repo}/issues/{issue_number}/comments", { owner, repo, issue_number: number, ...paging }),
-      ),
+      this.#at(call, owner, repository)("GET ./issues/{issue_number}/comments", { issue_number: number, ...paging }),
     );
   }
 
-  async comment({ owner, repository: repo, number, body: { body } }: rest.GithubCommentInput, call: Call) {
-    const found = await this.#ask(call, owner, repo, (octokit) =>
-      octokit.request("POST /repos/{owner}/{repo}/issues/{issue_number}/comments", { owner, repo, issue_number: number, body }),
-    );
-    await this.#journal.created(call, "comment.created", { owner, repository: repo, number });
+  async comment({ owner, repository, number, body: { body } }: rest.GithubCommentInput, call: Call) {
+    const found = await this.#at(call, owner, repository)("POST ./issues/{issue_number}/comments", { issue_number: number, body });
+    await this.#journal.created(call, "comment.created", { owner, repository, number });
     return created(toComment(found));
   }
 
-  async pullRequests({ owner, repository: repo, state, ...page }: rest.GithubPullRequestsInput, call: Call) {
+  async pullRequests({ owner, repository, state, ...page }: rest.GithubPullRequestsInput, call: Call) {
     return pageOfGithub(this.#context, call, page, toPullRequest, isAny, (paging) =>
-      this.#ask(call, owner, repo, (octokit) => octokit.request("GET /repos/{owner}/{repo}/pulls", { owner, repo, state, ...paging })),
+      this.#at(call, owner, repository)("GET ./pulls", { state, ...paging }),
     );
   }
 
-  async createPullRequest({ owner, repository: repo, body }: rest.GithubCreatePullRequestInput, call: Call) {
-    const pullRequest = toPullRequest(
-      await this.#ask(call, owner, repo, (octokit) => octokit.request("POST /repos/{owner}/{repo}/pulls", { owner, repo, ...body })),
-    );
-    await this.#journal.created(call, "pull_request.created", { owner, repository: repo, number: pullRequest.number });
+  async createPullRequest({ owner, repository, body }: rest.GithubCreatePullRequestInput, call: Call) {
+    const pullRequest = toPullRequest(await this.#at(call, owner, repository)("POST ./pulls", body));
+    await this.#journal.created(call, "pull_request.created", { owner, repository, number: pullRequest.number });
     return created(pullRequest);
   }
 
-  #ask<Answer>({ membership }: Call, owner: string, name: string, request: GithubRequest<Answer>): Promise<Answer> {
-    return this.#github.ask(membership.tenantId, { owner, name }, request);
+  #at({ membership }: Call, owner: string, name: string): RepositoryRequest {
+    return repositoryRequest((request) => this.#github.ask(membership.tenantId, { owner, name }, request), { owner, repo: name });
   }
 }
 
