@@ -1,11 +1,11 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { People } from "../../identity/people/people-module.ts";
+import type { UnattendedProposals } from "../../repositories/pull-requests/unattended-proposals.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
 import type { Settings } from "../settings/settings-module.ts";
 import { isInSharedThread } from "./conversations/conversation-store.ts";
 import { SettingsCheck } from "./conversations/settings-check.ts";
-import type { Proposals } from "./conversations/thread-delivery.ts";
 import type { Integrations } from "./integrations-module.ts";
 import { LinearIntegration } from "./linear/linear-integration.ts";
 import { SlackIntegration } from "./slack/slack-integration.ts";
@@ -15,7 +15,7 @@ interface Needs {
   readonly people: People;
   readonly settings: Settings;
   readonly integrations: Integrations;
-  readonly repositories: { readonly proposals: Proposals };
+  readonly repositories: { readonly proposals: UnattendedProposals };
 }
 
 /** Adds the services in which people talk to agents. */

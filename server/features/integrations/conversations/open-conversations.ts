@@ -3,6 +3,7 @@ import type { Catalogues } from "../../../agents/catalogue.ts";
 import type { IntegrationSettings } from "../../../core/modules/integration.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
+import type { UnattendedProposals } from "../../../repositories/pull-requests/unattended-proposals.ts";
 import type { BackgroundSessions } from "../../../sessions/api/background/background-sessions.ts";
 import type { SessionsService } from "../../../sessions/api/sessions-service.ts";
 import type { OwnerCalls } from "../../../sessions/directory/owner-calls.ts";
@@ -14,7 +15,6 @@ import { type Channel, RejectedError } from "./channel.ts";
 import { ConversationStore } from "./conversation-store.ts";
 import { Conversations } from "./conversations.ts";
 import { Participants } from "./participants.ts";
-import type { Proposals } from "./thread-delivery.ts";
 import { ThreadFollowers } from "./thread-followers.ts";
 
 /** Parts of the gateway that conversations use. */
@@ -24,7 +24,7 @@ export interface ConversationParts extends Pick<ModuleContext, "storage" | "logg
   readonly broadcaster: Broadcaster;
   readonly sessions: SessionsService;
   readonly background: BackgroundSessions;
-  readonly proposals: Proposals;
+  readonly proposals: UnattendedProposals;
   readonly catalogues: Catalogues;
   readonly configStore: ConfigStore;
   /** Learns whether connections work. */

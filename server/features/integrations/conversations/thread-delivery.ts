@@ -6,23 +6,18 @@ import { markdownWithoutMentions, withoutMentions } from "../../../core/markdown
 import type { Logger } from "../../../core/observability/logger.ts";
 import { toGatewayError } from "../../../core/request/report-error.ts";
 import { shortened } from "../../../core/util/text.ts";
-import type { BackgroundSessions, OnBehalf } from "../../../sessions/api/background/background-sessions.ts";
-import type { SessionKey, SessionOperation } from "../../../sessions/directory/owner-calls.ts";
+import type { UnattendedProposals } from "../../../repositories/pull-requests/unattended-proposals.ts";
+import type { BackgroundSessions } from "../../../sessions/api/background/background-sessions.ts";
+import type { SessionKey } from "../../../sessions/directory/owner-calls.ts";
 import type { DeliveryState } from "./conversation-store.ts";
 import type { FinishedTurn, ThreadPosts } from "./thread-posts.ts";
-
-/** See `UnattendedProposals`, whose feature imports this one. */
-export interface Proposals {
-  readonly commit: SessionOperation<OnBehalf & { title: string }, string | null>;
-  readonly propose: SessionOperation<OnBehalf & { title: string; commit: string; body: string; keepsText: boolean }, string>;
-}
 
 interface ThreadDeliveryOptions {
   readonly key: SessionKey;
   readonly posts: ThreadPosts;
   readonly background: Pick<BackgroundSessions, "summary">;
   /** Null if only people may publish the work. */
-  readonly proposals: Proposals | null;
+  readonly proposals: UnattendedProposals | null;
   readonly logger: Logger;
   readonly signal: AbortSignal;
 }
@@ -70,7 +65,7 @@ export class ThreadDelivery {
   }
 
   /** Returns whether nothing is left to deliver. Leaves the work to a turn that begins meanwhile. */
-  async #deliver(proposals: Proposals, turn: FinishedTurn): Promise<boolean> {
+  async #deliver(proposals: UnattendedProposals, turn: FinishedTurn): Promise<boolean> {
     const { posts, logger, signal } = this.#options;
     const backoff = new Backoff(BACKOFF);
     for (let attempt = 1; posts.finished === turn; attempt++) {
@@ -91,7 +86,7 @@ export class ThreadDelivery {
     return false;
   }
 
-  async #propose(proposals: Proposals, { turnId, finalText }: FinishedTurn): Promise<void> {
+  async #propose(proposals: UnattendedProposals, { turnId, finalText }: FinishedTurn): Promise<void> {
     const { key, posts, background, signal } = this.#options;
     const { name, createdBy, hasRepository } = await background.summary(key, signal);
     if (!hasRepository) return;

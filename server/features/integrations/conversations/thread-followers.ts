@@ -1,6 +1,7 @@
 import type { EventSource, ReplayedLog } from "../../../../packages/event-log/replay.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
 import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
+import type { UnattendedProposals } from "../../../repositories/pull-requests/unattended-proposals.ts";
 import type { BackgroundSessions } from "../../../sessions/api/background/background-sessions.ts";
 import { RemoteLog } from "../../../sessions/api/background/remote-log.ts";
 import type { OwnerCalls } from "../../../sessions/directory/owner-calls.ts";
@@ -10,7 +11,7 @@ import type { Conversation, ConversationStore } from "./conversation-store.ts";
 import type { Participants } from "./participants.ts";
 import type { Post } from "./post.ts";
 import { SessionFollower } from "./session-follower.ts";
-import { type Proposals, ThreadDelivery } from "./thread-delivery.ts";
+import { ThreadDelivery } from "./thread-delivery.ts";
 import { ThreadPosts } from "./thread-posts.ts";
 import { ThreadWriter } from "./thread-writer.ts";
 
@@ -22,7 +23,7 @@ export interface ThreadFollowersOptions {
   readonly owners: Pick<OwnerCalls, "reach" | "isCluster">;
   readonly background: Pick<BackgroundSessions, "summary" | "awaitEvents">;
   /** Null unless the integration permits pull requests. */
-  readonly proposals: Proposals | null;
+  readonly proposals: UnattendedProposals | null;
   readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog">;
   readonly events: EventSource;
   /** URL of the gateway; null if it is not known. */
