@@ -98,7 +98,7 @@ test("a person's own webhook gets a text for chats, a test says when nobody acce
   let status = 200;
   const server = createServer(async (request, response) => {
     received.push(JSON.parse(await text(request)) as WebhookNotification);
-    response.writeHead(status).end();
+    response.writeHead(status, { location: "/" }).end();
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   onTestFinished(() => void server.close());
@@ -109,9 +109,12 @@ test("a person's own webhook gets a text for chats, a test says when nobody acce
   await send("PUT", "", { webhookUrl: `http://127.0.0.1:${(server.address() as AddressInfo).port}/` });
   expect((await send("POST", "/test", { channel: "webhook" })).status).toBe(200);
   expect(received).toMatchObject([{ kind: "test", text: expect.stringContaining("This is a test"), url: "https://gateway.example/inbox" }]);
-  status = 500;
-  expect(await (await send("POST", "/test", { channel: "webhook" })).json()).toMatchObject({ code: "INTEGRATION_UNAVAILABLE" });
+  for (status of [500, 302]) {
+    expect(await (await send("POST", "/test", { channel: "webhook" })).json()).toMatchObject({ code: "INTEGRATION_UNAVAILABLE" });
+  }
 
+  push.status = 500;
+  expect(await (await send("POST", "/test", { channel: "push" })).json()).toMatchObject({ code: "INTEGRATION_UNAVAILABLE" });
   push.status = 410;
   expect((await send("POST", "/test", { channel: "push" })).status).toBe(409);
   const device = await gateway.request("GET", "/api/v1/me/devices/phone", { token: ADA });

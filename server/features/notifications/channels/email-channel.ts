@@ -42,7 +42,7 @@ export class EmailChannel implements Channel {
       await this.#sendEmail(email);
     } catch (error) {
       logger.warn({ tenantId: to.tenantId, error }, "sending a notification email failed");
-      throw new GatewayError("INTEGRATION_UNAVAILABLE", "The mail server rejected the email. The gateway's log has its response.");
+      throw new GatewayError("INTEGRATION_UNAVAILABLE", "The mail server has not accepted the email. The gateway's log has the reason.");
     }
     return 1;
   }
