@@ -157,6 +157,7 @@ model PullRequestMerge {
   /**
    * If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`. The next push of
    * the session to the branch turns it off. So does a rewind that undoes a pushed commit, which fails with `CONFLICT` if it stays on.
+   * Removing the member does not: their approval of the commit stands, as in a merge queue.
    */
   auto?: boolean = false;
 }
@@ -441,6 +442,13 @@ model PullRequestEntries {
 
     /** Whether the pull request was created, and not updated. */
     isNew: boolean;
+  };
+
+  /** A member has asked the server to merge a commit, at once or later. A further entry follows only if the server confirms that in time. */
+  `pull_request.merge_requested`: {
+    ...OfPullRequest;
+
+    commit: GitObjectId;
   };
 
   /** A member has merged the session's pull request, or added it to a merge queue. */

@@ -18,6 +18,7 @@ function begin(fields: object = {}) {
   const parts = prepared({ pullRequest: KNOWN, ...fields }, open);
   const { service, session, host, call, statements } = parts;
   const operations = new PullRequestsOperations(service);
+  const entries = () => statements.flatMap(({ notification }) => Object(notification).entryType?.replace("pull_request.", "") ?? []);
   return {
     ...parts,
     open,
@@ -26,7 +27,8 @@ function begin(fields: object = {}) {
     refresh: () => service.refresh("acme", stub(session)),
     feedback: () => service.feedback("acme", stub(session)),
     setStatus: async (status: Partial<MergeStatus>) => void host.mergeStatus.mockResolvedValue({ methods: ["squash"], ...status }),
-    audited: () => statements.flatMap(({ notification }) => Object(notification).entryType?.replace("pull_request.", "") ?? []),
+    entries,
+    audited: () => entries().filter((type) => type !== "merge_requested"),
   };
 }
 
@@ -66,6 +68,13 @@ test.each([
   expect([await send("merge"), audited()]).toEqual([expect.stringMatching(outcome), entries]);
 });
 
+test("a merge that the host completes after the wait has an entry that names its requester", async () => {
+  const { send, open, refresh, entries } = begin();
+  expect(await send("merge")).toMatch(UNCONFIRMED);
+  open[0] = hosted({ state: "merged" });
+  expect([(await refresh()).state, entries()]).toEqual(["merged", ["merge_requested"]]);
+});
+
 test("removal from the queue is reported until the commit is queued again or replaced, and a merge is no removal", async () => {
   const { send, open, host, setStatus, refresh } = begin();
   const removalWith = async (status: Partial<MergeStatus>) => (await setStatus(status).then(refresh)).merge?.removedFromQueue;
@@ -95,10 +104,21 @@ test("the automatic merge is turned on and off as the host confirms", async () =
   expect(await enable()).toMatch(UNCONFIRMED);
   host.enableAutoMerge.mockImplementation(() => setStatus({ blocker: "checks", autoMerge: "enabled" }));
   expect([await enable(), await enable()]).toEqual(["passed", "passed"]);
+  host.hasAutoMerge.mockResolvedValue(true);
   expect(await send("cancelAutoMerge")).toMatch(UNCONFIRMED);
-  host.cancelAutoMerge.mockImplementation(() => setStatus({}));
+  host.cancelAutoMerge.mockImplementation(async () => void host.hasAutoMerge.mockResolvedValue(false));
   expect([await send("cancelAutoMerge"), await send("cancelAutoMerge")]).toEqual(["passed", "passed"]);
   expect([audited(), host.merge.mock.calls]).toEqual([["auto_merge_enabled", "auto_merge_cancelled"], []]);
+});
+
+test("an automatic merge that the status leaves out is not taken for off, and neither is one that has merged", async () => {
+  const { send, open, host, service, session, setStatus, audited } = begin();
+  await setStatus({ blocker: "permission" });
+  host.hasAutoMerge.mockRejectedValueOnce(new GatewayError("INTEGRATION_REFUSED", "No scope.")).mockResolvedValue(true);
+  expect(await send("cancelAutoMerge")).toBe("INTEGRATION_REFUSED: No scope.");
+  expect(await outcomeOf(() => service.stopAutoMerge("acme", stub(session), "own"))).toMatch(UNCONFIRMED);
+  host.cancelAutoMerge.mockImplementation(async () => void open.fill(hosted({ state: "merged" })));
+  expect([await send("cancelAutoMerge"), audited()]).toEqual(["INVALID_STATE: The pull request is merged.", []]);
 });
 
 test("auto does not merge a commit whose checks have not started", async () => {

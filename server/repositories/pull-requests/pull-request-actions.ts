@@ -7,7 +7,7 @@ import { changedFeedback, checkId, isGatewayReply, REPLY_MARK, visibleThreads } 
 import { type Change, confirm } from "./pull-request-change.ts";
 import { awaitingChecks, permittedMethod, withDetails } from "./pull-request-state.ts";
 
-/* Changes to a pull request at its host. Each succeeds, and is audited, only once the host shows its result. */
+/* Changes to a pull request at its host. Each succeeds, and is audited as done, only once the host shows its result. */
 
 /** Merges or queues a pull request if its host allows that now. Otherwise `auto` lets the host do so later. */
 export async function merge(change: Change, { commit, method: wanted, auto }: PullRequestMerge): Promise<void> {
@@ -30,29 +30,28 @@ export async function merge(change: Change, { commit, method: wanted, auto }: Pu
     after = await reread();
     return after.commit === commit && (isMergedOrQueued(after) || (isLater && after.merge?.autoMerge === "enabled"));
   };
+  const data = { number, commit, base, method };
+  // The host may complete the merge after the wait below, or after the gateway has exited.
+  await audit("pull_request.merge_requested", { number, commit });
   reportStep(isLater ? "Turning on the automatic merge" : "Merging the pull request");
   const result = isLater ? "the automatic merge is on" : `the pull request is ${request.usesQueue ? "queued" : "merged"}`;
   await confirm(isLater ? host.enableAutoMerge(request) : host.merge(request), result, isShown).catch(async (error: unknown) => {
     expectCommit(await reread().catch(orElse(after)), commit);
     throw error;
   });
-  const data = { number, commit, base, method };
   if (isMergedOrQueued(after)) await audit("pull_request.merged", { ...data, isQueued: after.state === "open" });
   else await audit("pull_request.auto_merge_enabled", data);
 }
 
-export async function cancelAutoMerge(change: Change): Promise<void> {
-  const { host, current, reread } = change;
+/** Does not rely on the merge status, which may leave out an automatic merge that the token could not have turned on. */
+export async function cancelAutoMerge({ host, current, reread, audit }: Change): Promise<void> {
   const { number } = expectOpen(current);
-  let after = withDetails(current, { threads: undefined, merge: await host.mergeStatus(current) });
-  await change.store(after);
-  if (after.merge?.autoMerge !== "enabled") return;
-  await confirm(host.cancelAutoMerge(number), "the automatic merge is off", async () => {
-    after = await reread();
-    return after.state !== "open" || (after.merge !== undefined && after.merge.autoMerge !== "enabled");
-  });
-  expectOpen(after);
-  await change.audit("pull_request.auto_merge_cancelled", { number });
+  const isEnabled = await host.hasAutoMerge(number);
+  const isShown = async () => !(await host.hasAutoMerge(number)) || (await reread()).state !== "open";
+  if (isEnabled) await confirm(host.cancelAutoMerge(number), "the automatic merge is off", isShown);
+  // A merge turns it off too.
+  expectOpen(await reread());
+  if (isEnabled) await audit("pull_request.auto_merge_cancelled", { number });
 }
 
 /** Resolves a thread and replies to it, in that order: only the reply changes its ID, so a request that fails halfway can be repeated. */

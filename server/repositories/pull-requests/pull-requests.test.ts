@@ -116,6 +116,13 @@ test("a proposal changes only the fields that it names, and is recorded", async 
   expect(statements.at(-1)?.notification).toMatchObject({ entryType: "pull_request.proposed", subject: "sessions/id", data });
 });
 
+test("a pull request that is merged during a proposal is not reported as merged with the new commit", async () => {
+  const { service, call, host, session } = prepared({ pullRequest: KNOWN }, [hosted()]);
+  host.update.mockResolvedValue(hosted({ state: "merged" }));
+  await expect(service.propose({ commit: NEW, title: "Other" }, stub(call))).rejects.toThrow("#1 was merged meanwhile");
+  expect(session.record.pullRequest).toMatchObject({ state: "open" });
+});
+
 test("a proposal updates the pull request for its base, else the known one, else the first", async () => {
   const open = ["one", "two", "three"].map((base, index) => hosted({ number: index + 1, base }));
   const chosen = async (known: object | null, base?: string, checkedOut?: { branch: string }) => {
@@ -274,7 +281,7 @@ test("an automation commits only uncommitted work, publishes none of a user, and
   ]);
   personal.uncommitted.set("a", "included");
   expect(await commit(stub(work))).toBe(OLD);
-  unpushed = {};
+  unpushed = { commits: [] };
   await expect(commit(stub(work))).rejects.toThrow("not pushed");
   personal.uncommitted.set("a", "edited");
   personal.committed.set("b", "included");

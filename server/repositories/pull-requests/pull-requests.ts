@@ -570,7 +570,9 @@ async function sourceBranch(remote: Remote, { source }: SessionRecord): Promise<
   throw invalidField("/pushBack", "requires source.head", message);
 }
 
-/** Changes a pull request, unless it has these fields. */
+/** Changes a pull request, unless it has these fields. @throws GatewayError CONFLICT if it has ended, perhaps without the pushed commit */
 async function updated(host: CodeHost, current: HostedPullRequest, fields: PullRequestFields): Promise<HostedPullRequest> {
-  return isDeepStrictEqual({ ...current, ...fields }, current) ? current : host.update(current, fields);
+  const after = isDeepStrictEqual({ ...current, ...fields }, current) ? current : await host.update(current, fields);
+  if (after.state === "open") return after;
+  throw new GatewayError("CONFLICT", `Pull request #${after.number} was ${after.state} meanwhile. Try again to open a new one.`);
 }

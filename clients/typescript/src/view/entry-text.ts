@@ -132,6 +132,7 @@ const ACTIONS: Readonly<Record<Exclude<keyof JournalData, RegularType>, string> 
   "comment.created": "wrote a comment at",
   "branch.renamed": "renamed the branch of the session",
   "pull_request.created": "created a pull request at",
+  "pull_request.merge_requested": "asked to merge the pull request of the session",
   "pull_request.merged": "merged the pull request of the session",
   "pull_request.proposed": "proposed a commit of the session",
   "pull_request.found": "found a pull request of the session",
