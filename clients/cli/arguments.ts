@@ -1,13 +1,12 @@
 import { parseArgs } from "node:util";
 import { UsageError } from "./errors.ts";
 
-/** An option of a command, as taken by `parseArgs`, with its help. */
+/** An option of a command, with its help. */
 export interface Option {
-  readonly type: "string" | "boolean";
   readonly short?: string;
   /** Whether the option may be given several times. */
   readonly multiple?: boolean;
-  /** Name of the value in the help. */
+  /** Name of the value in the help. An option without one is a flag. */
   readonly value?: string;
   readonly about: string;
   /** Possible values. Others are invalid. */
@@ -25,16 +24,22 @@ export type Options = Readonly<Record<string, Option>>;
 
 /** Options of all commands that use a gateway. */
 export const GATEWAY_OPTIONS = {
-  url: { type: "string", value: "URL", about: "URL of the gateway (default: DIMINUENDO_URL, or http://127.0.0.1:8080)" },
-  token: { type: "string", value: "TOKEN", about: "bearer token; safer in DIMINUENDO_TOKEN, as other users can see arguments" },
+  url: { value: "URL", about: "URL of the gateway (default: DIMINUENDO_URL, or http://127.0.0.1:8080)" },
+  token: { value: "TOKEN", about: "bearer token; safer in DIMINUENDO_TOKEN, as other users can see arguments" },
 } as const satisfies Options;
 
-export const HELP_OPTION = { help: { type: "boolean", short: "h", about: "show this help" } } as const satisfies Options;
+export const HELP_OPTION = { help: { short: "h", about: "show this help" } } as const satisfies Options;
+
+type GivenValues<Own extends Options> = {
+  readonly [Name in keyof Own]?: Own[Name] extends { multiple: true } ? string[] : "value" extends keyof Own[Name] ? string : boolean;
+};
 
 /** Parses the options and arguments of a command. Pure. @throws UsageError */
 export function parseArguments<const Own extends Options>(args: readonly string[], options: Own, allowPositionals = false) {
+  const typed = Object.entries(options).map(([name, option]) => [name, { ...option, type: option.value ? "string" : "boolean" }]);
   try {
-    return parseArgs({ args: [...args], options, allowPositionals });
+    const { values, positionals } = parseArgs({ args: [...args], options: Object.fromEntries(typed), allowPositionals });
+    return { values: values as GivenValues<Own>, positionals };
   } catch (error) {
     throw new UsageError((error as Error).message.replace(/ To specify a positional argument .*/s, ""));
   }

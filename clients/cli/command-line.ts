@@ -12,11 +12,11 @@ export interface Argument extends Pick<Option, "choices" | "isSession"> {
 
 type Text<Definition> = Definition extends { choices: readonly (infer Choice)[] } ? Choice : string;
 
-type Value<Definition> = Definition extends { type: "boolean" }
-  ? boolean
-  : Definition extends { multiple: true }
-    ? string[]
-    : (Definition extends { isCount: true } ? number : Text<Definition>) | undefined;
+type Value<Definition> = Definition extends { multiple: true }
+  ? string[]
+  : "value" extends keyof Definition
+    ? (Definition extends { isCount: true } ? number : Text<Definition>) | undefined
+    : boolean;
 
 /** Values of options. An omitted one is false, an empty list or undefined. */
 export type OptionValues<Own extends Options> = { readonly [Name in keyof Own]: Value<Own[Name]> };
@@ -57,7 +57,7 @@ export function hasDefaultSession([first]: readonly Argument[] = []): boolean {
 }
 
 function optionValue(name: string, option: Option, value: unknown): unknown {
-  if (value === undefined) return option.type === "boolean" ? false : option.multiple ? [] : undefined;
+  if (value === undefined) return option.value === undefined ? false : option.multiple ? [] : undefined;
   for (const each of [value].flat()) checkValue(name, option, String(each));
   if (!option.isCount) return value;
   if (!/^[1-9]\d*$/.test(String(value)) || !Number.isSafeInteger(Number(value)))

@@ -1,6 +1,7 @@
 import type { Options } from "./arguments.ts";
 import type { Argument, CommandLine } from "./command-line.ts";
 import type { Clients } from "./gateway/clients.ts";
+import { COMMON } from "./options/shared-options.ts";
 import type { Result } from "./output.ts";
 
 /** Input of a handler. Commands with the option `--url` also get the clients of that gateway. */
@@ -9,7 +10,11 @@ type Input<Own extends Options, Known extends readonly Argument[]> = CommandLine
 } & (Own extends { url: unknown } ? Clients : unknown);
 
 /** A command with its help and its handler. Parsing, completion and the page of commands follow from it. */
-export interface Command<Own extends Options = Options, Known extends readonly Argument[] = readonly Argument[]> {
+export interface Command extends Definition<Options, readonly Argument[]> {
+  readonly options: Options;
+}
+
+interface Definition<Own extends Options, Known extends readonly Argument[]> {
   /** The words after `diminuendo`, for example `sessions list`. */
   readonly name: string;
   readonly about: string;
@@ -18,7 +23,6 @@ export interface Command<Own extends Options = Options, Known extends readonly A
   /** A command line as typed in a shell. */
   readonly example: string;
   readonly arguments?: Known;
-  readonly options: Own;
   /** Whether its option `--url` names something other than the gateway. */
   readonly hasOwnUrl?: true;
   /** Whether it changes the files of the session in its first argument, and so has to warn if they are only on one disk. */
@@ -31,9 +35,17 @@ export interface Command<Own extends Options = Options, Known extends readonly A
   run?(input: Input<Own, Known>): Result | Promise<Result>;
 }
 
-/** Defines a command, so that its handler's arguments and options have the types that it declares. */
-export function command<const Own extends Options, const Known extends readonly Argument[] = []>(
-  definition: Command<Own, Known> & ({ run: unknown } | { program: unknown }),
+/** Defines a command that uses a gateway. Besides its own options, it has `--json`, `--url`, `--token` and `--help`. */
+export function command<const Own extends Options = typeof COMMON, const Known extends readonly Argument[] = []>(
+  definition: Definition<NoInfer<Own> & typeof COMMON, Known> & { options?: Own; run: unknown },
+): Command {
+  // Its own options come first, and can replace a common one.
+  return { ...definition, options: { ...definition.options, ...COMMON, ...definition.options } } as unknown as Command;
+}
+
+/** Defines a command that lists all of its options. Its handler's arguments and options have the types that it declares. */
+export function plainCommand<const Own extends Options, const Known extends readonly Argument[] = []>(
+  definition: Definition<Own, Known> & { options: Own } & ({ run: unknown } | { program: unknown }),
 ): Command {
   return definition as unknown as Command;
 }

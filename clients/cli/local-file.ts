@@ -12,7 +12,7 @@ import { oneLine } from "./style.ts";
 const NAME_LENGTH = 40;
 
 export const ATTACH_OPTION = {
-  attach: { type: "string", value: "FILE", about: "send this file with the prompt; repeat it for several", multiple: true },
+  attach: { value: "FILE", about: "send this file with the prompt; repeat it for several", multiple: true },
 } as const satisfies Options;
 
 /** A file of this machine as the source of an upload. */

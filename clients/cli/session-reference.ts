@@ -16,7 +16,7 @@ const NAME_LENGTH = 60;
 const STARTERS = ["automation", "review", "room", "github", "slack", "linear"];
 
 export const CONTINUE_OPTION = {
-  continue: { type: "boolean", short: "c", about: "use your most recently used session; on a terminal, that of this repository" },
+  continue: { short: "c", about: "use your most recently used session; on a terminal, that of this repository" },
 } as const satisfies Options;
 
 /** Returns the prefix of a session's ID that lists show to people. */

@@ -47,9 +47,4 @@ export function utcMinute(instant: string): string {
   return utcSecond(instant).slice(0, 16);
 }
 
-/** Formats an ISO time like `utcMinute`, in the local time zone. */
-export function localMinute(instant: string): string {
-  return new Date(instant).toLocaleString("sv", { dateStyle: "short", timeStyle: "short" });
-}
-
 export { wrapLines, wrapMessage } from "../../packages/text-files/wrap-text.ts";

@@ -45,7 +45,7 @@ export function isAutomaticMode(modeId: string): boolean {
 export function actsUnasked(agent: Agent, choices: readonly AgentChoice[], approves: boolean, usualMode?: string): boolean {
   return choices.some(({ agentType, settings }) => {
     if (agentType ? agentType !== agent.agentType : !agent.isDefault) return false;
-    const mode = settings?.options?.["mode"] ?? settings?.modeId ?? agent.modeId ?? usualMode;
+    const mode = settings?.options?.["mode"] ?? settings?.modeId ?? agent.modeId ?? usualMode ?? agent.settings?.modes?.currentModeId;
     return approves || (mode === undefined ? agent.kind === "acp" : isAutomaticMode(String(mode)));
   });
 }

@@ -1,6 +1,7 @@
 import type { QuestionAnswered, QuestionRequested } from "#sdk";
 import type { TurnView } from "#sdk/view";
 import { asSchema, schemaChoices } from "../../packages/text-files/schema-choices.ts";
+import { localMinute } from "./local-time.ts";
 
 /** Returns the message of a turn's error without the exceeded limit at its start, if the turn already shows that as a note. Pure. */
 export function failureText(message: string, turn: Pick<TurnView, "items"> | null | undefined): string {
@@ -23,7 +24,7 @@ export function lossText({ storedAt, lostEvents }: { readonly storedAt?: number;
   if (lostEvents !== undefined) {
     return `The database of the session was missing or outdated. Events lost here: ${lostEvents}. The files may not match the conversation.`;
   }
-  const since = storedAt === undefined ? "" : ` after ${new Date(storedAt).toLocaleString()}`;
+  const since = storedAt === undefined ? "" : ` after ${localMinute(storedAt)}`;
   return `The session has lost its worker. Changes to files${since} may be missing. The conversation is complete.`;
 }
 

@@ -1,12 +1,12 @@
 import { GATEWAY_OPTIONS, HELP_OPTION, type Options } from "../arguments.ts";
-import { command } from "../command.ts";
+import { plainCommand } from "../command.ts";
 import { SETTING_OPTIONS } from "../options/agent-settings.ts";
 import { AGENT_AND_NAME_OPTIONS, MCP_CONFIG_OPTION, REPOSITORY_OPTION, SOURCE_OPTIONS } from "../options/shared-options.ts";
 import { CONTINUE_OPTION } from "../session-reference.ts";
 
 export const CHAT_OPTIONS = {
   ...GATEWAY_OPTIONS,
-  session: { type: "string", value: "ID", about: "join this session and show its history (default: create a session)" },
+  session: { value: "ID", about: "join this session and show its history (default: create a session)" },
   ...CONTINUE_OPTION,
   ...AGENT_AND_NAME_OPTIONS,
   ...SOURCE_OPTIONS,
@@ -17,7 +17,7 @@ export const CHAT_OPTIONS = {
 } as const satisfies Options;
 
 export const COMMANDS = [
-  command({
+  plainCommand({
     name: "chat",
     about: "talk to an agent in the terminal",
     example: "diminuendo chat --agent echo",

@@ -1,6 +1,6 @@
 import { shellQuoted } from "../../../packages/text-files/shell-words.ts";
 import { HELP_OPTION } from "../arguments.ts";
-import { type Command, command, groupsOf } from "../command.ts";
+import { type Command, groupsOf, plainCommand } from "../command.ts";
 
 /** Words that may follow others on a command line. */
 interface CompletionContext {
@@ -13,7 +13,7 @@ interface CompletionContext {
 }
 
 export const COMMANDS = [
-  command({
+  plainCommand({
     name: "completion",
     about: "print a script that completes commands in a shell",
     example: "source <(diminuendo completion bash)",
@@ -105,10 +105,10 @@ function fish(commands: readonly Command[]): string {
       ),
   );
   const options = commands.flatMap(({ name, options }) =>
-    Object.entries(options).map(([option, { type, short, about, choices }]) => {
+    Object.entries(options).map(([option, { value, short, about, choices }]) => {
       const condition = fishText(`__diminuendo_after ${fishText(`${name}*`)}`);
-      const value = choices !== undefined ? ` -x -a ${fishText(choices.join(" "))}` : type === "string" ? " -r" : "";
-      return `complete -c diminuendo -n ${condition} -l ${option}${short === undefined ? "" : ` -s ${short}`} -d ${fishText(about)}${value}`;
+      const values = choices !== undefined ? ` -x -a ${fishText(choices.join(" "))}` : value !== undefined ? " -r" : "";
+      return `complete -c diminuendo -n ${condition} -l ${option}${short === undefined ? "" : ` -s ${short}`} -d ${fishText(about)}${values}`;
     }),
   );
   return `function __diminuendo_after

@@ -5,7 +5,6 @@ import type { Options } from "../arguments.ts";
 import { command } from "../command.ts";
 import type { OptionValues } from "../command-line.ts";
 import { CommandError, UsageError } from "../errors.ts";
-import { COMMON } from "../options/shared-options.ts";
 import { printable, printEach } from "../output.ts";
 import { findSession } from "../session-reference.ts";
 
@@ -17,12 +16,11 @@ const ID_NAMES = { session: "sessionId", project: "projectId", device: "deviceId
 
 const SCOPE_OPTIONS = {
   scope: {
-    type: "string",
     value: "SCOPE",
     about: "owner of the entries: user, tenant, session, project or device (default: user)",
     choices: ["user", "tenant", "session", "project", "device"],
   },
-  id: { type: "string", value: "ID", about: "the session, project or device" },
+  id: { value: "ID", about: "the session, project or device" },
 } as const satisfies Options;
 
 export const COMMANDS = [
@@ -31,7 +29,7 @@ export const COMMANDS = [
     about: "print a preference or setting, or all of them",
     example: "diminuendo config get theme",
     arguments: [{ name: "KEY", isOptional: true }],
-    options: { ...SCOPE_OPTIONS, ...COMMON },
+    options: SCOPE_OPTIONS,
     async run({ args: [key], options, rest, withConfig }) {
       const target = await readTarget(rest, options);
       return withConfig(async (config) => {
@@ -54,10 +52,9 @@ export const COMMANDS = [
     details: "VALUE is JSON; anything else is taken as text. --text takes everything as text. --delete removes the entry.",
     arguments: [{ name: "KEY" }, { name: "VALUE", isOptional: true }],
     options: {
-      text: { type: "boolean", about: "take the value as text, even if it is JSON" },
-      delete: { type: "boolean", about: "remove the entry" },
+      text: { about: "take the value as text, even if it is JSON" },
+      delete: { about: "remove the entry" },
       ...SCOPE_OPTIONS,
-      ...COMMON,
     },
     async run({ args: [key, text], options, rest, withConfig }) {
       const target = { ...(await readTarget(rest, options)), key };
@@ -75,7 +72,7 @@ export const COMMANDS = [
     name: "config watch",
     about: "print each change until Ctrl-C",
     example: "diminuendo config watch --scope tenant --json",
-    options: { ...SCOPE_OPTIONS, ...COMMON },
+    options: SCOPE_OPTIONS,
     /** Prints changes until the process ends. The client reconnects and misses none. */
     async run({ options, rest, withConfig }) {
       const target = await readTarget(rest, options);

@@ -1,7 +1,6 @@
 import type { InboxEntry } from "#sdk";
 import { collect } from "../../shared/collect.ts";
 import { command } from "../command.ts";
-import { COMMON } from "../options/shared-options.ts";
 import { listing } from "../output.ts";
 import { oneLine, utcMinute } from "../style.ts";
 
@@ -15,9 +14,8 @@ export const COMMANDS = [
     about: "list your notifications, newest first",
     example: "diminuendo inbox list",
     options: {
-      archived: { type: "boolean", about: "list the archived ones" },
-      limit: { type: "string", value: "COUNT", about: "maximum number of notifications (default: 20)", isCount: true },
-      ...COMMON,
+      archived: { about: "list the archived ones" },
+      limit: { value: "COUNT", about: "maximum number of notifications (default: 20)", isCount: true },
     },
     async run({ options, rest }) {
       const { limit = DEFAULT_LIMIT } = options;
@@ -30,7 +28,6 @@ export const COMMANDS = [
     about: "mark a notification as read, or all of them",
     example: "diminuendo inbox read",
     arguments: [{ name: "ID", isOptional: true }],
-    options: COMMON,
     async run({ args: [itemId], rest }) {
       const { inbox } = rest;
       const { body } = itemId === "" ? await inbox.readAll() : await inbox.read({ itemId });
@@ -42,7 +39,6 @@ export const COMMANDS = [
     about: "archive a notification",
     example: "diminuendo inbox archive $ID",
     arguments: [{ name: "ID" }],
-    options: COMMON,
     async run({ args: [itemId], rest }) {
       const { body } = await rest.inbox.archive({ itemId });
       return { json: body, note: "Archived the notification." };

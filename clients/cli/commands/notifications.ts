@@ -2,7 +2,6 @@ import type { NotificationChannel, NotificationSettings } from "#sdk";
 import { columns } from "../../../packages/text-files/columns.ts";
 import { command } from "../command.ts";
 import { UsageError } from "../errors.ts";
-import { COMMON } from "../options/shared-options.ts";
 import type { Result } from "../output.ts";
 
 /** A time of day, a hyphen, and another one. */
@@ -13,7 +12,6 @@ export const COMMANDS = [
     name: "notifications show",
     about: "show how you are notified",
     example: "diminuendo notifications show",
-    options: COMMON,
     async run({ rest }) {
       return settingsResult((await rest.notifications.read()).body);
     },
@@ -25,7 +23,6 @@ export const COMMANDS = [
     example: "diminuendo notifications set --kind turnEnded --by inbox,push",
     options: {
       kind: {
-        type: "string",
         value: "KIND",
         about: "kind of notification whose channels --by names",
         choices: [
@@ -42,11 +39,10 @@ export const COMMANDS = [
           "filesLost",
         ],
       },
-      by: { type: "string", value: "CHANNELS", about: "channels for --kind" },
-      quiet: { type: "string", value: "HOURS", about: "quiet hours, for example 22:00-07:00, or none" },
-      "time-zone": { type: "string", value: "ZONE", about: "time zone of the quiet hours, for example Europe/Berlin" },
-      webhook: { type: "string", value: "URL", about: "URL for the channel webhook, or none" },
-      ...COMMON,
+      by: { value: "CHANNELS", about: "channels for --kind" },
+      quiet: { value: "HOURS", about: "quiet hours, for example 22:00-07:00, or none" },
+      "time-zone": { value: "ZONE", about: "time zone of the quiet hours, for example Europe/Berlin" },
+      webhook: { value: "URL", about: "URL for the channel webhook, or none" },
     },
     async run({ options, rest }) {
       const { notifications } = rest;
@@ -81,7 +77,6 @@ export const COMMANDS = [
     about: "send yourself a notification",
     example: "diminuendo notifications test email",
     arguments: [{ name: "CHANNEL", choices: ["inbox", "email", "push", "webhook"] }],
-    options: COMMON,
     async run({ args: [channel], rest }) {
       const { body } = await rest.notifications.test({ body: { channel } });
       return { json: body, note: "Sent a test." };

@@ -4,7 +4,6 @@ import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import { command } from "../command.ts";
 import { UsageError } from "../errors.ts";
 import { EXIT } from "../exit-codes.ts";
-import { COMMON } from "../options/shared-options.ts";
 import { printable, printEach, type Result, styleOf } from "../output.ts";
 import { harmless, type Style } from "../style.ts";
 
@@ -17,7 +16,6 @@ export const COMMANDS = [
     details: "DATA is JSON, and null if it is omitted. With -, it is read from standard input.",
     example: `diminuendo rooms send lobby message '{"text": "Hello"}'`,
     arguments: [ROOM, { name: "EVENT" }, { name: "DATA", isOptional: true }],
-    options: COMMON,
     async run({ args: [roomId, event, json], rest }) {
       const data = readEventData(json === "-" ? await text(process.stdin) : json);
       const { body } = await rest.rooms.trigger({ roomId, body: { event, data } });
@@ -31,10 +29,9 @@ export const COMMANDS = [
     example: "diminuendo rooms watch lobby --event message --all",
     arguments: [ROOM],
     options: {
-      event: { type: "string", value: "NAME", about: "print only these events; repeat it for several", multiple: true },
-      all: { type: "boolean", about: "begin with all events that the room stores" },
-      limit: { type: "string", value: "COUNT", about: "exit after this number of events", isCount: true },
-      ...COMMON,
+      event: { value: "NAME", about: "print only these events; repeat it for several", multiple: true },
+      all: { about: "begin with all events that the room stores" },
+      limit: { value: "COUNT", about: "exit after this number of events", isCount: true },
     },
     async run({ args: [roomId], options, withSocket }) {
       const { limit = Number.POSITIVE_INFINITY } = options;

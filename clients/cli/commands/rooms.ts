@@ -8,7 +8,6 @@ import { UsageError } from "../errors.ts";
 import { EXIT } from "../exit-codes.ts";
 import { memberNames } from "../format/member-names.ts";
 import { readJson } from "../options/json-file.ts";
-import { COMMON } from "../options/shared-options.ts";
 import { oneLine } from "../style.ts";
 
 const PAGE = 200;
@@ -17,30 +16,23 @@ const TEXT_LENGTH = 200;
 const ROOM = { name: "ROOM" };
 
 const CREATE_OPTIONS = {
-  name: { type: "string", value: "NAME", about: "display name (default: the ID)" },
-  description: { type: "string", value: "TEXT", about: "purpose of the room" },
-  event: { type: "string", value: "NAME", about: "event that the room accepts; repeat it for several", multiple: true },
-  "backend-only": { type: "string", value: "NAME", about: "like --event, for one that is reserved for the backend", multiple: true },
-  droppable: { type: "string", value: "NAME", about: "like --event, for one that slow clients skip; never stored", multiple: true },
-  history: { type: "string", value: "COUNT", about: "number of events of each name that the room stores (default: none)", isCount: true },
-  "max-size": { type: "string", value: "COUNT", about: "maximum number of people (default: unlimited)", isCount: true },
-  private: { type: "boolean", about: "admit only those who are invited" },
-  file: { type: "string", value: "FILE", about: "JSON file with the fields of the room, for example schemas and agents" },
-  ...COMMON,
+  name: { value: "NAME", about: "display name (default: the ID)" },
+  description: { value: "TEXT", about: "purpose of the room" },
+  event: { value: "NAME", about: "event that the room accepts; repeat it for several", multiple: true },
+  "backend-only": { value: "NAME", about: "like --event, for one that is reserved for the backend", multiple: true },
+  droppable: { value: "NAME", about: "like --event, for one that slow clients skip; never stored", multiple: true },
+  history: { value: "COUNT", about: "number of events of each name that the room stores (default: none)", isCount: true },
+  "max-size": { value: "COUNT", about: "maximum number of people (default: unlimited)", isCount: true },
+  private: { about: "admit only those who are invited" },
+  file: { value: "FILE", about: "JSON file with the fields of the room, for example schemas and agents" },
 } as const satisfies Options;
 
 const TOKEN_OPTIONS = {
-  room: { type: "string", value: "ROOM", about: "room of the visitor; repeat it for several", multiple: true },
-  send: { type: "string", value: "NAME", about: "event that the visitor may send; repeat it for several (default: none)", multiple: true },
-  receive: {
-    type: "string",
-    value: "NAME",
-    about: "event that the visitor receives; repeat it for several (default: all)",
-    multiple: true,
-  },
-  presence: { type: "boolean", about: "show the visitor who else is in the rooms" },
-  seconds: { type: "string", value: "COUNT", about: "lifetime of the token (default: 600)", isCount: true },
-  ...COMMON,
+  room: { value: "ROOM", about: "room of the visitor; repeat it for several", multiple: true },
+  send: { value: "NAME", about: "event that the visitor may send; repeat it for several (default: none)", multiple: true },
+  receive: { value: "NAME", about: "event that the visitor receives; repeat it for several (default: all)", multiple: true },
+  presence: { about: "show the visitor who else is in the rooms" },
+  seconds: { value: "COUNT", about: "lifetime of the token (default: 600)", isCount: true },
 } as const satisfies Options;
 
 export const COMMANDS = [
@@ -48,7 +40,6 @@ export const COMMANDS = [
     name: "rooms list",
     about: "list the rooms that you may see",
     example: "diminuendo rooms list",
-    options: COMMON,
     async run({ rest }) {
       const found = await Array.fromAsync(rest.rooms.list({ limit: PAGE }));
       if (found.length === 0) return { json: found, note: "No rooms. Create one with: diminuendo rooms create" };
@@ -66,7 +57,6 @@ export const COMMANDS = [
     about: "show a room with its events, agents and participants",
     example: "diminuendo rooms show lobby",
     arguments: [ROOM],
-    options: COMMON,
     async run({ args: [roomId], rest }) {
       const { rooms } = rest;
       const { body: room } = await rooms.read({ roomId });
@@ -110,7 +100,7 @@ export const COMMANDS = [
     about: "delete a room with its events",
     example: "diminuendo rooms delete lobby --yes",
     arguments: [ROOM],
-    options: { yes: { type: "boolean", about: "do not ask" }, ...COMMON },
+    options: { yes: { about: "do not ask" } },
     async run({ args: [roomId], options, rest }) {
       if (!options.yes && !(await isConfirmed(`Delete the room ${oneLine(roomId, TEXT_LENGTH)} with its events?`)))
         return { exitCode: EXIT.failed };
@@ -123,7 +113,6 @@ export const COMMANDS = [
     about: "invite a member of the tenant to a room",
     example: "diminuendo rooms invite lobby $ID",
     arguments: [ROOM, { name: "USER" }],
-    options: COMMON,
     async run({ args: [roomId, userId], rest }) {
       const { body } = await rest.rooms.invite({ roomId, userId });
       return { json: body, note: "Invited the member." };
@@ -134,7 +123,6 @@ export const COMMANDS = [
     about: "withdraw an invitation to a room",
     example: "diminuendo rooms uninvite lobby $ID",
     arguments: [ROOM, { name: "USER" }],
-    options: COMMON,
     async run({ args: [roomId, userId], rest }) {
       const invitation = { roomId, userId };
       await rest.rooms.uninvite(invitation);
@@ -162,7 +150,6 @@ export const COMMANDS = [
     about: "revoke the tokens of a visitor, and close their connections",
     example: "diminuendo rooms revoke customer-17",
     arguments: [{ name: "VISITOR" }],
-    options: COMMON,
     async run({ args: [visitorId], rest }) {
       await rest.roomTokens.revoke({ body: { visitorId } });
       return { json: { visitorId, revoked: true }, note: "Revoked the tokens of the visitor." };

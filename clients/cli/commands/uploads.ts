@@ -5,7 +5,7 @@ import { columns } from "../../../packages/text-files/columns.ts";
 import { command } from "../command.ts";
 import { CommandError, UsageError } from "../errors.ts";
 import { localFile, saveDownload, uploadLocalFile } from "../local-file.ts";
-import { COMMON, OUTPUT_OPTION } from "../options/shared-options.ts";
+import { OUTPUT_OPTION } from "../options/shared-options.ts";
 import { listing, printBody } from "../output.ts";
 import { oneLine } from "../style.ts";
 
@@ -25,10 +25,9 @@ export const COMMANDS = [
     about: "list the uploaded files of the tenant",
     example: "diminuendo uploads list --deleted",
     options: {
-      deleted: { type: "boolean", about: "list the deleted files that you can restore" },
-      unfinished: { type: "boolean", about: "list your unfinished uploads" },
-      all: { type: "boolean", about: "with --unfinished, those of all users" },
-      ...COMMON,
+      deleted: { about: "list the deleted files that you can restore" },
+      unfinished: { about: "list your unfinished uploads" },
+      all: { about: "with --unfinished, those of all users" },
     },
     async run({ options, rest }) {
       const { deleted } = options;
@@ -56,7 +55,7 @@ export const COMMANDS = [
     details: "The file stays until somebody deletes it. If the upload is interrupted, the same command continues it.",
     example: "diminuendo uploads add report.pdf",
     arguments: [{ name: "PATH" }],
-    options: { name: { type: "string", value: "NAME", about: "name of the file at the gateway" }, ...COMMON },
+    options: { name: { value: "NAME", about: "name of the file at the gateway" } },
     async run({ args: [path], options, rest }) {
       const local = await localFile(path);
       if (local === null) throw new CommandError(`There is no file ${oneLine(path, NAME_LENGTH)}.`);
@@ -69,7 +68,7 @@ export const COMMANDS = [
     about: "download an uploaded file",
     example: "diminuendo uploads get report.pdf --output copy.pdf",
     arguments: [FILE],
-    options: { ...OUTPUT_OPTION, ...COMMON },
+    options: OUTPUT_OPTION,
     async run({ args: [name], options, rest }) {
       const { body: response } = await rest.files.content({ fileId: await findId(name, rest.files.list(PAGE)) });
       const { output } = options;
@@ -88,8 +87,7 @@ export const COMMANDS = [
     example: "diminuendo uploads link report.pdf --minutes 60",
     arguments: [FILE],
     options: {
-      minutes: { type: "string", value: "COUNT", about: "time until the link expires, at most 60 (default: 5)", isCount: true },
-      ...COMMON,
+      minutes: { value: "COUNT", about: "time until the link expires, at most 60 (default: 5)", isCount: true },
     },
     async run({ args: [name], options, rest }) {
       const { minutes } = options;
@@ -105,7 +103,7 @@ export const COMMANDS = [
     details: "A deleted file can be restored for 7 days, and counts against the quota until then.",
     example: "diminuendo uploads delete report.pdf",
     arguments: [FILE],
-    options: { permanent: { type: "boolean", about: "remove it at once, also if it is deleted already" }, ...COMMON },
+    options: { permanent: { about: "remove it at once, also if it is deleted already" } },
     async run({ args: [name], options, rest }) {
       const { permanent } = options;
       const deleted = permanent ? [rest.files.list({ ...PAGE, deleted: true })] : [];
@@ -119,7 +117,6 @@ export const COMMANDS = [
     about: "restore a deleted file",
     example: "diminuendo uploads restore report.pdf",
     arguments: [FILE],
-    options: COMMON,
     async run({ args: [name], rest }) {
       const { files } = rest;
       const { body } = await files.restore({ fileId: await findId(name, files.list({ ...PAGE, deleted: true })) });
@@ -130,7 +127,6 @@ export const COMMANDS = [
     name: "uploads usage",
     about: "show how much of the quota for files is used",
     example: "diminuendo uploads usage",
-    options: COMMON,
     async run({ rest }) {
       const { body } = await rest.files.usage();
       const { usedBytes, quotaBytes, deletedBytes, reservedBytes, importedSessionBytes = 0, roomHistoryBytes = 0, files } = body;

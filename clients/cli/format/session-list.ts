@@ -1,9 +1,10 @@
 import type { Session, SessionActivity } from "#sdk";
 import { columns } from "../../../packages/text-files/columns.ts";
 import { counted } from "../../shared/counted.ts";
+import { localMinute } from "../../shared/local-time.ts";
 import { trueStatus } from "../../shared/true-status.ts";
 import { shortId } from "../session-reference.ts";
-import { localMinute, oneLine, type Style, utcMinute } from "../style.ts";
+import { oneLine, type Style, utcMinute } from "../style.ts";
 import { statusText } from "./session-status.ts";
 
 const NAME_LENGTH = 80;

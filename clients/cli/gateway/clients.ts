@@ -24,11 +24,18 @@ export function clientsOf(gateway: Clients["gateway"]): Clients {
       client.close();
     }
   }
+  let rest: RestClient | undefined;
   return {
     gateway,
     get rest() {
       const url = webSocketUrl(gateway.url, "").replace(/^ws/, "http");
-      return new RestClient({ ...clientOptions(gateway), url, maxRetries: 1, ...(process.stderr.isTTY && { onProgress: printProgress }) });
+      rest ??= new RestClient({
+        ...clientOptions(gateway),
+        url,
+        maxRetries: 1,
+        ...(process.stderr.isTTY && { onProgress: printProgress }),
+      });
+      return rest;
     },
     withSocket: (use) => connected(new DiminuendoClient(clientOptions(gateway)), use),
     withConfig: (use) => connected(new ConfigClient(clientOptions(gateway)), use),

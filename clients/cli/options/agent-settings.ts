@@ -7,9 +7,9 @@ import { harmless } from "../style.ts";
 
 /** Options that choose the settings of an agent. */
 export const SETTING_OPTIONS = {
-  mode: { type: "string", value: "MODE", about: "mode of the agent, as listed by diminuendo agents settings" },
-  model: { type: "string", value: "MODEL", about: "model of the agent; the same as --option model=MODEL" },
-  option: { type: "string", value: "ID=VALUE", about: "value of an option of the agent; repeat it for several", multiple: true },
+  mode: { value: "MODE", about: "mode of the agent, as listed by diminuendo agents settings" },
+  model: { value: "MODEL", about: "model of the agent; the same as --option model=MODEL" },
+  option: { value: "ID=VALUE", about: "value of an option of the agent; repeat it for several", multiple: true },
 } as const satisfies Options;
 
 interface SettingArguments {

@@ -23,16 +23,16 @@ const HASH_LENGTH = 40;
 const REVISION = /^(HEAD|[0-9a-f]{4,40})$/;
 
 export const REPLACES_OPTION = {
-  replaces: { type: "string", value: "HASH", about: "replace the branch if it is at this commit, although commits are lost" },
+  replaces: { value: "HASH", about: "replace the branch if it is at this commit, although commits are lost" },
 } as const;
 
 export const TREE_OPTION = {
-  tree: { type: "string", value: "HASH", about: "fail unless the files are still this tree, which sessions changes has printed" },
+  tree: { value: "HASH", about: "fail unless the files are still this tree, which sessions changes has printed" },
 } as const;
 
 export const SKIP_OPTIONS = {
-  "skip-hooks": { type: "boolean", about: "run no hooks of git" },
-  "skip-signing": { type: "boolean", about: "continue without a signature, although your git signs commits" },
+  "skip-hooks": { about: "run no hooks of git" },
+  "skip-signing": { about: "continue without a signature, although your git signs commits" },
 } as const;
 
 /** Returns the fields of a request for `SKIP_OPTIONS`. Pure. */

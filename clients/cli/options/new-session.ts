@@ -8,12 +8,12 @@ import { readRepository, readTaskSource } from "./repository-options.ts";
 import { AGENT_AND_NAME_OPTIONS, MCP_CONFIG_OPTION, REPOSITORY_OPTION, SOURCE_OPTIONS } from "./shared-options.ts";
 
 /** Audience of a session. */
-export const VISIBILITY_OPTION = { type: "string", value: "WHO", choices: ["tenant", "private"] } as const;
+export const VISIBILITY_OPTION = { value: "WHO", choices: ["tenant", "private"] } as const;
 
 /** Options that describe a new session. */
 export const NEW_SESSION_OPTIONS = {
   ...AGENT_AND_NAME_OPTIONS,
-  project: { type: "string", value: "ID", about: "project of the new session, whose agent, settings and repository are the defaults" },
+  project: { value: "ID", about: "project of the new session, whose agent, settings and repository are the defaults" },
   visibility: { ...VISIBILITY_OPTION, about: "who can see the new session (default: the setting of the tenant)" },
   ...SOURCE_OPTIONS,
   repository: REPOSITORY_OPTION,

@@ -4,12 +4,12 @@ import type { Options } from "../arguments.ts";
 
 /** Options that set the price of an agent. */
 export const PRICE_OPTIONS = {
-  "input-price": { type: "string", value: "CREDITS", about: "price of 1,000 input tokens" },
-  "output-price": { type: "string", value: "CREDITS", about: "price of 1,000 output tokens" },
-  "cache-read-price": { type: "string", value: "CREDITS", about: "price of 1,000 tokens read from a cache (default: as input)" },
-  "cache-write-price": { type: "string", value: "CREDITS", about: "price of 1,000 tokens written to a cache (default: as input)" },
-  "turn-price": { type: "string", value: "CREDITS", about: "price of each turn" },
-  reserve: { type: "string", value: "CREDITS", about: "credits to reserve before a turn (default: the highest price)" },
+  "input-price": { value: "CREDITS", about: "price of 1,000 input tokens" },
+  "output-price": { value: "CREDITS", about: "price of 1,000 output tokens" },
+  "cache-read-price": { value: "CREDITS", about: "price of 1,000 tokens read from a cache (default: as input)" },
+  "cache-write-price": { value: "CREDITS", about: "price of 1,000 tokens written to a cache (default: as input)" },
+  "turn-price": { value: "CREDITS", about: "price of each turn" },
+  reserve: { value: "CREDITS", about: "credits to reserve before a turn (default: the highest price)" },
 } as const satisfies Options;
 
 type PriceOption = keyof typeof PRICE_OPTIONS;

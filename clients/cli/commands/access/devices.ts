@@ -1,17 +1,17 @@
 import { styleText } from "node:util";
 import { HELP_OPTION } from "../../arguments.ts";
-import { command } from "../../command.ts";
-import { COMMON, JSON_OPTION } from "../../options/shared-options.ts";
+import { command, plainCommand } from "../../command.ts";
+import { JSON_OPTION } from "../../options/shared-options.ts";
 import { listing } from "../../output.ts";
 import { harmless, utcMinute } from "../../style.ts";
 
 export const COMMANDS = [
-  command({
+  plainCommand({
     name: "pair",
     about: "show a QR code that pairs a phone with your own gateway",
     details: "Sets up tailscale serve, unless you name another tunnel. If the tunnel does not work, the command names the port to forward.",
     example: "diminuendo pair",
-    options: { url: { type: "string", value: "URL", about: "HTTPS address of your own tunnel" }, ...JSON_OPTION, ...HELP_OPTION },
+    options: { url: { value: "URL", about: "HTTPS address of your own tunnel" }, ...JSON_OPTION, ...HELP_OPTION },
     hasOwnUrl: true,
     async run({ options: { url }, rest }) {
       const { body } = await rest.pairedDevices.createLink({ body: url === undefined ? {} : { url } });
@@ -26,7 +26,6 @@ export const COMMANDS = [
     name: "devices list",
     about: "list the paired devices",
     example: "diminuendo devices list",
-    options: COMMON,
     async run({ rest }) {
       return listing(
         await Array.fromAsync(rest.pairedDevices.list()),
@@ -41,7 +40,6 @@ export const COMMANDS = [
     about: "revoke a paired device, and close its connections",
     example: "diminuendo devices remove $ID",
     arguments: [{ name: "ID" }],
-    options: COMMON,
     async run({ args: [pairedDeviceId], rest }) {
       await rest.pairedDevices.delete({ pairedDeviceId });
       return { json: { id: pairedDeviceId, deleted: true }, note: "Revoked the device." };

@@ -1,7 +1,6 @@
 import type { DirectoryRules, GroupRole, ProviderDirectory } from "#sdk";
 import { command } from "../../command.ts";
 import { UsageError } from "../../errors.ts";
-import { COMMON } from "../../options/shared-options.ts";
 import type { Result } from "../../output.ts";
 import { oneLine } from "../../style.ts";
 
@@ -23,7 +22,6 @@ export const COMMANDS = [
     about: "show the rules and the URLs of a single sign-on provider's directory",
     example: "diminuendo directory show acme",
     arguments: [{ name: "PROVIDER" }],
-    options: COMMON,
     async run({ args: [name], rest }) {
       return shown((await rest.directories.read({ name })).body);
     },
@@ -35,15 +33,14 @@ export const COMMANDS = [
     example: "diminuendo directory set acme --require-sso --emergency-owner ada@acme.example --max-age 480 --group Platform=admin",
     arguments: [{ name: "PROVIDER" }],
     options: {
-      "require-sso": { type: "boolean", about: "accept no other sign-in, except of the emergency owner" },
-      "emergency-owner": { type: "string", value: "MEMBER", about: "owner who can still use a password or passkey" },
-      "max-age": { type: "string", value: "MINUTES", isCount: true, about: "time after which a sign-in ends" },
-      group: { type: "string", multiple: true, value: "GROUP=ROLE", about: "role of a group; the first match applies. Replaces all" },
-      "groups-claim": { type: "string", value: "CLAIM", about: "claim with a person's groups (default: groups)" },
-      "groups-scope": { type: "string", value: "SCOPE", about: "scope to request for that claim" },
-      successor: { type: "string", value: "MEMBER", about: "who gets the automations of deactivated people (default: an owner)" },
-      unset: { type: "string", multiple: true, value: "OPTION", about: "return a rule to its default, for example require-sso" },
-      ...COMMON,
+      "require-sso": { about: "accept no other sign-in, except of the emergency owner" },
+      "emergency-owner": { value: "MEMBER", about: "owner who can still use a password or passkey" },
+      "max-age": { value: "MINUTES", isCount: true, about: "time after which a sign-in ends" },
+      group: { multiple: true, value: "GROUP=ROLE", about: "role of a group; the first match applies. Replaces all" },
+      "groups-claim": { value: "CLAIM", about: "claim with a person's groups (default: groups)" },
+      "groups-scope": { value: "SCOPE", about: "scope to request for that claim" },
+      successor: { value: "MEMBER", about: "who gets the automations of deactivated people (default: an owner)" },
+      unset: { multiple: true, value: "OPTION", about: "return a rule to its default, for example require-sso" },
     },
     async run({ args: [name], options, rest }) {
       const unset = (options.unset ?? []).map(ruleField);
@@ -63,7 +60,6 @@ export const COMMANDS = [
     about: "create the token by which a directory manages members with SCIM",
     example: "diminuendo directory create-token acme",
     arguments: [{ name: "PROVIDER" }],
-    options: COMMON,
     async run({ args: [name], rest }) {
       const { body } = await rest.directories.createToken({ name });
       const note = `The token is shown only once, and replaces an earlier one. The SCIM URL is ${oneLine(body.scimUrl, TEXT_LENGTH)}`;
@@ -75,7 +71,6 @@ export const COMMANDS = [
     about: "delete the SCIM token of a directory",
     example: "diminuendo directory delete-token acme",
     arguments: [{ name: "PROVIDER" }],
-    options: COMMON,
     async run({ args: [name], rest }) {
       await rest.directories.deleteToken({ name });
       return { json: { name, deleted: true }, note: "Deleted the SCIM token. The members stay." };

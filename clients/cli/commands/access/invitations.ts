@@ -1,5 +1,4 @@
 import { command } from "../../command.ts";
-import { COMMON } from "../../options/shared-options.ts";
 import { listing } from "../../output.ts";
 import { harmless, oneLine } from "../../style.ts";
 
@@ -10,7 +9,6 @@ export const COMMANDS = [
     name: "invitations list",
     about: "list open invitations",
     example: "diminuendo invitations list",
-    options: COMMON,
     async run({ rest }) {
       const found = await Array.fromAsync(rest.invitations.list());
       return listing(
@@ -26,10 +24,9 @@ export const COMMANDS = [
     about: "invite somebody, and print the link to pass on",
     example: "diminuendo invitations create --email jonas@acme.example --role member",
     options: {
-      role: { type: "string", value: "ROLE", about: "role of the new member (default: member)" },
-      email: { type: "string", value: "ADDRESS", about: "only this address can accept (default: everybody with the link)" },
-      hours: { type: "string", value: "COUNT", about: "time until the invitation expires (default: 168)", isCount: true },
-      ...COMMON,
+      role: { value: "ROLE", about: "role of the new member (default: member)" },
+      email: { value: "ADDRESS", about: "only this address can accept (default: everybody with the link)" },
+      hours: { value: "COUNT", about: "time until the invitation expires (default: 168)", isCount: true },
     },
     async run({ options, rest }) {
       const { email } = options;
@@ -53,7 +50,6 @@ export const COMMANDS = [
     about: "delete an invitation",
     example: "diminuendo invitations delete $ID",
     arguments: [{ name: "ID" }],
-    options: COMMON,
     async run({ args: [invitationId], rest }) {
       await rest.invitations.delete({ invitationId });
       return { json: { id: invitationId, deleted: true }, note: "Deleted the invitation." };

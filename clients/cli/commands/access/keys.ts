@@ -2,7 +2,7 @@ import type { ApiKey, Permission } from "#sdk";
 import { DAY_MS } from "../../../shared/durations.ts";
 import { command } from "../../command.ts";
 import { UsageError } from "../../errors.ts";
-import { COMMON, PERMISSION_OPTION } from "../../options/shared-options.ts";
+import { PERMISSION_OPTION } from "../../options/shared-options.ts";
 import { listing, type Result } from "../../output.ts";
 import { oneLine } from "../../style.ts";
 
@@ -13,7 +13,6 @@ export const COMMANDS = [
     name: "keys list",
     about: "list your API keys",
     example: "diminuendo keys list",
-    options: COMMON,
     async run({ rest }) {
       const found = await Array.fromAsync(rest.apiKeys.list());
       return listing(
@@ -31,9 +30,8 @@ export const COMMANDS = [
     arguments: [{ name: "NAME" }],
     options: {
       ...PERMISSION_OPTION,
-      address: { type: "string", value: "RANGE", about: "address or range that may use the key; repeat it for several", multiple: true },
-      days: { type: "string", value: "COUNT", about: "time until the key expires (default: never)", isCount: true },
-      ...COMMON,
+      address: { value: "RANGE", about: "address or range that may use the key; repeat it for several", multiple: true },
+      days: { value: "COUNT", about: "time until the key expires (default: never)", isCount: true },
     },
     async run({ args: [name], options, rest }) {
       if (options.permission.length === 0) throw new UsageError("--permission is required, for example --permission session:read.");
@@ -56,8 +54,7 @@ export const COMMANDS = [
     example: "diminuendo keys rotate $ID --overlap 60",
     arguments: [{ name: "ID" }],
     options: {
-      overlap: { type: "string", value: "MINUTES", about: "time for which the old secret still works (default: 0)", isCount: true },
-      ...COMMON,
+      overlap: { value: "MINUTES", about: "time for which the old secret still works (default: 0)", isCount: true },
     },
     async run({ args: [apiKeyId], options, rest }) {
       const overlapMinutes = options.overlap;
@@ -73,7 +70,6 @@ export const COMMANDS = [
     about: "delete an API key, which stops working at once",
     example: "diminuendo keys delete $ID",
     arguments: [{ name: "ID" }],
-    options: COMMON,
     async run({ args: [apiKeyId], rest }) {
       await rest.apiKeys.delete({ apiKeyId });
       return { json: { id: apiKeyId, deleted: true }, note: `Deleted the API key ${oneLine(apiKeyId, NAME_LENGTH)}.` };

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { GATEWAY_OPTIONS, HELP_OPTION } from "../../arguments.ts";
-import { command } from "../../command.ts";
+import { plainCommand } from "../../command.ts";
 import { UsageError } from "../../errors.ts";
 import { LoginFile, post, renew } from "../../gateway/logins.ts";
 import { print, type Result } from "../../output.ts";
@@ -20,7 +20,7 @@ interface DeviceCode {
 }
 
 export const COMMANDS = [
-  command({
+  plainCommand({
     name: "login",
     about: "sign in at a gateway with built-in accounts",
     example: "diminuendo login --url https://agents.example.com",
@@ -28,7 +28,7 @@ export const COMMANDS = [
       "You confirm in a browser, on any device. Commands then use this login, unless they get a token. Only acp needs one, because editors " +
       "start it without you.",
     options: {
-      tenant: { type: "string", value: "TENANT", about: "tenant to work in (default: the first one)" },
+      tenant: { value: "TENANT", about: "tenant to work in (default: the first one)" },
       url: GATEWAY_OPTIONS.url,
       ...HELP_OPTION,
     },
@@ -46,7 +46,7 @@ export const COMMANDS = [
       return { text: `You are logged in, in the tenant ${tenantId}.` };
     },
   }),
-  command({
+  plainCommand({
     name: "logout",
     about: "sign out of the gateway",
     example: "diminuendo logout",

@@ -1,7 +1,6 @@
 import type { DiminuendoClient, Holding, Member, RestClient } from "#sdk";
 import { command } from "../../command.ts";
 import type { Clients } from "../../gateway/clients.ts";
-import { COMMON } from "../../options/shared-options.ts";
 import { listing, type Result } from "../../output.ts";
 import { oneLine } from "../../style.ts";
 
@@ -22,7 +21,6 @@ export const COMMANDS = [
     name: "members list",
     about: "list the members of the tenant",
     example: "diminuendo members list",
-    options: COMMON,
     run({ withSocket }) {
       return manage(withSocket, { action: "list" });
     },
@@ -32,7 +30,6 @@ export const COMMANDS = [
     about: "add a member",
     example: "diminuendo members add jonas.brandt member",
     arguments: [USER, ROLE],
-    options: COMMON,
     async run({ args: [userId, role], rest, withSocket }) {
       return manage(withSocket, { action: "add", userId, ...(await roleOf(rest, role)) });
     },
@@ -43,7 +40,6 @@ export const COMMANDS = [
     details: "USER is an email address or a user ID, here and in all other commands.",
     example: "diminuendo members set-role jonas@acme.example admin",
     arguments: [USER, ROLE],
-    options: COMMON,
     async run({ args: [userId, role], rest, withSocket }) {
       return manage(withSocket, { action: "set_role", userId, ...(await roleOf(rest, role)) });
     },
@@ -53,7 +49,6 @@ export const COMMANDS = [
     about: "list a member's keys, automations and other work, and what a removal does to them",
     example: "diminuendo members holdings jonas@acme.example",
     arguments: [USER],
-    options: COMMON,
     async run({ args: [userId], rest }) {
       return holdingsOf(rest, userId);
     },
@@ -64,8 +59,7 @@ export const COMMANDS = [
     example: "diminuendo members remove jonas@acme.example --successor maria@acme.example",
     arguments: [USER],
     options: {
-      successor: { type: "string", value: "USER", about: "member who gets the automations and webhooks (default: you)" },
-      ...COMMON,
+      successor: { value: "USER", about: "member who gets the automations and webhooks (default: you)" },
     },
     async run({ args: [userId], options: { successor }, rest }) {
       const { body: caller } = await rest.me.read();
@@ -86,7 +80,6 @@ export const COMMANDS = [
     about: "erase the account and personal data of a former member",
     example: "diminuendo members erase jonas@acme.example",
     arguments: [USER],
-    options: COMMON,
     async run({ args: [userId], rest }) {
       await rest.members.erase({ userId });
       return { json: { userId, erased: true }, note: "Erased the address. The job member.erase deletes the rest." };

@@ -1,6 +1,6 @@
 import type { Permission } from "#sdk";
 import { command } from "../../command.ts";
-import { COMMON, PERMISSION_OPTION } from "../../options/shared-options.ts";
+import { PERMISSION_OPTION } from "../../options/shared-options.ts";
 import { listing } from "../../output.ts";
 import { oneLine } from "../../style.ts";
 
@@ -13,7 +13,6 @@ export const COMMANDS = [
     name: "roles list",
     about: "list the roles that members can have",
     example: "diminuendo roles list",
-    options: COMMON,
     async run({ rest }) {
       const found = await Array.fromAsync(rest.roles.list());
       return listing(found, ["NAME", "PERMISSIONS", "DESCRIPTION"], ({ name, permissions, description }) => [
@@ -28,7 +27,7 @@ export const COMMANDS = [
     about: "create or replace a custom role",
     example: "diminuendo roles set support --permission session:read --permission file:read",
     arguments: [ROLE],
-    options: { description: { type: "string", value: "TEXT", about: "purpose of the role" }, ...PERMISSION_OPTION, ...COMMON },
+    options: { description: { value: "TEXT", about: "purpose of the role" }, ...PERMISSION_OPTION },
     async run({ args: [name], options, rest }) {
       const { description } = options;
       const { body } = await rest.roles.write({
@@ -43,7 +42,6 @@ export const COMMANDS = [
     about: "delete a role that no member has",
     example: "diminuendo roles delete support",
     arguments: [ROLE],
-    options: COMMON,
     async run({ args: [name], rest }) {
       await rest.roles.delete({ name });
       return { json: { name, deleted: true }, note: `Deleted the role ${oneLine(name, TEXT_LENGTH)}.` };

@@ -1,7 +1,6 @@
 import { command } from "../../command.ts";
 import { UsageError } from "../../errors.ts";
 import { readSecretFile } from "../../options/secrets.ts";
-import { COMMON } from "../../options/shared-options.ts";
 import { listing } from "../../output.ts";
 import { oneLine } from "../../style.ts";
 
@@ -12,7 +11,6 @@ export const COMMANDS = [
     name: "sign-in-providers list",
     about: "list the single sign-on (SSO) providers of the tenant",
     example: "diminuendo sign-in-providers list",
-    options: COMMON,
     async run({ rest }) {
       const found = await Array.fromAsync(rest.signInProviders.list());
       return listing(
@@ -30,12 +28,11 @@ export const COMMANDS = [
       "diminuendo sign-in-providers set acme --issuer https://login.acme.example --client-id diminuendo --secret-file secret --role member",
     arguments: [{ name: "NAME" }],
     options: {
-      issuer: { type: "string", value: "URL", about: "issuer of the provider" },
-      "client-id": { type: "string", value: "ID", about: "ID of the gateway at the provider" },
-      "secret-file": { type: "string", value: "FILE", about: "file with the client secret (default: keep the secret)" },
-      company: { type: "string", value: "TEXT", about: "name on the sign-in page (default: NAME)" },
-      role: { type: "string", value: "ROLE", about: "role of people who sign in for the first time (default: they need an invitation)" },
-      ...COMMON,
+      issuer: { value: "URL", about: "issuer of the provider" },
+      "client-id": { value: "ID", about: "ID of the gateway at the provider" },
+      "secret-file": { value: "FILE", about: "file with the client secret (default: keep the secret)" },
+      company: { value: "TEXT", about: "name on the sign-in page (default: NAME)" },
+      role: { value: "ROLE", about: "role of people who sign in for the first time (default: they need an invitation)" },
     },
     async run({ args: [name], options, rest }) {
       const { issuer, "client-id": clientId, company, role } = options;
@@ -62,7 +59,6 @@ export const COMMANDS = [
     about: "delete a single sign-on provider, and sign out whoever signed in there",
     example: "diminuendo sign-in-providers delete acme",
     arguments: [{ name: "NAME" }],
-    options: COMMON,
     async run({ args: [name], rest }) {
       await rest.signInProviders.delete({ name });
       return { json: { name, deleted: true }, note: "Deleted the single sign-on provider. Whoever signed in there is signed out." };

@@ -11,14 +11,13 @@ import { agentList } from "../../format/agent-list.ts";
 import { settingsTable } from "../../format/settings-table.ts";
 import { PRICE_OPTIONS, priceOfOptions } from "../../options/price-options.ts";
 import { readSecret } from "../../options/secrets.ts";
-import { COMMON } from "../../options/shared-options.ts";
 import { listing, print } from "../../output.ts";
 import { harmless, oneLine } from "../../style.ts";
 
 const MESSAGE_LENGTH = 500;
 
 const PERSONAL = {
-  personal: { type: "boolean", about: "for the sessions that you create (default: for all tenants, as an operator)" },
+  personal: { about: "for the sessions that you create (default: for all tenants, as an operator)" },
 } as const;
 
 const SIGN_IN_POLL_MS = 500;
@@ -38,18 +37,13 @@ export const COMMANDS = [
     example: "diminuendo agents add sonnet --api anthropic --model claude-sonnet-5-5 --key ANTHROPIC_API_KEY",
     arguments: [{ name: "AGENT" }],
     options: {
-      api: { type: "string", value: "API", about: "provider or protocol of the model, for example anthropic or openai" },
-      model: { type: "string", value: "NAME", about: "name of the model" },
-      endpoint: { type: "string", value: "URL", about: "base URL of the model; by default the provider's" },
-      program: { type: "string", value: "ID", about: "listed program in place of a model, for example claude-code" },
-      key: { type: "string", value: "NAME", about: "name of the credential for the key" },
-      "worker-labels": {
-        type: "string",
-        value: "LABELS",
-        about: "comma-separated labels that a worker of a cluster needs for its sessions",
-      },
+      api: { value: "API", about: "provider or protocol of the model, for example anthropic or openai" },
+      model: { value: "NAME", about: "name of the model" },
+      endpoint: { value: "URL", about: "base URL of the model; by default the provider's" },
+      program: { value: "ID", about: "listed program in place of a model, for example claude-code" },
+      key: { value: "NAME", about: "name of the credential for the key" },
+      "worker-labels": { value: "LABELS", about: "comma-separated labels that a worker of a cluster needs for its sessions" },
       ...PRICE_OPTIONS,
-      ...COMMON,
     },
     async run({ args: [agentType], options, rest }) {
       const { api, model, endpoint: url, program: programId, key: name, "worker-labels": labels } = options;
@@ -70,7 +64,6 @@ export const COMMANDS = [
     about: "delete an agent of the tenant",
     example: "diminuendo agents remove sonnet",
     arguments: [{ name: "AGENT" }],
-    options: COMMON,
     async run({ args: [agentType], rest }) {
       await rest.agents.delete({ agentType });
       return { json: { agentType, deleted: true }, note: "Deleted the agent. Its credentials stay." };
@@ -83,7 +76,6 @@ export const COMMANDS = [
       "Sends a short prompt to the program or the model of an agent, for which its provider charges. Without AGENT it tests all of them.",
     example: "diminuendo agents check claude",
     arguments: [{ name: "AGENT", isOptional: true }],
-    options: COMMON,
     /** Tests one agent, or all of them one after the other. Fails if one cannot be used. */
     async run({ args: [wanted], options, rest }) {
       const agentTypes = wanted === "" ? (await Array.fromAsync(rest.agents.list())).map(({ agentType }) => agentType) : [wanted];
@@ -100,7 +92,7 @@ export const COMMANDS = [
     name: "agents programs",
     about: "list the agent programs with their installed and tested versions",
     example: "diminuendo agents programs --newest",
-    options: { newest: { type: "boolean", about: "also ask the npm registry for the newest versions, as an operator" }, ...COMMON },
+    options: { newest: { about: "also ask the npm registry for the newest versions, as an operator" } },
     async run({ options: { newest }, rest }) {
       const withNewest = async (program: AgentProgram): Promise<AgentProgram & { newestVersion?: string }> =>
         newest ? { ...program, newestVersion: (await rest.agentPrograms.readNewest({ programId: program.id })).body.version } : program;
@@ -119,7 +111,7 @@ export const COMMANDS = [
     details: "Running agents keep their version. After Ctrl-C, the installation continues in the background.",
     example: "diminuendo agents update claude-code --to tested",
     arguments: [{ name: "PROGRAM" }],
-    options: { to: { type: "string", value: "VERSION", about: "newest (default), tested, or an exact version" }, ...COMMON },
+    options: { to: { value: "VERSION", about: "newest (default), tested, or an exact version" } },
     async run({ args: [programId], options: { to = "newest" }, rest }) {
       const { version: tested } = await findProgram(rest, programId);
       const version = to === "newest" ? (await rest.agentPrograms.readNewest({ programId })).body.version : to === "tested" ? tested : to;
@@ -137,7 +129,7 @@ export const COMMANDS = [
       "Shows the link or the device code of the agent's program, and reads a code from standard input if the agent needs one. Ctrl-C cancels.",
     example: "diminuendo agents sign-in codex --personal",
     arguments: [{ name: "AGENT" }],
-    options: { method: { type: "string", value: "ID", about: "sign-in method; by default the agent's first" }, ...PERSONAL, ...COMMON },
+    options: { method: { value: "ID", about: "sign-in method; by default the agent's first" }, ...PERSONAL },
     async run({ args: [agentType], options: { method, personal }, rest }) {
       const signIns = personal ? rest.personalSignIns : rest.agentSignIns;
       const { body } = await signIns.start({ body: { agentType, ...(method === undefined ? {} : { methodId: method }) } });
@@ -151,7 +143,7 @@ export const COMMANDS = [
     name: "agents sign-ins",
     about: "list the agents that are signed in",
     example: "diminuendo agents sign-ins --personal",
-    options: { ...PERSONAL, ...COMMON },
+    options: PERSONAL,
     async run({ options: { personal }, rest }) {
       const found = await Array.fromAsync((personal ? rest.personalSignedInAgents : rest.signedInAgents).list());
       const none = `No agent is signed in. Sign one in with: diminuendo agents sign-in AGENT${personal ? " --personal" : ""}`;
@@ -163,7 +155,7 @@ export const COMMANDS = [
     about: "delete the sign-in of an agent",
     example: "diminuendo agents sign-out codex --personal",
     arguments: [{ name: "AGENT" }],
-    options: { ...PERSONAL, ...COMMON },
+    options: PERSONAL,
     async run({ args: [agentType], options: { personal }, rest }) {
       await (personal ? rest.personalSignedInAgents : rest.signedInAgents).delete({ agentType });
       return { json: { agentType, deleted: true }, note: "Signed out. To revoke the sign-in, use your account at the provider." };
@@ -175,7 +167,6 @@ export const COMMANDS = [
     details: "Starts the agent, and sends it no prompt. VALUE is the default of a new session.",
     example: "diminuendo agents settings coding-agent",
     arguments: [{ name: "AGENT" }],
-    options: COMMON,
     async run({ args: [agentType], rest }) {
       const { body } = await rest.agents.settings({ agentType });
       return { json: body, text: settingsTable(body) };
@@ -186,7 +177,6 @@ export const COMMANDS = [
     about: "list the agents of the gateway",
     example: "diminuendo agents",
     details: "Prices are credits for a turn, and for 1,000 tokens in and out. Below the list is what an agent lacks, for example a key.",
-    options: COMMON,
     async run({ rest }) {
       const agents = await Array.fromAsync(rest.agents.list());
       return { json: agents, text: agentList(agents, process.stdout.columns) };

@@ -3,7 +3,6 @@ import { command } from "../../command.ts";
 import { EXIT } from "../../exit-codes.ts";
 import { memberNames, type NameOf } from "../../format/member-names.ts";
 import { readSecret } from "../../options/secrets.ts";
-import { COMMON } from "../../options/shared-options.ts";
 import { listing } from "../../output.ts";
 import { oneLine } from "../../style.ts";
 
@@ -11,8 +10,7 @@ const NAME_LENGTH = 100;
 const TEXT_LENGTH = 1000;
 
 const OPTIONS = {
-  personal: { type: "boolean", about: "your own, for the sessions that you create (default: the tenant's)" },
-  ...COMMON,
+  personal: { about: "your own, for the sessions that you create (default: the tenant's)" },
 } as const;
 
 export const COMMANDS = [
@@ -67,7 +65,7 @@ export const COMMANDS = [
     name: "credentials rotate",
     about: "encrypt all stored secrets with the gateway's current key",
     example: "diminuendo credentials rotate --all-tenants",
-    options: { "all-tenants": { type: "boolean", about: "those of all tenants, as an operator (default: those of yours)" }, ...COMMON },
+    options: { "all-tenants": { about: "those of all tenants, as an operator (default: those of yours)" } },
     /** Fails if secrets keep another key than the current one. */
     async run({ options, rest }) {
       const { body } = await rest.credentials.rotate({ body: { allTenants: options["all-tenants"] } });

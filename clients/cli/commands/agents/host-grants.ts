@@ -1,5 +1,5 @@
 import { command } from "../../command.ts";
-import { COMMON, SESSION } from "../../options/shared-options.ts";
+import { SESSION } from "../../options/shared-options.ts";
 import { listing } from "../../output.ts";
 
 export const COMMANDS = [
@@ -8,7 +8,6 @@ export const COMMANDS = [
     about: "list the hosts that members have permitted for a session and its repository",
     example: "diminuendo hosts list $ID",
     arguments: [SESSION],
-    options: COMMON,
     async run({ args: [sessionId], rest }) {
       return listing(
         (await rest.sessionHostGrants.read({ sessionId })).body.grants,
@@ -23,7 +22,7 @@ export const COMMANDS = [
     about: "let the sandbox of a session reach a host at one port",
     example: "diminuendo hosts permit $ID registry.example.com:443",
     arguments: [SESSION, { name: "HOST" }],
-    options: { "for-repository": { type: "boolean", about: "permit it in all sessions of the session's repository" }, ...COMMON },
+    options: { "for-repository": { about: "permit it in all sessions of the session's repository" } },
     confirmsDefault: true,
     async run({ args: [sessionId, host], options, rest }) {
       const scope = options["for-repository"] ? "repository" : "session";
@@ -36,7 +35,6 @@ export const COMMANDS = [
     about: "revoke a host of a session or of its repository",
     example: "diminuendo hosts revoke $ID 7d0c6f0e-3b1a-4c55-9a47-2f6e8b1d5c90",
     arguments: [SESSION, { name: "ID" }],
-    options: COMMON,
     confirmsDefault: true,
     async run({ args: [sessionId, grantId], rest }) {
       const { grants } = (await rest.sessionHostGrants.read({ sessionId })).body;

@@ -5,15 +5,14 @@ import type { OptionValues } from "../../command-line.ts";
 import { UsageError } from "../../errors.ts";
 import { mcpServerOf } from "../../options/mcp-config.ts";
 import { readSecret } from "../../options/secrets.ts";
-import { COMMON } from "../../options/shared-options.ts";
 import { listing } from "../../output.ts";
 import { oneLine } from "../../style.ts";
 
 const TEXT_LENGTH = 100;
 
 const OWNER_OPTIONS = {
-  session: { type: "string", value: "ID", about: "servers of this session", isSession: true },
-  agent: { type: "string", value: "TYPE", about: "servers of all of the tenant's sessions with this agent" },
+  session: { value: "ID", about: "servers of this session", isSession: true },
+  agent: { value: "TYPE", about: "servers of all of the tenant's sessions with this agent" },
 } as const satisfies Options;
 
 export const COMMANDS = [
@@ -21,7 +20,7 @@ export const COMMANDS = [
     name: "mcp list",
     about: "list the MCP servers of a session or an agent",
     example: "diminuendo mcp list --session $ID",
-    options: { ...OWNER_OPTIONS, ...COMMON },
+    options: OWNER_OPTIONS,
     async run({ options, rest }) {
       const owner = ownerOf(options);
       const found = await Array.fromAsync("sessionId" in owner ? rest.sessionMcpServers.list(owner) : rest.agentMcpServers.list(owner));
@@ -42,25 +41,9 @@ export const COMMANDS = [
     arguments: [{ name: "NAME" }, { name: "SERVER", isRest: true }],
     options: {
       ...OWNER_OPTIONS,
-      env: {
-        type: "string",
-        value: "NAME[=VALUE]",
-        about: "variable of the program, by default with your value; repeatable",
-        multiple: true,
-      },
-      header: {
-        type: "string",
-        value: "NAME[:VALUE]",
-        about: "header for the URL, whose value is by default asked for; repeatable",
-        multiple: true,
-      },
-      transport: {
-        type: "string",
-        value: "TYPE",
-        about: "stdio, http or sse (default: http for a URL)",
-        choices: ["stdio", "http", "sse"],
-      },
-      ...COMMON,
+      env: { value: "NAME[=VALUE]", about: "variable of the program, by default with your value; repeatable", multiple: true },
+      header: { value: "NAME[:VALUE]", about: "header for the URL, whose value is by default asked for; repeatable", multiple: true },
+      transport: { value: "TYPE", about: "stdio, http or sse (default: http for a URL)", choices: ["stdio", "http", "sse"] },
     },
     async run({ args: [name, ...words], options, rest }) {
       const owner = ownerOf(options);
@@ -78,7 +61,7 @@ export const COMMANDS = [
     about: "remove an MCP server of a session or an agent",
     example: "diminuendo mcp remove docs --agent claude",
     arguments: [{ name: "NAME" }],
-    options: { ...OWNER_OPTIONS, ...COMMON },
+    options: OWNER_OPTIONS,
     async run({ args: [name], options, rest }) {
       const owner = ownerOf(options);
       await ("sessionId" in owner ? rest.sessionMcpServers.delete({ ...owner, name }) : rest.agentMcpServers.delete({ ...owner, name }));

@@ -1,6 +1,5 @@
 import { ruleText } from "../../../shared/rule-text.ts";
 import { command } from "../../command.ts";
-import { COMMON } from "../../options/shared-options.ts";
 import { listing } from "../../output.ts";
 import { oneLine } from "../../style.ts";
 
@@ -11,7 +10,6 @@ export const COMMANDS = [
     name: "allowed list",
     about: "list the commands and tools that you have always allowed in repositories",
     example: "diminuendo allowed list",
-    options: COMMON,
     async run({ rest }) {
       return listing(
         await Array.fromAsync(rest.permissionRules.list()),
@@ -26,7 +24,6 @@ export const COMMANDS = [
     about: "withdraw a rule, so that agents ask again",
     example: "diminuendo allowed delete $ID",
     arguments: [{ name: "ID" }],
-    options: COMMON,
     async run({ args: [ruleId], rest }) {
       await rest.permissionRules.delete({ ruleId });
       return { json: { id: ruleId, deleted: true }, note: "Withdrew the rule." };

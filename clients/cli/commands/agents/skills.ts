@@ -6,7 +6,6 @@ import type { Options } from "../../arguments.ts";
 import { command } from "../../command.ts";
 import type { OptionValues } from "../../command-line.ts";
 import { CommandError } from "../../errors.ts";
-import { COMMON } from "../../options/shared-options.ts";
 import { listing, type Result } from "../../output.ts";
 import { harmless, oneLine } from "../../style.ts";
 
@@ -19,8 +18,8 @@ const GIT_FOLDER = ".git";
 
 /** Options for the scope of a skill, which is the whole tenant without one. */
 const SKILL_SCOPE_OPTIONS = {
-  project: { type: "string", value: "ID", about: "only for this project" },
-  session: { type: "string", value: "ID", about: "only for this session", isSession: true },
+  project: { value: "ID", about: "only for this project" },
+  session: { value: "ID", about: "only for this session", isSession: true },
 } as const satisfies Options;
 
 const SKILL = { name: "SKILL" };
@@ -30,7 +29,7 @@ export const COMMANDS = [
     name: "skills list",
     about: "list the skills of the tenant, and whether agents get them",
     example: "diminuendo skills list",
-    options: { ...SKILL_SCOPE_OPTIONS, ...COMMON },
+    options: SKILL_SCOPE_OPTIONS,
     async run({ options, rest }) {
       const found = await Array.fromAsync(rest.skills.list(scopeOf(options)));
       const listed = listing(
@@ -51,7 +50,7 @@ export const COMMANDS = [
     about: "upload the folder of a skill, or a ZIP archive of it",
     example: "diminuendo skills add ./release-notes",
     arguments: [{ name: "PATH" }],
-    options: { replace: { type: "string", value: "SKILL", about: "replace the files of this skill" }, ...COMMON },
+    options: { replace: { value: "SKILL", about: "replace the files of this skill" } },
     async run({ args: [path], options, rest }) {
       const { skills } = rest;
       const replaced = options.replace;
@@ -70,7 +69,6 @@ export const COMMANDS = [
     about: "delete a skill",
     example: "diminuendo skills remove release-notes",
     arguments: [SKILL],
-    options: COMMON,
     async run({ args: [name], rest }) {
       await rest.skills.delete({ skillId: await findSkillId(rest, name) });
       return { json: { name, deleted: true }, note: `Removed ${oneLine(name, TEXT_LENGTH)}.` };
@@ -82,7 +80,7 @@ export const COMMANDS = [
     example: "diminuendo skills enable release-notes",
     details: "Agents get it when they start the next time. The setting of a session precedes that of its project and of the tenant.",
     arguments: [SKILL],
-    options: { ...SKILL_SCOPE_OPTIONS, ...COMMON },
+    options: SKILL_SCOPE_OPTIONS,
     run({ args: [name], options, rest }) {
       return change(rest, name, options, "enable");
     },
@@ -92,7 +90,7 @@ export const COMMANDS = [
     about: "disable a skill for the tenant, a project or a session",
     example: "diminuendo skills disable release-notes",
     arguments: [SKILL],
-    options: { ...SKILL_SCOPE_OPTIONS, ...COMMON },
+    options: SKILL_SCOPE_OPTIONS,
     run({ args: [name], options, rest }) {
       return change(rest, name, options, "disable");
     },
@@ -102,7 +100,7 @@ export const COMMANDS = [
     about: "let a project or a session inherit again whether a skill is enabled",
     example: "diminuendo skills reset release-notes --session 3f2b8c1e-6d4a-4f0b-9a57-2c1d7e8f9a10",
     arguments: [SKILL],
-    options: { ...SKILL_SCOPE_OPTIONS, ...COMMON },
+    options: SKILL_SCOPE_OPTIONS,
     run({ args: [name], options, rest }) {
       return change(rest, name, options, "reset");
     },

@@ -2,7 +2,7 @@ import type { Agent, LimitChoice } from "#sdk";
 import { resetTime } from "../../../shared/pause-text.ts";
 import { command } from "../../command.ts";
 import { UsageError } from "../../errors.ts";
-import { COMMON, SESSION } from "../../options/shared-options.ts";
+import { SESSION } from "../../options/shared-options.ts";
 import { listing } from "../../output.ts";
 import { harmless } from "../../style.ts";
 
@@ -16,7 +16,7 @@ export const COMMANDS = [
     example: "diminuendo agents limits",
     arguments: [{ name: "AGENT", isOptional: true }],
     // biome-ignore lint/suspicious/noThenProperty: It is the name of the flag, and never a function.
-    options: { then: { type: "string", value: "CHOICE", about: "wait (default), ask, or the agent that takes over" }, ...COMMON },
+    options: { then: { value: "CHOICE", about: "wait (default), ask, or the agent that takes over" } },
     async run({ args: [agentType], options: { then }, rest }) {
       if (then !== undefined) {
         if (agentType === "") throw new UsageError("--then requires AGENT.");
@@ -37,9 +37,8 @@ export const COMMANDS = [
     example: "diminuendo sessions resume $ID",
     arguments: [SESSION],
     options: {
-      agent: { type: "string", value: "TYPE", about: "agent that takes over (default: the current one)" },
-      stop: { type: "boolean", about: "withdraw the interrupted work and the queued turns instead" },
-      ...COMMON,
+      agent: { value: "TYPE", about: "agent that takes over (default: the current one)" },
+      stop: { about: "withdraw the interrupted work and the queued turns instead" },
     },
     confirmsDefault: ({ options }) => options.stop,
     async run({ args: [sessionId], options: { agent, stop }, rest }) {

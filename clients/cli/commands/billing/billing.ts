@@ -3,7 +3,6 @@ import { roundedAmount, roundedBalance } from "../../../shared/cost-text.ts";
 import { command } from "../../command.ts";
 import { UsageError } from "../../errors.ts";
 import { memberNames } from "../../format/member-names.ts";
-import { COMMON } from "../../options/shared-options.ts";
 import { listing, printBody } from "../../output.ts";
 import { oneLine, utcSecond } from "../../style.ts";
 
@@ -16,7 +15,6 @@ export const COMMANDS = [
     name: "billing balance",
     about: "show the credits of the tenant",
     example: "diminuendo billing balance",
-    options: COMMON,
     async run({ rest }) {
       const { body } = await rest.billing.balance();
       const text = `${roundedBalance(body.available)} credits, and ${roundedAmount(body.reserved)} reserved for turns that run or wait`;
@@ -29,9 +27,8 @@ export const COMMANDS = [
     about: "list the credits that were granted and spent, newest first",
     example: "diminuendo billing ledger --limit 10",
     options: {
-      limit: { type: "string", value: "COUNT", about: "maximum number of entries (default: 50)", isCount: true },
-      csv: { type: "boolean", about: "print all entries as CSV, the oldest first, with reservations" },
-      ...COMMON,
+      limit: { value: "COUNT", about: "maximum number of entries (default: 50)", isCount: true },
+      csv: { about: "print all entries as CSV, the oldest first, with reservations" },
     },
     /** Prints grants and spending. Reservations are only in the CSV: they cancel out. */
     async run({ options, rest }) {
@@ -69,7 +66,7 @@ export const COMMANDS = [
     example: 'diminuendo billing grant 250 --note "Invoice 42"',
     details: "Only operators of the gateway may do this, unless it was started with CREDIT_GRANTS=tenant.",
     arguments: [{ name: "CREDITS" }],
-    options: { note: { type: "string", value: "TEXT", about: "reason of the grant" }, ...COMMON },
+    options: { note: { value: "TEXT", about: "reason of the grant" } },
     async run({ args: [amount], options, rest }) {
       const { note } = options;
       const { body } = await rest.billing.grant({ body: { amount, ...(note === undefined ? {} : { note }) } });

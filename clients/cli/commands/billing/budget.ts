@@ -6,7 +6,6 @@ import { UsageError } from "../../errors.ts";
 import { formatPrice } from "../../format/agent-list.ts";
 import { memberNames, type NameOf } from "../../format/member-names.ts";
 import { PRICE_OPTIONS, priceOfOptions } from "../../options/price-options.ts";
-import { COMMON } from "../../options/shared-options.ts";
 import type { Result } from "../../output.ts";
 
 export const COMMANDS = [
@@ -14,7 +13,6 @@ export const COMMANDS = [
     name: "billing budget",
     about: "show the limits and prices of the tenant, and the agents that the limits do not cover",
     example: "diminuendo billing budget",
-    options: COMMON,
     async run({ rest }) {
       const { body } = await rest.billing.readBudget();
       const nameOf = await memberNames(rest, Object.keys(body.members ?? {}));
@@ -35,10 +33,9 @@ export const COMMANDS = [
       { name: "CREDITS", isOptional: true },
     ],
     options: {
-      member: { type: "string", value: "USER", about: "limit of this member (default: that of the whole tenant)" },
-      "each-member": { type: "boolean", about: "default limit for members without an individual one" },
-      soft: { type: "boolean", about: "set the soft limit" },
-      ...COMMON,
+      member: { value: "USER", about: "limit of this member (default: that of the whole tenant)" },
+      "each-member": { about: "default limit for members without an individual one" },
+      soft: { about: "set the soft limit" },
     },
     async run({ args: [period, credits], options, rest }) {
       const { member: named, "each-member": isForEach } = options;
@@ -62,7 +59,7 @@ export const COMMANDS = [
     example: "diminuendo billing price assistant --input-price 0.3 --output-price 1.5",
     details: "Replaces all amounts of the price. Without any, removes it. A price of the operator cannot be changed.",
     arguments: [{ name: "AGENT" }],
-    options: { ...PRICE_OPTIONS, ...COMMON },
+    options: PRICE_OPTIONS,
     run: ({ args: [agentType], options, rest }) =>
       changeBudget(
         rest,
@@ -81,7 +78,6 @@ export const COMMANDS = [
     example: "diminuendo billing uncovered reject",
     details: "Concerns the members to whom any limit applies.",
     arguments: [{ name: "ACTION", choices: ["reject", "allow"] }],
-    options: COMMON,
     run: ({ args: [action], rest }) => changeBudget(rest, (budget) => ({ ...budget, rejectUncovered: action === "reject" })),
   }),
 ];

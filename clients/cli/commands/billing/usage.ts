@@ -1,15 +1,14 @@
 import { roundedAmount } from "../../../shared/cost-text.ts";
 import type { Options } from "../../arguments.ts";
 import { command } from "../../command.ts";
-import { COMMON } from "../../options/shared-options.ts";
 import { listing } from "../../output.ts";
 import { oneLine } from "../../style.ts";
 
 const NAME_LENGTH = 60;
 
 const DAY_OPTIONS = {
-  from: { type: "string", value: "DAY", about: "first day, for example 2030-01-31" },
-  to: { type: "string", value: "DAY", about: "last day" },
+  from: { value: "DAY", about: "first day, for example 2030-01-31" },
+  to: { value: "DAY", about: "last day" },
 } as const satisfies Options;
 
 export const COMMANDS = [
@@ -20,14 +19,12 @@ export const COMMANDS = [
     details: "Days are in UTC. Without the permission billing:read, it shows your own turns only.",
     options: {
       by: {
-        type: "string",
         value: "GROUP",
         about: "day, session, user, project, agent or model (default: day)",
         choices: ["day", "session", "user", "project", "agent", "model"],
       },
-      own: { type: "boolean", about: "only the turns that you have started" },
+      own: { about: "only the turns that you have started" },
       ...DAY_OPTIONS,
-      ...COMMON,
     },
     async run({ options, rest }) {
       const { by = "day", from, to } = options;

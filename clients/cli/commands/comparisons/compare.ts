@@ -4,7 +4,7 @@ import { CommandError } from "../../errors.ts";
 import { EXIT } from "../../exit-codes.ts";
 import { formatChangedFiles, formatDiff, formatTotals } from "../../format/changed-files.ts";
 import type { Clients } from "../../gateway/clients.ts";
-import { COMMON, DETACH_OPTION } from "../../options/shared-options.ts";
+import { DETACH_OPTION } from "../../options/shared-options.ts";
 import { listing, printable, type Result, styleOf } from "../../output.ts";
 import { shortId } from "../../session-reference.ts";
 import { harmless, oneLine } from "../../style.ts";
@@ -23,7 +23,7 @@ export const COMMANDS = [
     name: "compare estimate",
     about: "show the credits and the test runs that a comparison needs",
     example: "diminuendo compare estimate --agent coding-agent --agent echo",
-    options: { ...PLAN_OPTIONS, ...COMMON },
+    options: PLAN_OPTIONS,
     async run({ options, rest }) {
       const { estimate } = await planComparison(rest, options);
       return { json: estimate, text: formatEstimate(estimate), ...(estimate.hint !== undefined && { footer: harmless(estimate.hint) }) };
@@ -36,7 +36,7 @@ export const COMMANDS = [
       "Without PROMPT, or with -, the prompt is read from standard input. It exits with 1 if no attempt completes, and with 5 if the comparison is stopped.",
     example: 'diminuendo compare start "Fix the login" --source . --agent claude,model=opus --agent codex',
     arguments: [{ name: "PROMPT", isOptional: true }],
-    options: { ...START_OPTIONS, ...DETACH_OPTION, ...COMMON },
+    options: { ...START_OPTIONS, ...DETACH_OPTION },
     async run({ args: [prompt], options, rest, gateway }) {
       const comparison = await startComparison(rest, prompt, options);
       return comparison === null ? { exitCode: EXIT.failed } : resultOfRound({ rest, gateway }, comparison, options);
@@ -47,14 +47,8 @@ export const COMMANDS = [
     about: "list comparisons, newest first",
     example: "diminuendo compare list --state ready",
     options: {
-      session: { type: "string", value: "ID", about: "only those that began in this session, or have it as an attempt", isSession: true },
-      state: {
-        type: "string",
-        value: "STATE",
-        about: "only those in this state",
-        choices: ["running", "testing", "ready", "stopped", "kept"],
-      },
-      ...COMMON,
+      session: { value: "ID", about: "only those that began in this session, or have it as an attempt", isSession: true },
+      state: { value: "STATE", about: "only those in this state", choices: ["running", "testing", "ready", "stopped", "kept"] },
     },
     async run({ options: { session: sessionId, state }, rest }) {
       const found = await Array.fromAsync(
@@ -74,7 +68,7 @@ export const COMMANDS = [
     about: "show the attempts of a comparison, and their results on each other's tests",
     example: "diminuendo compare show $ID --wait",
     arguments: [COMPARISON],
-    options: { wait: { type: "boolean", about: "show the progress until the results are complete" }, ...COMMON },
+    options: { wait: { about: "show the progress until the results are complete" } },
     async run({ args: [given], options, rest, gateway }) {
       const comparison = await findComparison(rest, given);
       return options.wait ? followComparison({ rest, gateway }, comparison) : comparisonResult(comparison);
@@ -86,7 +80,6 @@ export const COMMANDS = [
     details: `CODE and TESTS are attempts, or base for the files before the task. ${ATTEMPT_HELP}`,
     example: "diminuendo compare output $ID B A",
     arguments: [COMPARISON, { name: "CODE" }, { name: "TESTS" }],
-    options: COMMON,
     async run({ args: [given, code, tests], rest }) {
       const comparison = await findComparison(rest, given);
       const row = findSide(comparison, code) === BASE ? comparison.base : findAttempt(comparison, code);
@@ -104,7 +97,7 @@ export const COMMANDS = [
     details: `FROM and TO are attempts, or base for the files before the task. ${ATTEMPT_HELP}`,
     example: "diminuendo compare diff $ID A B",
     arguments: [COMPARISON, { name: "FROM" }, { name: "TO" }],
-    options: { stat: { type: "boolean", about: "only list the files" }, ...COMMON },
+    options: { stat: { about: "only list the files" } },
     async run({ args: [given, from, to], options, rest }) {
       const comparison = await findComparison(rest, given);
       const sides = { comparisonId: comparison.id, from: findSide(comparison, from), to: findSide(comparison, to) };
@@ -127,7 +120,7 @@ export const COMMANDS = [
     details: ATTEMPT_HELP,
     example: "diminuendo compare feedback $ID B",
     arguments: [COMPARISON, ATTEMPT],
-    options: { ...DETACH_OPTION, ...COMMON },
+    options: DETACH_OPTION,
     async run({ args: [given, attempt], options, rest, gateway }) {
       const comparison = await findComparison(rest, given);
       const { sessionId } = findAttempt(comparison, attempt);
@@ -140,7 +133,7 @@ export const COMMANDS = [
     about: "compare again, with the attempts' present files and the present test command",
     example: "diminuendo compare retest $ID",
     arguments: [COMPARISON],
-    options: { ...DETACH_OPTION, ...COMMON },
+    options: DETACH_OPTION,
     async run({ args: [given], options, rest, gateway }) {
       const { body } = await rest.comparisons.retest({ comparisonId: (await findComparison(rest, given)).id });
       return resultOfRound({ rest, gateway }, body, options);
@@ -152,7 +145,6 @@ export const COMMANDS = [
     details: ATTEMPT_HELP,
     example: "diminuendo compare keep $ID A",
     arguments: [COMPARISON, ATTEMPT],
-    options: COMMON,
     async run({ args: [given, attempt], rest }) {
       const comparison = await findComparison(rest, given);
       const { sessionId, name } = findAttempt(comparison, attempt);
@@ -166,7 +158,6 @@ export const COMMANDS = [
     about: "stop the attempts and the test runs of a comparison",
     example: "diminuendo compare stop $ID",
     arguments: [COMPARISON],
-    options: COMMON,
     async run({ args: [given], rest }) {
       const { body } = await rest.comparisons.stop({ comparisonId: (await findComparison(rest, given)).id });
       return { json: body, note: body.state === "stopped" ? "Stopped the comparison." : "The comparison has already ended." };

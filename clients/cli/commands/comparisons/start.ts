@@ -16,17 +16,11 @@ import { formatEstimate } from "./report.ts";
 /** Options that choose the attempts, and the files that they begin with. */
 export const PLAN_OPTIONS = {
   agent: {
-    type: "string",
     value: "TYPE[,ID=VALUE…]",
     about: "agent of an attempt, with its name, mode, model or other options; give two to four",
     multiple: true,
   },
-  session: {
-    type: "string",
-    value: "ID",
-    about: "begin with the conversation and files of this session (default: a new task)",
-    isSession: true,
-  },
+  session: { value: "ID", about: "begin with the conversation and files of this session (default: a new task)", isSession: true },
   ...CONTINUE_OPTION,
   ...SOURCE_OPTIONS,
   project: NEW_SESSION_OPTIONS.project,
@@ -34,11 +28,11 @@ export const PLAN_OPTIONS = {
 
 export const START_OPTIONS = {
   ...PLAN_OPTIONS,
-  turn: { type: "string", value: "ID", about: "begin after this turn of the session (default: after the last one)" },
+  turn: { value: "ID", about: "begin after this turn of the session (default: after the last one)" },
   visibility: NEW_SESSION_OPTIONS.visibility,
   ...ATTACH_OPTION,
-  approve: { type: "boolean", about: "grant all permissions that the agents request (default: an attempt waits for an answer)" },
-  yes: { type: "boolean", short: "y", about: "do not ask before starting; only a terminal is asked" },
+  approve: { about: "grant all permissions that the agents request (default: an attempt waits for an answer)" },
+  yes: { short: "y", about: "do not ask before starting; only a terminal is asked" },
 } as const satisfies Options;
 
 /** Returns the attempts and the session that the options describe, with their estimate. Changes nothing. @throws UsageError */

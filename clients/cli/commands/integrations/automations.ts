@@ -16,7 +16,6 @@ import { command } from "../../command.ts";
 import type { OptionValues } from "../../command-line.ts";
 import { noteMissingSandbox, readSettings, SETTING_OPTIONS } from "../../options/agent-settings.ts";
 import { readJson } from "../../options/json-file.ts";
-import { COMMON } from "../../options/shared-options.ts";
 import { listing, type Result } from "../../output.ts";
 import { oneLine, utcMinute } from "../../style.ts";
 
@@ -26,42 +25,37 @@ const TEXT_LENGTH = 80;
 /** Options that specify what the agent of an automation may do. */
 const POLICY_OPTIONS = {
   permissions: {
-    type: "string",
     value: "ANSWER",
     about: "allow, reject or ask for permission requests (default: ask; with --event, reject)",
     choices: ["allow", "reject", "ask"],
   },
   questions: {
-    type: "string",
     value: "ANSWER",
     about: "dismiss or ask for questions of the agent (default: ask; with --event, dismiss)",
     choices: ["dismiss", "ask"],
   },
-  git: { type: "string", value: "ACCESS", about: "read or write (default: write; with --event, read)", choices: ["read", "write"] },
-  land: { type: "string", value: "WAY", about: "land the work of each run, unreviewed", choices: ["folder", "remote", "pull-request"] },
-  host: { type: "string", value: "HOST", about: "the only host that the agent reaches, or none; repeat it for several", multiple: true },
+  git: { value: "ACCESS", about: "read or write (default: write; with --event, read)", choices: ["read", "write"] },
+  land: { value: "WAY", about: "land the work of each run, unreviewed", choices: ["folder", "remote", "pull-request"] },
+  host: { value: "HOST", about: "the only host that the agent reaches, or none; repeat it for several", multiple: true },
 } as const satisfies Options;
 
 const CREATE_OPTIONS = {
-  cron: { type: "string", value: "PATTERN", about: "times as a cron pattern with five fields; repeat it for several", multiple: true },
-  "time-zone": { type: "string", value: "ZONE", about: "time zone of the patterns, for example Europe/Vienna (default: your own)" },
-  every: { type: "string", value: "SECONDS", about: "time from one run to the next", isCount: true },
+  cron: { value: "PATTERN", about: "times as a cron pattern with five fields; repeat it for several", multiple: true },
+  "time-zone": { value: "ZONE", about: "time zone of the patterns, for example Europe/Vienna (default: your own)" },
+  every: { value: "SECONDS", about: "time from one run to the next", isCount: true },
   event: {
-    type: "string",
     value: "TYPE",
     about: "prefix of the types of entries that start a run, for example turn.failed; repeat it for several",
     multiple: true,
   },
-  agent: { type: "string", value: "AGENT", about: "agent that does the work (default: that of the project, or of the gateway)" },
-  project: { type: "string", value: "ID", about: "project of the sessions" },
+  agent: { value: "AGENT", about: "agent that does the work (default: that of the project, or of the gateway)" },
+  project: { value: "ID", about: "project of the sessions" },
   ...SETTING_OPTIONS,
   ...POLICY_OPTIONS,
-  ...COMMON,
 } as const satisfies Options;
 
 const DECISION_OPTIONS = {
-  comment: { type: "string", value: "TEXT", about: "reason, which later steps can use" },
-  ...COMMON,
+  comment: { value: "TEXT", about: "reason, which later steps can use" },
 } as const satisfies Options;
 
 export const COMMANDS = [
@@ -69,7 +63,6 @@ export const COMMANDS = [
     name: "automations list",
     about: "list the automations of the tenant",
     example: "diminuendo automations list",
-    options: COMMON,
     async run({ rest }) {
       const found = await Array.fromAsync(rest.automations.list());
       return listing(
@@ -108,7 +101,7 @@ export const COMMANDS = [
     example: "diminuendo automations define release.json",
     details: "The file has the fields of a new automation, for example steps and webhook triggers. With --id it has those to change.",
     arguments: [{ name: "FILE" }],
-    options: { id: { type: "string", value: "ID", about: "automation to change (default: create one)" }, ...COMMON },
+    options: { id: { value: "ID", about: "automation to change (default: create one)" } },
     /** Creates or changes an automation by a file. The gateway checks its fields. */
     async run({ args: [file], options, rest }) {
       const { automations } = rest;
@@ -124,7 +117,6 @@ export const COMMANDS = [
     about: "print an automation as JSON",
     example: "diminuendo automations show $ID",
     arguments: [{ name: "ID" }],
-    options: COMMON,
     async run({ args: [automationId], rest }) {
       const { body } = await rest.automations.read({ automationId });
       return { json: body, text: JSON.stringify(body, null, 2) };
@@ -155,7 +147,6 @@ export const COMMANDS = [
     about: "start a run now, and print its ID",
     example: "diminuendo automations run $ID",
     arguments: [{ name: "ID" }],
-    options: COMMON,
     async run({ args: [automationId], rest }) {
       const { body } = await rest.automations.run({ automationId });
       return {
@@ -170,7 +161,7 @@ export const COMMANDS = [
     about: "list the runs of an automation, newest first",
     example: "diminuendo automations runs $ID",
     arguments: [{ name: "ID" }],
-    options: { limit: { type: "string", value: "COUNT", about: "maximum number of runs (default: 20)", isCount: true }, ...COMMON },
+    options: { limit: { value: "COUNT", about: "maximum number of runs (default: 20)", isCount: true } },
     async run({ args: [automationId], options, rest }) {
       const { limit = DEFAULT_LIMIT } = options;
       const found = await collect(rest.automations.runs({ automationId, limit: Math.min(limit, MAX_PAGE) }), limit);
@@ -182,7 +173,7 @@ export const COMMANDS = [
     about: "print the times of the next runs",
     example: "diminuendo automations next $ID --count 3",
     arguments: [{ name: "ID" }],
-    options: { count: { type: "string", value: "COUNT", about: "number of times (default: 10)", isCount: true }, ...COMMON },
+    options: { count: { value: "COUNT", about: "number of times (default: 10)", isCount: true } },
     async run({ args: [automationId], options, rest }) {
       const { count } = options;
       const { body } = await rest.automations.next({ automationId, ...(count === undefined ? {} : { count }) });
@@ -195,7 +186,6 @@ export const COMMANDS = [
     about: "cancel a run, and stop its agent",
     example: "diminuendo automations cancel $ID",
     arguments: [{ name: "RUN" }],
-    options: COMMON,
     async run({ args: [runId], rest }) {
       const { body } = await rest.automationRuns.cancel({ runId });
       return { json: body, note: "Cancelled the run." };
@@ -206,7 +196,6 @@ export const COMMANDS = [
     about: "repeat a run that has not succeeded, with its input, and print the ID of the new run",
     example: "diminuendo automations retry $ID",
     arguments: [{ name: "RUN" }],
-    options: COMMON,
     async run({ args: [runId], rest }) {
       const { body } = await rest.automationRuns.retry({ runId });
       return { json: body, note: "Repeated the run.", text: body.id };
@@ -217,7 +206,6 @@ export const COMMANDS = [
     about: "pause the triggers and the queued runs of an automation; you can still start a run yourself",
     example: "diminuendo automations pause $ID",
     arguments: [{ name: "ID" }],
-    options: COMMON,
     async run({ args: [automationId], rest }) {
       const { body } = await rest.automations.pause({ automationId });
       return { json: body, note: "Paused the automation." };
@@ -228,7 +216,6 @@ export const COMMANDS = [
     about: "resume the triggers and the queued runs of an automation",
     example: "diminuendo automations resume $ID",
     arguments: [{ name: "ID" }],
-    options: COMMON,
     async run({ args: [automationId], rest }) {
       const { body } = await rest.automations.resume({ automationId });
       return { json: body, note: "Resumed the automation." };
@@ -239,7 +226,6 @@ export const COMMANDS = [
     about: "delete an automation with its runs",
     example: "diminuendo automations delete $ID",
     arguments: [{ name: "ID" }],
-    options: COMMON,
     async run({ args: [automationId], rest }) {
       await rest.automations.delete({ automationId });
       return { json: { id: automationId, deleted: true }, note: "Deleted the automation." };

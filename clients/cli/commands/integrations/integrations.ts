@@ -1,7 +1,6 @@
 import type { Integration, NewIntegration } from "#sdk";
 import { command } from "../../command.ts";
 import { readSecretFile } from "../../options/secrets.ts";
-import { COMMON } from "../../options/shared-options.ts";
 import { listing } from "../../output.ts";
 import { oneLine } from "../../style.ts";
 
@@ -29,7 +28,6 @@ export const COMMANDS = [
     name: "integrations list",
     about: "list the services that can be connected, with their state",
     example: "diminuendo integrations list",
-    options: COMMON,
     async run({ rest }) {
       const found = await Array.fromAsync(rest.integrations.list());
       return listing(found, ["SERVICE", "STATE", "ACCOUNT"], integrationRow);
@@ -43,20 +41,19 @@ export const COMMANDS = [
     example: "diminuendo integrations connect github --token-file token",
     arguments: [{ name: "SERVICE" }],
     options: {
-      "token-file": { type: "string", value: "FILE", about: "file with the access token of the service" },
-      "app-id": { type: "string", value: "ID", about: "App ID or client ID of a GitHub App, in place of a token" },
-      "private-key-file": { type: "string", value: "FILE", about: "file with the private key of the GitHub App" },
-      "app-token-file": { type: "string", value: "FILE", about: "file with the app-level token of Slack" },
-      "signing-secret-file": { type: "string", value: "FILE", about: "file with the secret that signs the requests of Slack or Linear" },
-      "api-url": { type: "string", value: "URL", about: "URL of the service's API, for an installation of your own" },
-      agent: { type: "string", value: "TYPE", about: "agent of the sessions that people start at the service" },
-      project: { type: "string", value: "ID", about: "project of these sessions" },
-      strangers: { type: "string", value: "USER", about: "member with whose permissions others act (default: they are rejected)" },
-      "pull-requests": { type: "boolean", about: "push the finished work of these sessions, and open pull requests" },
-      label: { type: "string", value: "NAME", about: "label of Linear that gives an issue to the agent" },
-      "working-state": { type: "string", value: "NAME", about: "state of an issue in Linear while the agent works" },
-      "done-state": { type: "string", value: "NAME", about: "state of an issue in Linear when the work is ready for review" },
-      ...COMMON,
+      "token-file": { value: "FILE", about: "file with the access token of the service" },
+      "app-id": { value: "ID", about: "App ID or client ID of a GitHub App, in place of a token" },
+      "private-key-file": { value: "FILE", about: "file with the private key of the GitHub App" },
+      "app-token-file": { value: "FILE", about: "file with the app-level token of Slack" },
+      "signing-secret-file": { value: "FILE", about: "file with the secret that signs the requests of Slack or Linear" },
+      "api-url": { value: "URL", about: "URL of the service's API, for an installation of your own" },
+      agent: { value: "TYPE", about: "agent of the sessions that people start at the service" },
+      project: { value: "ID", about: "project of these sessions" },
+      strangers: { value: "USER", about: "member with whose permissions others act (default: they are rejected)" },
+      "pull-requests": { about: "push the finished work of these sessions, and open pull requests" },
+      label: { value: "NAME", about: "label of Linear that gives an issue to the agent" },
+      "working-state": { value: "NAME", about: "state of an issue in Linear while the agent works" },
+      "done-state": { value: "NAME", about: "state of an issue in Linear when the work is ready for review" },
     },
     async run({ args: [integration], options, rest }) {
       const request: NewIntegration = options["pull-requests"] ? { pullRequests: true } : {};
@@ -77,7 +74,6 @@ export const COMMANDS = [
     about: "disconnect a service, and delete its secrets",
     example: "diminuendo integrations disconnect github",
     arguments: [{ name: "SERVICE" }],
-    options: COMMON,
     async run({ args: [integration], rest }) {
       await rest.integrations.delete({ integration });
       return { json: { name: integration, connected: false }, note: `Disconnected ${integration}, and deleted its secrets.` };

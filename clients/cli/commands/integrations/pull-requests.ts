@@ -17,13 +17,13 @@ import {
   skippedSteps,
   withLogin,
 } from "../../options/commit-options.ts";
-import { COMMON, SESSION } from "../../options/shared-options.ts";
+import { SESSION } from "../../options/shared-options.ts";
 import { harmless, oneLine } from "../../style.ts";
 
 const LINE_LENGTH = 300;
 const MERGE_METHODS = ["merge", "squash", "rebase", "fastForward"] as const;
 const PUSH_OPTIONS = {
-  commit: { type: "string", value: "HASH", about: "commit to push (default: HEAD)" },
+  commit: { value: "HASH", about: "commit to push (default: HEAD)" },
   ...REPLACES_OPTION,
   ...SKIP_OPTIONS,
 } as const;
@@ -36,8 +36,7 @@ export const COMMANDS = [
     arguments: [SESSION],
     options: {
       ...PUSH_OPTIONS,
-      back: { type: "boolean", about: "push to the remote branch or pull request that the session began from" },
-      ...COMMON,
+      back: { about: "push to the remote branch or pull request that the session began from" },
     },
     confirmsDefault: true,
     async run({ args: [sessionId], options, rest }) {
@@ -53,7 +52,6 @@ export const COMMANDS = [
     about: "rename the branch that a session pushes, proposes and delivers",
     example: "diminuendo sessions rename-branch $ID feature/SHOP-12",
     arguments: [SESSION, { name: "NAME" }],
-    options: COMMON,
     async run({ args: [sessionId, name], rest }) {
       const { body } = await rest.sessionBranchNames.rename({ sessionId, body: { name } });
       const kept = keptBranchNote((await rest.sessions.read({ sessionId })).body, name);
@@ -68,13 +66,12 @@ export const COMMANDS = [
       "With --title it pushes, and creates or updates the pull request. Without --title it changes the open one, and pushes only with --commit or --replaces. Without options it shows the pull request and its checks.",
     arguments: [SESSION],
     options: {
-      title: { type: "string", value: "TEXT", about: "title of the pull request" },
-      body: { type: "string", value: "TEXT", about: "description in Markdown" },
-      base: { type: "string", value: "BRANCH", about: "branch that the changes are for (default: the one that the session began from)" },
-      draft: { type: "boolean", about: "mark it as not ready for review" },
-      ready: { type: "boolean", about: "mark it as ready for review" },
+      title: { value: "TEXT", about: "title of the pull request" },
+      body: { value: "TEXT", about: "description in Markdown" },
+      base: { value: "BRANCH", about: "branch that the changes are for (default: the one that the session began from)" },
+      draft: { about: "mark it as not ready for review" },
+      ready: { about: "mark it as ready for review" },
       ...PUSH_OPTIONS,
-      ...COMMON,
     },
     confirmsDefault: ({ options: { title, body, base, commit, replaces, draft, ready } }) =>
       draft || ready || (title ?? body ?? base ?? commit ?? replaces) !== undefined,
@@ -108,9 +105,8 @@ export const COMMANDS = [
     example: "diminuendo sessions feedback $ID --send",
     arguments: [SESSION],
     options: {
-      send: { type: "boolean", about: "run a turn with what is new, quoted as other people's text" },
-      only: { type: "string", value: "IDS", about: "with --send: these items instead, separated by commas" },
-      ...COMMON,
+      send: { about: "run a turn with what is new, quoted as other people's text" },
+      only: { value: "IDS", about: "with --send: these items instead, separated by commas" },
     },
     async run({ args: [sessionId], options: { send, only }, rest }) {
       if (only !== undefined && !send) throw new UsageError("--only needs --send.");
@@ -130,9 +126,8 @@ export const COMMANDS = [
     details: "THREAD is an ID that sessions feedback shows. It changes with each reply.",
     arguments: [SESSION, { name: "THREAD" }],
     options: {
-      message: { type: "string", short: "m", value: "TEXT", about: "reply in Markdown" },
-      resolve: { type: "boolean", about: "resolve the thread" },
-      ...COMMON,
+      message: { short: "m", value: "TEXT", about: "reply in Markdown" },
+      resolve: { about: "resolve the thread" },
     },
     confirmsDefault: true,
     async run({ args: [sessionId, threadId], options: { message, resolve }, rest }) {
@@ -147,7 +142,6 @@ export const COMMANDS = [
     about: "ask people or teams to review the pull request of a session",
     example: "diminuendo sessions request-review $ID acme/backend,acme/security",
     arguments: [SESSION, { name: "REVIEWERS" }],
-    options: COMMON,
     confirmsDefault: true,
     async run({ args: [sessionId, names], rest }) {
       const body = { reviewers: reviewerNames(names) };
@@ -160,7 +154,7 @@ export const COMMANDS = [
     about: "run the failed and cancelled checks of a session's pull request again",
     example: "diminuendo sessions rerun $ID",
     arguments: [SESSION],
-    options: { check: { type: "string", value: "NAME", about: "only this check, and those that its server runs with it" }, ...COMMON },
+    options: { check: { value: "NAME", about: "only this check, and those that its server runs with it" } },
     confirmsDefault: true,
     async run({ args: [sessionId], options: { check }, rest }) {
       const body = check === undefined ? {} : { names: [check] };
@@ -174,18 +168,12 @@ export const COMMANDS = [
     example: "diminuendo sessions merge $ID --method squash --archive",
     arguments: [SESSION],
     options: {
-      method: {
-        type: "string",
-        value: "METHOD",
-        about: `one of ${MERGE_METHODS.join(", ")} (default: that of the repository)`,
-        choices: MERGE_METHODS,
-      },
-      commit: { type: "string", value: "HASH", about: "full hash that the newest commit must have (default: the session's HEAD)" },
-      archive: { type: "boolean", about: "archive the session if this command merges it" },
-      "delete-branch": { type: "boolean", about: "delete its branch at the server if this command merges it" },
-      auto: { type: "boolean", about: "turn on auto-merge if the server does not allow the merge yet" },
-      "disable-auto": { type: "boolean", about: "turn off auto-merge, and merge nothing" },
-      ...COMMON,
+      method: { value: "METHOD", about: `one of ${MERGE_METHODS.join(", ")} (default: that of the repository)`, choices: MERGE_METHODS },
+      commit: { value: "HASH", about: "full hash that the newest commit must have (default: the session's HEAD)" },
+      archive: { about: "archive the session if this command merges it" },
+      "delete-branch": { about: "delete its branch at the server if this command merges it" },
+      auto: { about: "turn on auto-merge if the server does not allow the merge yet" },
+      "disable-auto": { about: "turn off auto-merge, and merge nothing" },
     },
     confirmsDefault: true,
     async run({ args: [sessionId], options, rest }) {
@@ -247,7 +235,6 @@ export const COMMANDS = [
     about: "delete the branch of a session's merged pull request at its server",
     example: "diminuendo sessions delete-branch $ID",
     arguments: [SESSION],
-    options: COMMON,
     confirmsDefault: true,
     async run({ args: [sessionId], rest }) {
       const { body: json } = await withLogin(rest, sessionId, () => rest.sessionPullRequests.deleteBranch({ sessionId }));

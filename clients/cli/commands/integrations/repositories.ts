@@ -7,7 +7,6 @@ import { command } from "../../command.ts";
 import type { OptionValues } from "../../command-line.ts";
 import { CommandError, UsageError } from "../../errors.ts";
 import { findRepository } from "../../options/repository-options.ts";
-import { COMMON } from "../../options/shared-options.ts";
 import { listing, type Result } from "../../output.ts";
 import { oneLine } from "../../style.ts";
 
@@ -24,37 +23,32 @@ const REMOTE = /^([a-z][a-z+]+:\/\/|[\w.-]+@[\w.-]+:)/i;
 
 const REPOSITORY = { name: "REPOSITORY" } as const;
 const SETTINGS = {
-  name: { type: "string", value: "NAME", about: "display name (default: the last part of the location)" },
-  credential: { type: "string", value: "NAME", about: "credential with a token for the server, or with USER:PASSWORD" },
-  setup: { type: "string", value: "COMMAND", about: "command that runs in each new clone, for example npm ci" },
-  copy: { type: "string", value: "PATTERN", about: "ignored files of a folder that clones get; repeat it for several", multiple: true },
-  run: { type: "string", value: "COMMAND", about: "command that starts the application for a preview, for example npm start" },
-  test: { type: "string", value: "COMMAND", about: "command that runs the tests, for example npm test" },
-  "test-path": { type: "string", value: "PATTERN", about: "test files; repeat it for several (default: common layouts)", multiple: true },
-  "test-time-limit": { type: "string", value: "SECONDS", about: "time after which a test run is stopped (default: 600)" },
-  "branch-pattern": { type: "string", value: "PATTERN", about: "names of new sessions' branches, with {user}, {slug} and {id}" },
-  "worker-labels": { type: "string", value: "LABELS", about: "comma-separated labels that a worker of a cluster needs for its sessions" },
+  name: { value: "NAME", about: "display name (default: the last part of the location)" },
+  credential: { value: "NAME", about: "credential with a token for the server, or with USER:PASSWORD" },
+  setup: { value: "COMMAND", about: "command that runs in each new clone, for example npm ci" },
+  copy: { value: "PATTERN", about: "ignored files of a folder that clones get; repeat it for several", multiple: true },
+  run: { value: "COMMAND", about: "command that starts the application for a preview, for example npm start" },
+  test: { value: "COMMAND", about: "command that runs the tests, for example npm test" },
+  "test-path": { value: "PATTERN", about: "test files; repeat it for several (default: common layouts)", multiple: true },
+  "test-time-limit": { value: "SECONDS", about: "time after which a test run is stopped (default: 600)" },
+  "branch-pattern": { value: "PATTERN", about: "names of new sessions' branches, with {user}, {slug} and {id}" },
+  "worker-labels": { value: "LABELS", about: "comma-separated labels that a worker of a cluster needs for its sessions" },
 } as const;
 const AUTO_REVIEW = {
-  reviewer: { type: "string", value: "AGENT", about: "agent that reviews all finished work automatically" },
+  reviewer: { value: "AGENT", about: "agent that reviews all finished work automatically" },
   "review-rounds": {
-    type: "string",
     value: "COUNT",
     about: "times that reproduced findings go to the author without a person (at first: 0)",
     choices: ["0", "1", "2", "3", "4", "5"],
   },
-  "review-max-cost": { type: "string", value: "CREDITS", about: "cost limit for the reviews and fixes of one piece of work" },
+  "review-max-cost": { value: "CREDITS", about: "cost limit for the reviews and fixes of one piece of work" },
 } as const;
 const CHANGES = {
   ...SETTINGS,
   ...AUTO_REVIEW,
-  location: { type: "string", value: "LOCATION", about: "new folder or URL, which existing sessions use too" },
-  "own-login": {
-    type: "string",
-    value: "URL",
-    about: "agree that pull requests at this remote of a folder use your login of gh, glab or git",
-  },
-  account: { type: "string", value: "NAME", about: "account of gh for --own-login, in place of the active one" },
+  location: { value: "LOCATION", about: "new folder or URL, which existing sessions use too" },
+  "own-login": { value: "URL", about: "agree that pull requests at this remote of a folder use your login of gh, glab or git" },
+  account: { value: "NAME", about: "account of gh for --own-login, in place of the active one" },
 } as const;
 
 export const COMMANDS = [
@@ -62,7 +56,6 @@ export const COMMANDS = [
     name: "repositories list",
     about: "list the repositories of the tenant",
     example: "diminuendo repositories list",
-    options: COMMON,
     async run({ rest }) {
       const found = await Array.fromAsync(rest.repositories.list());
       const rowOf = (each: Repository) => [each.id, line(each.name), each.kind, stateText(each), line(each.location)];
@@ -80,10 +73,9 @@ export const COMMANDS = [
     example: 'diminuendo repositories add . --setup "npm ci" --copy .env',
     arguments: [{ name: "LOCATION" }],
     options: {
-      kind: { type: "string", value: "KIND", about: "folder, git, github, gitlab or gitea (default: by the location)", choices: KINDS },
-      untrusted: { type: "boolean", about: "leave out its hooks, MCP servers and similar settings until somebody accepts them" },
+      kind: { value: "KIND", about: "folder, git, github, gitlab or gitea (default: by the location)", choices: KINDS },
+      untrusted: { about: "leave out its hooks, MCP servers and similar settings until somebody accepts them" },
       ...SETTINGS,
-      ...COMMON,
     },
     async run({ args: [given], options, rest }) {
       const { kind = kindOf(given), name, credential, setup, copy, run, test, untrusted } = options;
@@ -118,7 +110,6 @@ export const COMMANDS = [
     about: "show a repository, and the state of its mirror",
     example: "diminuendo repositories show website",
     arguments: [REPOSITORY],
-    options: COMMON,
     async run({ args: [given], rest }) {
       const repositoryId = await findRepository(rest, given);
       return details((await rest.repositories.read({ repositoryId })).body);
@@ -130,7 +121,7 @@ export const COMMANDS = [
     details: "An empty value removes a credential, the use of your login, a command, patterns, labels, a limit or the reviewer.",
     example: 'diminuendo repositories update . --setup "npm ci"',
     arguments: [REPOSITORY],
-    options: { ...CHANGES, ...COMMON },
+    options: CHANGES,
     async run({
       args: [given],
       options: {
@@ -178,7 +169,6 @@ export const COMMANDS = [
     about: "list the branches of a repository",
     example: "diminuendo repositories branches $ID",
     arguments: [REPOSITORY],
-    options: COMMON,
     async run({ args: [given], rest }) {
       const repositoryId = await findRepository(rest, given);
       const found = await Array.fromAsync(rest.repositories.branches({ repositoryId }));
@@ -191,7 +181,6 @@ export const COMMANDS = [
     details: "Its sessions keep their clones, but can no longer fetch, push or deliver.",
     example: "diminuendo repositories remove $ID",
     arguments: [REPOSITORY],
-    options: COMMON,
     async run({ args: [given], rest }) {
       const repositoryId = await findRepository(rest, given);
       await rest.repositories.delete({ repositoryId });

@@ -6,7 +6,6 @@ import { command } from "../../command.ts";
 import { acceptanceCode } from "../../confirmation.ts";
 import { CommandError, UsageError } from "../../errors.ts";
 import { findRepository } from "../../options/repository-options.ts";
-import { COMMON } from "../../options/shared-options.ts";
 
 const LABEL_WIDTH = 17;
 
@@ -20,11 +19,10 @@ export const COMMANDS = [
     example: "diminuendo repositories setup . --package apps/shop",
     arguments: [{ name: "REPOSITORY" }],
     options: {
-      ref: { type: "string", value: "REF", about: "branch, tag or commit to read (default: the working files, or the default branch)" },
-      package: { type: "string", value: "NAME", about: "package of a monorepo to run and test" },
-      accept: { type: "string", value: "CODE", about: "save the proposal that was shown with this code" },
-      dismiss: { type: "boolean", about: "keep the saved settings, and stop asking until the file changes" },
-      ...COMMON,
+      ref: { value: "REF", about: "branch, tag or commit to read (default: the working files, or the default branch)" },
+      package: { value: "NAME", about: "package of a monorepo to run and test" },
+      accept: { value: "CODE", about: "save the proposal that was shown with this code" },
+      dismiss: { about: "keep the saved settings, and stop asking until the file changes" },
     },
     async run({ args: [given], options: { ref, package: name, accept, dismiss }, rest }) {
       if (accept !== undefined && dismiss) throw new UsageError("Give either --accept or --dismiss, not both.");
@@ -50,7 +48,6 @@ export const COMMANDS = [
     details: "For a URL, and if the present file has comments, it prints the content instead.",
     example: "diminuendo repositories store .",
     arguments: [{ name: "REPOSITORY" }],
-    options: COMMON,
     async run({ args: [given], rest }) {
       const { body } = await rest.repositorySetups.store({ repositoryId: await findRepository(rest, given) });
       if (body.isWritten) return { json: body, note: `Wrote ${body.path}. Commit it, so that your team has it.` };

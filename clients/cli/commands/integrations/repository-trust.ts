@@ -6,7 +6,7 @@ import { acceptanceCode, hasTerminal, isConfirmed } from "../../confirmation.ts"
 import { CommandError } from "../../errors.ts";
 import { EXIT } from "../../exit-codes.ts";
 import { findRepository } from "../../options/repository-options.ts";
-import { COMMON, SESSION } from "../../options/shared-options.ts";
+import { SESSION } from "../../options/shared-options.ts";
 
 const PAGE_SIZE = 200;
 const ACCEPTED = "Accepted. It applies from the next message.";
@@ -20,9 +20,8 @@ export const COMMANDS = [
     example: "diminuendo repositories trust .",
     arguments: [{ name: "REPOSITORY" }],
     options: {
-      yes: { type: "boolean", short: "y", about: "do not ask; required if there is no terminal" },
-      withdraw: { type: "boolean", about: "withdraw the trust, and the acceptance of all its pull requests" },
-      ...COMMON,
+      yes: { short: "y", about: "do not ask; required if there is no terminal" },
+      withdraw: { about: "withdraw the trust, and the acceptance of all its pull requests" },
     },
     async run({ args: [given], options: { yes, withdraw }, rest }) {
       const repositoryId = await findRepository(rest, given);
@@ -45,7 +44,7 @@ export const COMMANDS = [
     details: "It asks in a terminal. Otherwise it ends with a code for --accept, which fails if the session has a newer request.",
     example: "diminuendo sessions trust $ID",
     arguments: [SESSION],
-    options: { accept: { type: "string", value: "CODE", about: "accept the request that was shown with this code" }, ...COMMON },
+    options: { accept: { value: "CODE", about: "accept the request that was shown with this code" } },
     async run({ args: [sessionId], options: { accept, json }, rest }) {
       const request = await latestRequest(rest, sessionId);
       const { repositoryId, acceptance } = request;

@@ -2,7 +2,6 @@ import type { RestClient, Webhook, WebhookDelivery } from "#sdk";
 import { collect } from "../../../shared/collect.ts";
 import { command } from "../../command.ts";
 import { EXIT } from "../../exit-codes.ts";
-import { COMMON } from "../../options/shared-options.ts";
 import { listing, type Result } from "../../output.ts";
 import { oneLine, utcMinute } from "../../style.ts";
 
@@ -16,7 +15,6 @@ export const COMMANDS = [
     name: "webhooks list",
     about: "list the webhooks of the tenant",
     example: "diminuendo webhooks list",
-    options: COMMON,
     async run({ rest }) {
       const found = await Array.fromAsync(rest.webhooks.list());
       return listing(found, ["ID", "STATE", "TYPES", "URL"], webhookRow, "No webhooks. Create one with: diminuendo webhooks create");
@@ -29,13 +27,11 @@ export const COMMANDS = [
     arguments: [{ name: "URL" }],
     options: {
       type: {
-        type: "string",
         value: "TYPE",
         about: "prefix of the types of entries, for example turn. or turn.failed; repeat it for several",
         multiple: true,
       },
-      description: { type: "string", value: "TEXT", about: "purpose of the webhook" },
-      ...COMMON,
+      description: { value: "TEXT", about: "purpose of the webhook" },
     },
     async run({ args: [url], options, rest }) {
       const { description } = options;
@@ -50,7 +46,6 @@ export const COMMANDS = [
     about: "send a test to a webhook, and print the result",
     example: "diminuendo webhooks test $ID",
     arguments: [{ name: "ID" }],
-    options: COMMON,
     async run({ args: [webhookId], rest }) {
       const { body } = await rest.webhooks.test({ webhookId });
       return lastAttempt(body);
@@ -63,13 +58,11 @@ export const COMMANDS = [
     arguments: [{ name: "ID" }],
     options: {
       state: {
-        type: "string",
         value: "STATE",
         about: "pending, succeeded, failed or cancelled (default: all)",
         choices: ["pending", "succeeded", "failed", "cancelled"],
       },
-      limit: { type: "string", value: "COUNT", about: "maximum number of deliveries (default: 20)", isCount: true },
-      ...COMMON,
+      limit: { value: "COUNT", about: "maximum number of deliveries (default: 20)", isCount: true },
     },
     async run({ args: [webhookId], options, rest }) {
       const { limit = DEFAULT_LIMIT, state } = options;
@@ -83,7 +76,6 @@ export const COMMANDS = [
     about: "send a delivery again, and print the result",
     example: "diminuendo webhooks redeliver $ID 0195893a-6f2c-7b1e-8d43-5a9c1e7f2b60",
     arguments: [{ name: "ID" }, { name: "DELIVERY" }],
-    options: COMMON,
     async run({ args: [webhookId, deliveryId], rest }) {
       const { body } = await rest.webhooks.redeliver({ webhookId, deliveryId });
       return lastAttempt(body);
@@ -95,7 +87,6 @@ export const COMMANDS = [
     example: "diminuendo webhooks rotate $ID",
     details: "For 24 hours, deliveries are signed with the old secret, too.",
     arguments: [{ name: "ID" }],
-    options: COMMON,
     async run({ args: [webhookId], rest }) {
       const { body } = await rest.webhooks.rotateSecret({ webhookId });
       return { json: body, note: STORE_SECRET, text: body.secret };
@@ -106,7 +97,6 @@ export const COMMANDS = [
     about: "enable a webhook, so that it receives new entries again",
     example: "diminuendo webhooks enable $ID",
     arguments: [{ name: "ID" }],
-    options: COMMON,
     run({ args: [webhookId], rest }) {
       return change(rest, webhookId, true);
     },
@@ -116,7 +106,6 @@ export const COMMANDS = [
     about: "disable a webhook, so that it receives nothing",
     example: "diminuendo webhooks disable $ID",
     arguments: [{ name: "ID" }],
-    options: COMMON,
     run({ args: [webhookId], rest }) {
       return change(rest, webhookId, false);
     },
@@ -126,7 +115,6 @@ export const COMMANDS = [
     about: "delete a webhook with its deliveries",
     example: "diminuendo webhooks delete $ID",
     arguments: [{ name: "ID" }],
-    options: COMMON,
     async run({ args: [webhookId], rest }) {
       await rest.webhooks.delete({ webhookId });
       return { json: { id: webhookId, deleted: true }, note: "Deleted the webhook." };

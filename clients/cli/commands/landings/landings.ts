@@ -4,21 +4,20 @@ import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
 import { EXIT } from "../../exit-codes.ts";
 import { SKIP_OPTIONS, skippedSteps, TREE_OPTION, withLogin } from "../../options/commit-options.ts";
-import { COMMON, SESSION } from "../../options/shared-options.ts";
+import { SESSION } from "../../options/shared-options.ts";
 import { shortId } from "../../session-reference.ts";
 import { startAndFollow } from "./follow.ts";
 import { landingResult, landingsResult } from "./report.ts";
 
-const APPROVAL = { ...TREE_OPTION, "no-wait": { type: "boolean", about: "do not wait for the result" }, ...COMMON } as const;
+const APPROVAL = { ...TREE_OPTION, "no-wait": { about: "do not wait for the result" } } as const;
 
 const LIST = command({
   name: "landings list",
   about: "list the landings, newest first",
   example: "diminuendo landings list --open",
   options: {
-    open: { type: "boolean", about: "only those that are in progress or held" },
-    limit: { type: "string", value: "N", about: "maximum number of landings (default: 50)", isCount: true },
-    ...COMMON,
+    open: { about: "only those that are in progress or held" },
+    limit: { value: "N", about: "maximum number of landings (default: 50)", isCount: true },
   },
   run: async ({ options: { open, limit = 50 }, rest }) => landingsResult(await collect(rest.landings.list({ open }), limit)),
 });
@@ -34,25 +33,19 @@ export const COMMANDS = [
     arguments: [{ ...SESSION, isRest: true }],
     options: {
       way: {
-        type: "string",
         value: "WAY",
         about: "folder, remote or pull-request (default: depends on the repository)",
         choices: ["folder", "remote", "pull-request", "pull_request"],
       },
-      rounds: { type: "string", value: "N", about: "maximum number of repairs for each session; may be 0 (default: 3)" },
-      "max-cost": { type: "string", value: "CREDITS", about: "credits that the repairs of each session may cost" },
-      permissions: {
-        type: "string",
-        value: "ANSWER",
-        about: "ask, allow or reject, during repairs (default: ask)",
-        choices: ["ask", "allow", "reject"],
-      },
-      message: { type: "string", short: "m", value: "TEXT", about: "message of the commit (default: the agent's, or the session's name)" },
-      title: { type: "string", value: "TEXT", about: "title of the pull request" },
-      body: { type: "string", value: "TEXT", about: "description of the pull request in Markdown" },
-      "stop-before-merge": { type: "boolean", about: "leave the pull request open once its checks have passed" },
-      "allow-no-checks": { type: "boolean", about: "merge a pull request without checks, if the test command passes" },
-      bot: { type: "string", multiple: true, value: "NAME", about: "also send this account's comments to the agent; can be repeated" },
+      rounds: { value: "N", about: "maximum number of repairs for each session; may be 0 (default: 3)" },
+      "max-cost": { value: "CREDITS", about: "credits that the repairs of each session may cost" },
+      permissions: { value: "ANSWER", about: "ask, allow or reject, during repairs (default: ask)", choices: ["ask", "allow", "reject"] },
+      message: { short: "m", value: "TEXT", about: "message of the commit (default: the agent's, or the session's name)" },
+      title: { value: "TEXT", about: "title of the pull request" },
+      body: { value: "TEXT", about: "description of the pull request in Markdown" },
+      "stop-before-merge": { about: "leave the pull request open once its checks have passed" },
+      "allow-no-checks": { about: "merge a pull request without checks, if the test command passes" },
+      bot: { multiple: true, value: "NAME", about: "also send this account's comments to the agent; can be repeated" },
       ...SKIP_OPTIONS,
       ...APPROVAL,
     },
@@ -81,7 +74,6 @@ export const COMMANDS = [
     about: "show the steps of a session's landing, the output of failed tests, and the changes since the approval",
     example: "diminuendo landings show $ID",
     arguments: [SESSION],
-    options: COMMON,
     run: async ({ args: [sessionId], rest }) => landingResult(rest, (await rest.landings.read(await latest(rest, sessionId))).body),
   }),
   command({
@@ -103,7 +95,6 @@ export const COMMANDS = [
     details: "It exits with 1 if the work has landed already, and with 5 if the merge was sent and its result is not known yet.",
     example: "diminuendo landings stop $ID",
     arguments: [SESSION],
-    options: COMMON,
     async run({ args: [sessionId], rest }) {
       const { body: json } = await rest.landings.stop(await latest(rest, sessionId));
       if (json.state === "landed") return { json, warning: "The work has landed already.", exitCode: EXIT.failed };

@@ -43,7 +43,10 @@ export async function landingResult(rest: RestClient, landing: Landing): Promise
     if (state === "landed" && landing.repaired === undefined) return { json: landing, text: history };
     const { from, to } = landing.repaired ?? (await rest.sessionChanges.list({ sessionId, scope: "since", checkpoint, limit: 1 })).body;
     const patch = await (await rest.sessionChanges.patch({ sessionId, from, to })).body.text();
-    const text = `${history}\n\nChanges since the approval:\n${harmless(patch).trimEnd() || "None."}`;
+    const markers = /^-<{7} /m.test(patch)
+      ? "The removed conflict markers come from the merge with the base, not from the approved work.\n"
+      : "";
+    const text = `${history}\n\nChanges since the approval:\n${markers}${harmless(patch).trimEnd() || "None."}`;
     const id = shortId(sessionId);
     const footer = `\nContinue with: diminuendo landings approve ${id} --tree ${to}\nOr stop with: diminuendo landings stop ${id}`;
     return { json: { ...landing, tree: to, patch }, text, ...(state === "held" && { footer }) };

@@ -3,7 +3,6 @@ import type { Options } from "../../arguments.ts";
 import { command } from "../../command.ts";
 import type { OptionValues } from "../../command-line.ts";
 import { UsageError } from "../../errors.ts";
-import { COMMON } from "../../options/shared-options.ts";
 import { readTime } from "../../options/time-option.ts";
 import { print, printBody, printEach, type Result, styleOf } from "../../output.ts";
 
@@ -16,22 +15,16 @@ type AuditOptions = OptionValues<typeof AUDIT_OPTIONS>;
 type Filter = Pick<Parameters<RestClient["audit"]["list"]>[0] & object, "type" | "subject" | "actor" | "search" | "from" | "to">;
 
 const AUDIT_OPTIONS = {
-  search: { type: "string", value: "TEXT", about: "only entries that contain each word, for example a name" },
-  type: {
-    type: "string",
-    value: "TYPE",
-    about: "only types that begin with this, for example member.; repeat it for several",
-    multiple: true,
-  },
-  subject: { type: "string", value: "PATH", about: "only entries about this resource, for example members/jonas.brandt" },
-  actor: { type: "string", value: "USER", about: "only changes by this user, or for example by key:ID or system" },
-  from: { type: "string", value: "TIME", about: "earliest time, for example 2030-01-31 or 24h ago as 24h" },
-  to: { type: "string", value: "TIME", about: "time before which the entries were written" },
-  limit: { type: "string", value: "COUNT", about: "maximum number of entries (default: 50; with --json all)", isCount: true },
-  follow: { type: "boolean", short: "f", about: "print the latest entries, and then new ones until Ctrl-C" },
-  csv: { type: "boolean", about: "print all entries as CSV, the oldest first" },
-  ...COMMON,
-  json: { type: "boolean", about: "print JSON Lines" },
+  search: { value: "TEXT", about: "only entries that contain each word, for example a name" },
+  type: { value: "TYPE", about: "only types that begin with this, for example member.; repeat it for several", multiple: true },
+  subject: { value: "PATH", about: "only entries about this resource, for example members/jonas.brandt" },
+  actor: { value: "USER", about: "only changes by this user, or for example by key:ID or system" },
+  from: { value: "TIME", about: "earliest time, for example 2030-01-31 or 24h ago as 24h" },
+  to: { value: "TIME", about: "time before which the entries were written" },
+  limit: { value: "COUNT", about: "maximum number of entries (default: 50; with --json all)", isCount: true },
+  follow: { short: "f", about: "print the latest entries, and then new ones until Ctrl-C" },
+  csv: { about: "print all entries as CSV, the oldest first" },
+  json: { about: "print JSON Lines" },
 } as const satisfies Options;
 
 export const COMMANDS = [

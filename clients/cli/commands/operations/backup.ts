@@ -1,9 +1,9 @@
-import { command } from "../../command.ts";
+import { plainCommand } from "../../command.ts";
 import { UsageError } from "../../errors.ts";
 import { ACCEPT_LOSS_OPTION, HOST_OPTIONS } from "../../options/shared-options.ts";
 
 export const COMMANDS = [
-  command({
+  plainCommand({
     name: "backup",
     about: "write all data of a gateway or cluster to one verified archive",
     example: "diminuendo backup backup.tar.gz --data-dir /var/lib/diminuendo",
@@ -11,9 +11,8 @@ export const COMMANDS = [
       "Run it on the gateway's host, as the gateway's user and with its variables; the gateway may be running or not. The archive has everything that was acknowledged before the command began. Exits with 1 if it lacks something, and says what. With DATABASE_URL, it backs up that cluster.",
     arguments: [{ name: "FILE" }],
     options: {
-      "include-keys": { type: "boolean", about: "also the keys that decrypt secrets, and the sign-ins of agents" },
+      "include-keys": { about: "also the keys that decrypt secrets, and the sign-ins of agents" },
       without: {
-        type: "string",
         value: "PART",
         multiple: true,
         choices: ["objects", "configuration"],
@@ -27,7 +26,7 @@ export const COMMANDS = [
       return "server/app/commands/backup/main";
     },
   }),
-  command({
+  plainCommand({
     name: "restore",
     about: "verify a backup, and make it the data of a stopped gateway or cluster",
     example: "diminuendo restore backup.tar.gz --replace --data-dir /var/lib/diminuendo",
@@ -35,8 +34,8 @@ export const COMMANDS = [
       "Run it as the gateway's user. Keys that the archive lacks are taken from the data folder. Sessions and rooms get a new epoch, and everybody has to sign in again. With DATABASE_URL, it restores into that cluster.",
     arguments: [{ name: "FILE" }],
     options: {
-      replace: { type: "boolean", about: "move the data that the folder has into a folder inside it; delete the rows of a cluster" },
-      check: { type: "boolean", about: "only verify the archive" },
+      replace: { about: "move the data that the folder has into a folder inside it; delete the rows of a cluster" },
+      check: { about: "only verify the archive" },
       ...HOST_OPTIONS,
     },
     program({ options }) {

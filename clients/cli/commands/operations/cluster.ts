@@ -1,11 +1,11 @@
 import { HELP_OPTION } from "../../arguments.ts";
-import { command } from "../../command.ts";
+import { plainCommand } from "../../command.ts";
 import { ACCEPT_LOSS_OPTION, DATA_DIR_OPTION, HOST_OPTIONS, JSON_OPTION } from "../../options/shared-options.ts";
 
 const FOR_CLUSTER = "Set the variables of the database, FILES_DIR or OBJECTS_URL, and ENCRYPTION_KEYS as for the gateways of the cluster.";
 
 export const COMMANDS = [
-  command({
+  plainCommand({
     name: "migrate",
     about: "migrate the data to this version, without starting a gateway",
     example: "diminuendo migrate --data-dir /var/lib/diminuendo",
@@ -14,7 +14,7 @@ export const COMMANDS = [
     options: { ...DATA_DIR_OPTION, ...HELP_OPTION },
     program: () => "server/app/commands/migrate/main",
   }),
-  command({
+  plainCommand({
     name: "cluster import",
     about: "move a data folder into an empty cluster",
     example: "diminuendo cluster import --data-dir /var/lib/diminuendo",
@@ -22,7 +22,7 @@ export const COMMANDS = [
     options: HOST_OPTIONS,
     program: () => "server/app/commands/cluster-move/main",
   }),
-  command({
+  plainCommand({
     name: "cluster export",
     about: "write the data of a cluster to a new data folder",
     example: "diminuendo cluster export --data-dir /var/lib/diminuendo",
@@ -30,7 +30,7 @@ export const COMMANDS = [
     options: { ...ACCEPT_LOSS_OPTION, ...HOST_OPTIONS },
     program: () => "server/app/commands/cluster-move/main",
   }),
-  command({
+  plainCommand({
     name: "cluster move-files",
     about: "move the files of a cluster from its shared folder to a bucket",
     example: "diminuendo cluster move-files",

@@ -1,8 +1,8 @@
 import { HELP_OPTION } from "../../arguments.ts";
-import { command } from "../../command.ts";
+import { plainCommand } from "../../command.ts";
 
 export const COMMANDS = [
-  command({
+  plainCommand({
     name: "concordance",
     about: "run a node of the configuration store, or manage it",
     example: "diminuendo concordance status",

@@ -1,7 +1,6 @@
 import type { Flag, RestClient } from "#sdk";
 import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
-import { COMMON } from "../../options/shared-options.ts";
 import { listing } from "../../output.ts";
 import { oneLine } from "../../style.ts";
 
@@ -12,7 +11,6 @@ export const COMMANDS = [
     name: "flags list",
     about: "for operators: list the flags of the gateway",
     example: "diminuendo flags list",
-    options: COMMON,
     async run({ rest }) {
       const { flags } = (await rest.flags.read()).body;
       return listing(
@@ -30,12 +28,11 @@ export const COMMANDS = [
     details: "Omitted options stay unchanged. A new flag is off for all tenants.",
     arguments: [{ name: "NAME" }],
     options: {
-      percentage: { type: "string", value: "NUMBER", about: "share of the tenants for which it is on, from 0 to 100" },
-      on: { type: "string", value: "TENANT", about: "tenant for which it is always on; repeat it for several", multiple: true },
-      off: { type: "string", value: "TENANT", about: "tenant for which it is always off; repeat it for several", multiple: true },
-      reset: { type: "string", value: "TENANT", about: "tenant that follows the percentage again; repeat it for several", multiple: true },
-      description: { type: "string", value: "TEXT", about: "purpose of the flag" },
-      ...COMMON,
+      percentage: { value: "NUMBER", about: "share of the tenants for which it is on, from 0 to 100" },
+      on: { value: "TENANT", about: "tenant for which it is always on; repeat it for several", multiple: true },
+      off: { value: "TENANT", about: "tenant for which it is always off; repeat it for several", multiple: true },
+      reset: { value: "TENANT", about: "tenant that follows the percentage again; repeat it for several", multiple: true },
+      description: { value: "TEXT", about: "purpose of the flag" },
     },
     async run({ args: [name], options, rest }) {
       const [percentage, description] = [percentageOf(options.percentage), options.description];
@@ -58,7 +55,6 @@ export const COMMANDS = [
     about: "delete a flag",
     example: "diminuendo flags delete new-editor",
     arguments: [{ name: "NAME" }],
-    options: COMMON,
     async run({ args: [name], rest }) {
       await change(rest, name, (before) => {
         if (before === undefined) throw new CommandError(`There is no flag ${name}. List them with: diminuendo flags list`);
@@ -71,7 +67,6 @@ export const COMMANDS = [
     name: "flags enabled",
     about: "print the flags that are on for your tenant",
     example: "diminuendo flags enabled",
-    options: COMMON,
     async run({ rest }) {
       const { flags } = (await rest.flags.readEnabled()).body;
       if (flags.length === 0) return { json: flags, note: "No flag is on." };

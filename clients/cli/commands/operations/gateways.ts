@@ -7,7 +7,7 @@ import { strandedTexts } from "../../../shared/unstored-text.ts";
 import { waitingTexts } from "../../../shared/worker-labels.ts";
 import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
-import { ACCEPT_LOSS_OPTION, COMMON, DATA_DIR_OPTION } from "../../options/shared-options.ts";
+import { ACCEPT_LOSS_OPTION, DATA_DIR_OPTION } from "../../options/shared-options.ts";
 import { listing, type Result } from "../../output.ts";
 import { harmless, oneLine, utcSecond } from "../../style.ts";
 import { gatewaysNamed } from "./gateway-names.ts";
@@ -26,7 +26,6 @@ export const COMMANDS = [
     name: "gateways list",
     about: "for operators: list the running gateways",
     example: "diminuendo gateways list",
-    options: COMMON,
     async run({ rest }) {
       const found = await Array.fromAsync(rest.gateways.list(PAGE));
       const heads = [
@@ -70,7 +69,7 @@ export const COMMANDS = [
     about: "list the sessions and other things that gateways own",
     example: "diminuendo gateways claims gateway-2 --kind session",
     arguments: [{ name: "GATEWAY", isOptional: true }],
-    options: { kind: { type: "string", value: "KIND", about: "only those of this kind, for example session" }, ...COMMON },
+    options: { kind: { value: "KIND", about: "only those of this kind, for example session" } },
     async run({ args: [name], options, rest }) {
       const { gateways } = rest;
       const { kind } = options;
@@ -85,7 +84,6 @@ export const COMMANDS = [
     about: "list the gateways that have ended, or where the sessions of one went",
     example: "diminuendo gateways takeovers gateway-2",
     arguments: [{ name: "GATEWAY", isOptional: true }],
-    options: COMMON,
     async run({ args: [name], rest }) {
       const { gateways } = rest;
       const found = await Array.fromAsync(gateways.listTakeovers(PAGE));
@@ -112,10 +110,9 @@ export const COMMANDS = [
       "GATEWAY is a name, a host name, or the prefix of an ID, and requires the token of an operator. Without it, the command drains the gateway of the data folder: run it on that host, as the gateway's user. The drain continues if the command is interrupted, and SIGTERM ends it early. A turn that waits for a person counts as running. New turns fail with SHUTTING_DOWN, and queued ones wait for the next gateway. A single gateway keeps its clients until it exits; in a cluster they move to the others. It fails if files of sessions are still only on the disk of the gateway after DRAIN_TIME; the gateway then keeps running.",
     arguments: [{ name: "GATEWAY", isOptional: true }],
     options: {
-      "no-wait": { type: "boolean", about: "do not wait until the gateway has exited" },
+      "no-wait": { about: "do not wait until the gateway has exited" },
       ...ACCEPT_LOSS_OPTION,
       ...DATA_DIR_OPTION,
-      ...COMMON,
     },
     program({ args: [wanted], options }) {
       if (wanted !== "") return null;

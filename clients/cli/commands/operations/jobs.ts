@@ -4,7 +4,6 @@ import { collect } from "../../../shared/collect.ts";
 import { counted } from "../../../shared/counted.ts";
 import { command } from "../../command.ts";
 import { UsageError } from "../../errors.ts";
-import { COMMON } from "../../options/shared-options.ts";
 import { listing, type Result } from "../../output.ts";
 import { oneLine, utcMinute } from "../../style.ts";
 
@@ -19,14 +18,12 @@ export const COMMANDS = [
     example: "diminuendo jobs list --state dead",
     options: {
       state: {
-        type: "string",
         value: "STATE",
         about: "queued, running, done, failed, dead or cancelled (default: all)",
         choices: ["queued", "running", "done", "failed", "dead", "cancelled"],
       },
-      type: { type: "string", value: "TYPE", about: "type of the jobs, for example webhook.deliver (default: all)" },
-      limit: { type: "string", value: "COUNT", about: "maximum number of jobs (default: 20)", isCount: true },
-      ...COMMON,
+      type: { value: "TYPE", about: "type of the jobs, for example webhook.deliver (default: all)" },
+      limit: { value: "COUNT", about: "maximum number of jobs (default: 20)", isCount: true },
     },
     async run({ options, rest }) {
       const { limit = DEFAULT_LIMIT, state, type } = options;
@@ -44,7 +41,6 @@ export const COMMANDS = [
     about: "show a job",
     example: "diminuendo jobs show $ID",
     arguments: [{ name: "ID" }],
-    options: COMMON,
     async run({ args: [jobId], rest }) {
       const { body } = await rest.jobs.read({ jobId });
       return jobResult(body);
@@ -55,7 +51,6 @@ export const COMMANDS = [
     about: "cancel a job, which interrupts it if it is running",
     example: "diminuendo jobs cancel $ID",
     arguments: [{ name: "ID" }],
-    options: COMMON,
     async run({ args: [jobId], rest }) {
       const { body } = await rest.jobs.cancel({ jobId });
       return jobResult(body);
@@ -66,7 +61,7 @@ export const COMMANDS = [
     about: "run a job now, or all dead jobs of a type",
     example: "diminuendo jobs retry --type webhook.deliver",
     arguments: [{ name: "ID", isOptional: true }],
-    options: { type: { type: "string", value: "TYPE", about: "run all dead jobs of this type" }, ...COMMON },
+    options: { type: { value: "TYPE", about: "run all dead jobs of this type" } },
     async run({ args: [jobId], options, rest }) {
       const { jobs } = rest;
       const { type } = options;

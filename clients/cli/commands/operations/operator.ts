@@ -1,8 +1,8 @@
 import { HELP_OPTION } from "../../arguments.ts";
-import { command } from "../../command.ts";
+import { plainCommand } from "../../command.ts";
 import { HOST_OPTIONS, JSON_OPTION } from "../../options/shared-options.ts";
 
-const TENANT_OPTION = { type: "string", value: "TENANT", about: "the tenant (default: main)" } as const;
+const TENANT_OPTION = { value: "TENANT", about: "the tenant (default: main)" } as const;
 
 const ON_HOST =
   "Run it on the gateway's host, as the gateway's user; the gateway may be running or not. With DATABASE_URL, a running gateway does the work.";
@@ -11,7 +11,7 @@ const ON_HOST =
 const HOST_COMMAND = { details: ON_HOST, options: HOST_OPTIONS, program: () => "server/app/commands/operator/main" };
 
 export const COMMANDS = [
-  command({
+  plainCommand({
     ...HOST_COMMAND,
     name: "operator invite",
     about: "print a link that makes somebody an operator and owner",
@@ -19,26 +19,26 @@ export const COMMANDS = [
     details: `${ON_HOST} The link works once, for 24 hours, and ends the one before. It is the way back in when there is no owner any more.`,
     options: { tenant: { ...TENANT_OPTION, about: "tenant of the new owner (default: main)" }, ...HOST_OPTIONS },
   }),
-  command({
+  plainCommand({
     ...HOST_COMMAND,
     name: "operator list",
     about: "list the operators",
     example: "diminuendo operator list",
   }),
-  command({
+  plainCommand({
     ...HOST_COMMAND,
     name: "operator remove",
     about: "remove an operator, who stays a member of their tenants",
     example: "diminuendo operator remove ada@acme.example",
     arguments: [{ name: "ADDRESS" }],
   }),
-  command({
+  plainCommand({
     ...HOST_COMMAND,
     name: "operator journal",
     about: "print what operators did",
     example: "diminuendo operator journal --json",
   }),
-  command({
+  plainCommand({
     ...HOST_COMMAND,
     name: "operator grant",
     about: "grant credits to a tenant",
@@ -46,7 +46,7 @@ export const COMMANDS = [
     arguments: [{ name: "CREDITS" }],
     options: { tenant: TENANT_OPTION, ...HOST_OPTIONS },
   }),
-  command({
+  plainCommand({
     ...HOST_COMMAND,
     name: "operator recover",
     about: "print a link that lets somebody back into their account",
@@ -54,7 +54,7 @@ export const COMMANDS = [
     details: `${ON_HOST} The link sets a new password, removes passkeys and two-factor authentication, and signs all devices out. It works once, for 24 hours.`,
     arguments: [{ name: "ADDRESS" }],
   }),
-  command({
+  plainCommand({
     ...HOST_COMMAND,
     name: "operator unlink",
     about: "unlink an account from its single sign-on user, so that another can be linked",
@@ -62,7 +62,7 @@ export const COMMANDS = [
     details: `${ON_HOST} Use it if the same person has a new user at their single sign-on provider, or the provider was replaced. The next sign-in with this address gets the account, if the provider has verified the address.`,
     arguments: [{ name: "ADDRESS" }],
   }),
-  command({
+  plainCommand({
     ...HOST_COMMAND,
     name: "operator release",
     about: "release the email address of an account, so that somebody else can use it",
@@ -70,14 +70,14 @@ export const COMMANDS = [
     details: `${ON_HOST} Use it if the address now belongs to another person, who needs a new account. The former account gets a placeholder for its address, and is signed out.`,
     arguments: [{ name: "ADDRESS" }],
   }),
-  command({
+  plainCommand({
     ...HOST_COMMAND,
     name: "operator domains list",
     about: "list the email domains that belong to tenants",
     example: "diminuendo operator domains list",
     options: { tenant: { ...TENANT_OPTION, about: "only those of this tenant" }, ...HOST_OPTIONS },
   }),
-  command({
+  plainCommand({
     ...HOST_COMMAND,
     name: "operator domains confirm",
     about: "confirm that an email domain belongs to a tenant",
@@ -86,7 +86,7 @@ export const COMMANDS = [
     arguments: [{ name: "DOMAIN" }],
     options: { tenant: TENANT_OPTION, ...HOST_OPTIONS },
   }),
-  command({
+  plainCommand({
     ...HOST_COMMAND,
     name: "operator domains remove",
     about: "withdraw an email domain from a tenant, whose members stay",
@@ -94,7 +94,7 @@ export const COMMANDS = [
     arguments: [{ name: "DOMAIN" }],
     options: { tenant: TENANT_OPTION, ...HOST_OPTIONS },
   }),
-  command({
+  plainCommand({
     name: "operator restored",
     about: "prepare the database of a cluster after it was restored from a backup",
     example: "diminuendo operator restored",

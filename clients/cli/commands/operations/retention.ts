@@ -5,20 +5,18 @@ import { command } from "../../command.ts";
 import type { OptionValues } from "../../command-line.ts";
 import { isConfirmed } from "../../confirmation.ts";
 import { CommandError, UsageError } from "../../errors.ts";
-import { COMMON } from "../../options/shared-options.ts";
 import { listing } from "../../output.ts";
 import { oneLine } from "../../style.ts";
 
 const NAME_LENGTH = 60;
 
 const OWNER_OPTIONS = {
-  automation: { type: "string", value: "ID", about: "automation whose policy it is (default: that of the tenant)" },
-  ...COMMON,
+  automation: { value: "ID", about: "automation whose policy it is (default: that of the tenant)" },
 } as const satisfies Options;
 
 const POLICY_OPTIONS = {
-  "archive-after": { type: "string", value: "DAYS", about: "days without use until a session is archived", isCount: true },
-  "delete-after": { type: "string", value: "DAYS", about: "days without use until a session is deleted permanently", isCount: true },
+  "archive-after": { value: "DAYS", about: "days without use until a session is archived", isCount: true },
+  "delete-after": { value: "DAYS", about: "days without use until a session is deleted permanently", isCount: true },
   ...OWNER_OPTIONS,
 } as const satisfies Options;
 
@@ -37,7 +35,7 @@ export const COMMANDS = [
     about: "archive and delete unused sessions after a number of days",
     example: "diminuendo retention set --archive-after 30 --delete-after 180",
     details: "It shows a preview and asks first. It replaces the whole policy: an omitted option means never.",
-    options: { yes: { type: "boolean", about: "do not ask" }, ...POLICY_OPTIONS },
+    options: { yes: { about: "do not ask" }, ...POLICY_OPTIONS },
     async run({ options, rest }) {
       const policy = readPolicy(options);
       if (policy === null) throw new UsageError("Give --archive-after or --delete-after, or use: diminuendo retention off");

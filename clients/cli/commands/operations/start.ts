@@ -1,21 +1,16 @@
 import { HELP_OPTION, type Options } from "../../arguments.ts";
-import { command } from "../../command.ts";
+import { plainCommand } from "../../command.ts";
 import { DATA_DIR_OPTION } from "../../options/shared-options.ts";
 
 const START_OPTIONS = {
-  port: { type: "string", value: "PORT", about: "port to listen on (default: PORT, or 8080)", variable: "PORT" },
+  port: { value: "PORT", about: "port to listen on (default: PORT, or 8080)", variable: "PORT" },
   ...DATA_DIR_OPTION,
-  "agents-file": {
-    type: "string",
-    value: "FILE",
-    about: "agents to offer besides the built-in ones (default: AGENTS_FILE)",
-    variable: "AGENTS_FILE",
-  },
+  "agents-file": { value: "FILE", about: "agents to offer besides the built-in ones (default: AGENTS_FILE)", variable: "AGENTS_FILE" },
   ...HELP_OPTION,
 } as const satisfies Options;
 
 export const COMMANDS = [
-  command({
+  plainCommand({
     name: "start",
     about: "run the gateway",
     example: "diminuendo start --port 9000 --data-dir ~/diminuendo",

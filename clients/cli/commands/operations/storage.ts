@@ -5,7 +5,7 @@ import { diskText, freedLines, kindRows, WORKSPACE_STATES } from "../../../share
 import { command } from "../../command.ts";
 import { UsageError } from "../../errors.ts";
 import { EXIT } from "../../exit-codes.ts";
-import { COMMON, SESSION } from "../../options/shared-options.ts";
+import { SESSION } from "../../options/shared-options.ts";
 import { shortId } from "../../session-reference.ts";
 import { oneLine } from "../../style.ts";
 
@@ -17,7 +17,6 @@ export const COMMANDS = [
     name: "storage show",
     about: "show the disk space in use, and the largest sessions",
     example: "diminuendo storage show",
-    options: COMMON,
     async run({ rest }) {
       const usage = await measured(() => rest.storage.read());
       const total = [usage.scope === "own" ? "Total of your sessions" : "Total", sizeText(usage.totalBytes)];
@@ -37,7 +36,7 @@ export const COMMANDS = [
     about: "remove the files that can be rebuilt from one idle session, or from all",
     example: "diminuendo storage free --all",
     arguments: [{ ...SESSION, isOptional: true }],
-    options: { all: { type: "boolean", about: "all your sessions; for administrators, all of the tenant" }, ...COMMON },
+    options: { all: { about: "all your sessions; for administrators, all of the tenant" } },
     async run({ args: [sessionId], options: { all = false }, rest }) {
       if (all === (sessionId !== "")) throw new UsageError("Give either SESSION or --all.");
       const { body } = await rest.storage.free({ body: all ? {} : { sessionId } });
@@ -49,7 +48,6 @@ export const COMMANDS = [
     name: "storage tenants",
     about: "for operators: show the largest tenants, and the free disk space",
     example: "diminuendo storage tenants",
-    options: COMMON,
     async run({ rest }) {
       const overview = await measured(() => rest.storage.overview());
       const rows = overview.tenants.map(({ id, totalBytes }) => [id, sizeText(totalBytes)]);

@@ -7,7 +7,6 @@ import { command } from "../../command.ts";
 import type { OptionValues } from "../../command-line.ts";
 import { askToConfirm } from "../../confirmation.ts";
 import { UsageError } from "../../errors.ts";
-import { COMMON } from "../../options/shared-options.ts";
 import { listing, type Result } from "../../output.ts";
 import { oneLine, utcMinute } from "../../style.ts";
 
@@ -18,8 +17,8 @@ const PROGRESS_MS = 300;
 const ID = [{ name: "ID" }] as const;
 
 const DESCRIPTION = {
-  name: { type: "string", value: "NAME", about: "display name" },
-  note: { type: "string", value: "TEXT", about: "text that only operators see" },
+  name: { value: "NAME", about: "display name" },
+  note: { value: "TEXT", about: "text that only operators see" },
 } as const satisfies Options;
 
 export const COMMANDS = [
@@ -29,12 +28,10 @@ export const COMMANDS = [
     example: "diminuendo tenants list --state suspended",
     options: {
       state: {
-        type: "string",
         value: "STATE",
         about: "active, suspended, archived, purging or purged (default: all)",
         choices: ["active", "suspended", "archived", "purging", "purged"],
       },
-      ...COMMON,
     },
     async run({ options, rest }) {
       const { state } = options;
@@ -47,7 +44,6 @@ export const COMMANDS = [
     about: "print a tenant with its totals and flags",
     example: "diminuendo tenants show acme",
     arguments: ID,
-    options: COMMON,
     async run({ args: [tenantId], rest }) {
       const { body } = await rest.tenants.read({ tenantId });
       return { json: body, text: columns(tenantFacts(body), process.stdout.columns) };
@@ -58,7 +54,7 @@ export const COMMANDS = [
     about: "create a tenant, and print the link for its first owner",
     example: 'diminuendo tenants create acme --name "Acme Ltd."',
     arguments: ID,
-    options: { ...DESCRIPTION, ...COMMON },
+    options: DESCRIPTION,
     async run({ args: [id], options, rest }) {
       const { tenants } = rest;
       const { body: tenant } = await tenants.create({ body: { id, ...descriptionOf(options) } });
@@ -72,7 +68,6 @@ export const COMMANDS = [
     about: "print a new link for the first owner of a tenant without members",
     example: "diminuendo tenants invite acme",
     arguments: ID,
-    options: COMMON,
     async run({ args: [tenantId], rest }) {
       const { body } = await rest.tenants.invite({ tenantId });
       return linkResult(body);
@@ -83,7 +78,7 @@ export const COMMANDS = [
     about: "change the name or the note of a tenant",
     example: 'diminuendo tenants update acme --note "Trial until March."',
     arguments: ID,
-    options: { ...DESCRIPTION, ...COMMON },
+    options: DESCRIPTION,
     async run({ args: [tenantId], options, rest }) {
       const change = descriptionOf(options);
       if (Object.keys(change).length === 0) throw new UsageError("Nothing to change. Give --name or --note.");
@@ -96,7 +91,6 @@ export const COMMANDS = [
     about: "stop everything in a tenant until it is resumed",
     example: "diminuendo tenants suspend acme",
     arguments: ID,
-    options: COMMON,
     run({ args: [tenantId], rest }) {
       return move(rest, tenantId, "suspend", "Suspended");
     },
@@ -106,7 +100,6 @@ export const COMMANDS = [
     about: "resume a suspended or archived tenant",
     example: "diminuendo tenants resume acme",
     arguments: ID,
-    options: COMMON,
     run({ args: [tenantId], rest }) {
       return move(rest, tenantId, "resume", "Resumed");
     },
@@ -116,7 +109,6 @@ export const COMMANDS = [
     about: "close a tenant, and keep its data",
     example: "diminuendo tenants archive acme",
     arguments: ID,
-    options: COMMON,
     run({ args: [tenantId], rest }) {
       return move(rest, tenantId, "archive", "Archived");
     },
@@ -127,7 +119,7 @@ export const COMMANDS = [
     example: 'diminuendo tenants purge acme --name "Acme Ltd."',
     details: "Asks for the name of the tenant, and waits until the data is gone. The purge continues if the command is interrupted.",
     arguments: ID,
-    options: { name: { type: "string", value: "NAME", about: "name of the tenant, as a confirmation (default: ask)" }, ...COMMON },
+    options: { name: { value: "NAME", about: "name of the tenant, as a confirmation (default: ask)" } },
     async run({ args: [tenantId], options, rest }) {
       const { tenants } = rest;
       const name = options.name ?? (await askForName((await tenants.read({ tenantId })).body));

@@ -7,14 +7,13 @@ import { EXIT } from "../../exit-codes.ts";
 import type { Clients } from "../../gateway/clients.ts";
 import { follow } from "../../gateway/follow.ts";
 import { readSettings, SETTING_OPTIONS } from "../../options/agent-settings.ts";
-import { COMMON, DETACH_OPTION, SESSION } from "../../options/shared-options.ts";
+import { DETACH_OPTION, SESSION } from "../../options/shared-options.ts";
 import { listing, type Result } from "../../output.ts";
 import { shortId } from "../../session-reference.ts";
 import { findingResult, formatEstimate, reviewResult } from "./report.ts";
 
 const OF_REVIEW = {
-  review: { type: "string", value: "ID", about: "review of the session (default: the running one, else the newest)" },
-  ...COMMON,
+  review: { value: "ID", about: "review of the session (default: the running one, else the newest)" },
 } as const;
 
 export const COMMANDS = [
@@ -26,20 +25,18 @@ export const COMMANDS = [
     example: 'diminuendo review $ID --agent codex --note "Look at the rounding"',
     arguments: [SESSION],
     options: {
-      agent: { type: "string", value: "TYPE", about: "reviewer (default: that of the repository, else another agent than the author)" },
+      agent: { value: "TYPE", about: "reviewer (default: that of the repository, else another agent than the author)" },
       ...SETTING_OPTIONS,
-      note: { type: "string", value: "TEXT", about: "further instructions for the reviewer" },
+      note: { value: "TEXT", about: "further instructions for the reviewer" },
       permissions: {
-        type: "string",
         value: "ANSWER",
         about: "allow, reject or ask for its permission requests (default: allow if you may approve them)",
         choices: ["allow", "reject", "ask"],
       },
-      "max-cost": { type: "string", value: "CREDITS", about: "credits beyond which the reviewer is stopped" },
-      estimate: { type: "boolean", about: "only show the estimate" },
-      yes: { type: "boolean", short: "y", about: "do not ask before starting; only a terminal is asked" },
+      "max-cost": { value: "CREDITS", about: "credits beyond which the reviewer is stopped" },
+      estimate: { about: "only show the estimate" },
+      yes: { short: "y", about: "do not ask before starting; only a terminal is asked" },
       ...DETACH_OPTION,
-      ...COMMON,
     },
     async run({ args: [sessionId], options, rest, gateway }) {
       const { agent, note: text, permissions, "max-cost": maxCost } = options;
@@ -63,7 +60,6 @@ export const COMMANDS = [
     about: "list the reviews of a session, newest first",
     example: "diminuendo reviews list $ID",
     arguments: [SESSION],
-    options: COMMON,
     async run({ args: [sessionId], rest }) {
       const rowOf = (each: Review) => [shortId(each.id), each.agentType, each.isAutomatic ? "yes" : "no", describeReview(each)];
       return listing(
@@ -79,7 +75,7 @@ export const COMMANDS = [
     about: "show the findings of a review, or one with its test and the outputs",
     example: "diminuendo reviews show $ID 1",
     arguments: [SESSION, { name: "FINDING", isOptional: true }],
-    options: { wait: { type: "boolean", about: "show the progress until the results are complete" }, ...OF_REVIEW },
+    options: { wait: { about: "show the progress until the results are complete" }, ...OF_REVIEW },
     async run({ args: [sessionId, number], options, rest, gateway }) {
       if (options.wait && number !== "") throw new UsageError("Give either FINDING or --wait, not both.");
       const review = await findReview(rest, sessionId, options.review);
@@ -93,7 +89,7 @@ export const COMMANDS = [
     details: "Without FINDING, it sends the reproduced ones that are neither dismissed nor fixed.",
     example: "diminuendo reviews send $ID 1 3",
     arguments: [SESSION, { name: "FINDING", isOptional: true, isRest: true }],
-    options: { note: { type: "string", value: "TEXT", about: "text before the findings in the prompt" }, ...DETACH_OPTION, ...OF_REVIEW },
+    options: { note: { value: "TEXT", about: "text before the findings in the prompt" }, ...DETACH_OPTION, ...OF_REVIEW },
     async run({ args: [sessionId, ...given], options, rest, gateway }) {
       const review = await findReview(rest, sessionId, options.review);
       const numbers = given.filter(Boolean).map((text) => findFinding(review, text).number);
@@ -106,7 +102,7 @@ export const COMMANDS = [
     about: "dismiss findings, which later reviewers are asked not to repeat",
     example: "diminuendo reviews dismiss $ID 2",
     arguments: [SESSION, { name: "FINDING", isRest: true }],
-    options: { undo: { type: "boolean", about: "open them again" }, ...OF_REVIEW },
+    options: { undo: { about: "open them again" }, ...OF_REVIEW },
     async run({ args: [sessionId, ...given], options, rest }) {
       const review = await findReview(rest, sessionId, options.review);
       const numbers = given.map((text) => findFinding(review, text).number);

@@ -1,6 +1,6 @@
 import { command } from "../../command.ts";
 import { readSettings, SETTING_OPTIONS } from "../../options/agent-settings.ts";
-import { COMMON, SESSION } from "../../options/shared-options.ts";
+import { SESSION } from "../../options/shared-options.ts";
 import { harmless } from "../../style.ts";
 
 export const COMMANDS = [
@@ -10,10 +10,9 @@ export const COMMANDS = [
     example: "diminuendo sessions clear $ID",
     arguments: [SESSION],
     options: {
-      agent: { type: "string", value: "TYPE", about: "agent of the new conversation (default: the current one)" },
+      agent: { value: "TYPE", about: "agent of the new conversation (default: the current one)" },
       ...SETTING_OPTIONS,
-      summary: { type: "string", value: "TEXT", about: "text that the agent receives in place of the earlier turns" },
-      ...COMMON,
+      summary: { value: "TEXT", about: "text that the agent receives in place of the earlier turns" },
     },
     confirmsDefault: true,
     async run({ args: [sessionId], options, rest }) {
@@ -28,7 +27,6 @@ export const COMMANDS = [
     about: "draft a summary of the current conversation",
     example: "diminuendo sessions summarize $ID",
     arguments: [SESSION],
-    options: COMMON,
     async run({ args: [sessionId], rest }) {
       const { body } = await rest.sessionConversations.summarize({ sessionId });
       if (body.summary === undefined) return { json: body, note: "The conversation is empty." };

@@ -2,7 +2,7 @@ import type { ErrorDetail } from "#sdk";
 import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
 import { formatPath } from "../../format/changed-files.ts";
-import { COMMON, SESSION } from "../../options/shared-options.ts";
+import { SESSION } from "../../options/shared-options.ts";
 
 const PAGE_SIZE = 200;
 
@@ -15,10 +15,9 @@ export const COMMANDS = [
     changesFiles: true,
     arguments: [SESSION, { name: "PATH" }],
     options: {
-      line: { type: "string", value: "NUMBER", about: "only the hunk with this line of the new file", isCount: true },
-      uncommitted: { type: "boolean", about: "only what is not committed" },
-      turn: { type: "string", value: "ID", about: "only what this turn has changed" },
-      ...COMMON,
+      line: { value: "NUMBER", about: "only the hunk with this line of the new file", isCount: true },
+      uncommitted: { about: "only what is not committed" },
+      turn: { value: "ID", about: "only what this turn has changed" },
     },
     confirmsDefault: true,
     async run({ args: [sessionId, given], options, rest }) {
@@ -52,7 +51,7 @@ export const COMMANDS = [
     example: "diminuendo sessions undo-discard $ID $DISCARD",
     changesFiles: true,
     arguments: [SESSION, { name: "DISCARD" }],
-    options: { overwrite: { type: "boolean", about: "first discard later edits of the file that are in the way" }, ...COMMON },
+    options: { overwrite: { about: "first discard later edits of the file that are in the way" } },
     confirmsDefault: ({ options }) => options.overwrite,
     async run({ args: [sessionId, discardId], options, rest }) {
       const { body: receipt } = await rest.sessionDiscards

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { command } from "../../command.ts";
 import { CommandError } from "../../errors.ts";
 import { formatFiles } from "../../format/listings.ts";
-import { COMMON, OUTPUT_OPTION, SESSION } from "../../options/shared-options.ts";
+import { OUTPUT_OPTION, SESSION } from "../../options/shared-options.ts";
 import { printable, styleOf } from "../../output.ts";
 
 export const COMMANDS = [
@@ -12,7 +12,6 @@ export const COMMANDS = [
     about: "list files of a session",
     example: "diminuendo files list $ID src",
     arguments: [SESSION, { name: "FOLDER", isOptional: true }],
-    options: COMMON,
     async run({ args: [sessionId, path], rest }) {
       const entries = await Array.fromAsync(rest.sessionFiles.list({ sessionId, path }));
       if (entries.length === 0) return { json: entries, note: "No files." };
@@ -24,7 +23,6 @@ export const COMMANDS = [
     about: "print the path of a session's workspace, or of a file in it, on your own machine",
     example: "diminuendo files path $ID src/main.ts",
     arguments: [SESSION, { name: "PATH", isOptional: true }],
-    options: COMMON,
     async run({ args: [sessionId, file = ""], rest }) {
       const { path: folder } = (await rest.sessionFolders.read({ sessionId })).body;
       if (folder === null)
@@ -39,9 +37,8 @@ export const COMMANDS = [
     example: "diminuendo files get $ID src/main.ts --version 2",
     arguments: [SESSION, { name: "PATH" }],
     options: {
-      version: { type: "string", value: "NUMBER", about: "an earlier version of the file", isCount: true },
+      version: { value: "NUMBER", about: "an earlier version of the file", isCount: true },
       ...OUTPUT_OPTION,
-      ...COMMON,
     },
     async run({ args: [sessionId, path], options, rest }) {
       const { sessionFiles } = rest;

@@ -3,7 +3,7 @@ import { command } from "../../command.ts";
 import { valuesTable } from "../../format/settings-table.ts";
 import { noteMissingSandbox, readSettings, SETTING_OPTIONS } from "../../options/agent-settings.ts";
 import { readRepository, readSource } from "../../options/repository-options.ts";
-import { COMMON, REPOSITORY_OPTION, SOURCE_OPTIONS } from "../../options/shared-options.ts";
+import { REPOSITORY_OPTION, SOURCE_OPTIONS } from "../../options/shared-options.ts";
 import { listing } from "../../output.ts";
 import { oneLine } from "../../style.ts";
 
@@ -14,7 +14,6 @@ export const COMMANDS = [
     name: "projects list",
     about: "list the projects of the tenant",
     example: "diminuendo projects list",
-    options: COMMON,
     async run({ rest }) {
       const found = await Array.fromAsync(rest.projects.list());
       return listing(
@@ -32,12 +31,11 @@ export const COMMANDS = [
     details: "Start a session of the project with: diminuendo run --project ID",
     arguments: [{ name: "NAME" }],
     options: {
-      description: { type: "string", value: "TEXT", about: "purpose of the project" },
-      agent: { type: "string", value: "TYPE", about: "agent of the project's new sessions (default: that of the gateway)" },
+      description: { value: "TEXT", about: "purpose of the project" },
+      agent: { value: "TYPE", about: "agent of the project's new sessions (default: that of the gateway)" },
       ...SOURCE_OPTIONS,
       repository: { ...REPOSITORY_OPTION, about: "repository of GitHub that these sessions begin with, optionally with a branch or tag" },
       ...SETTING_OPTIONS,
-      ...COMMON,
     },
     /** Creates a project, and prints its ID for use in scripts. */
     async run({ args: [name], options, rest }) {
@@ -60,7 +58,7 @@ export const COMMANDS = [
     about: "show or change the mode, model and options of a project's new sessions",
     example: "diminuendo projects settings $ID --mode auto",
     arguments: [{ name: "PROJECT" }],
-    options: { ...SETTING_OPTIONS, reset: { type: "boolean", about: "first discard all values" }, ...COMMON },
+    options: { ...SETTING_OPTIONS, reset: { about: "first discard all values" } },
     async run({ args: [projectId], options, rest }) {
       const { settings: given } = readSettings(options);
       let { body: project } = await rest.projects.read({ projectId });

@@ -2,7 +2,7 @@ import { command } from "../../command.ts";
 import { isConfirmed } from "../../confirmation.ts";
 import { EXIT } from "../../exit-codes.ts";
 import { lastTurnOf, rewindPreview } from "../../format/rewind-preview.ts";
-import { COMMON, SESSION } from "../../options/shared-options.ts";
+import { SESSION } from "../../options/shared-options.ts";
 import { styleOf } from "../../output.ts";
 
 export const COMMANDS = [
@@ -13,10 +13,9 @@ export const COMMANDS = [
     changesFiles: true,
     arguments: [SESSION],
     options: {
-      turn: { type: "string", value: "ID", about: "first turn to undo (default: the last one)" },
-      "dry-run": { type: "boolean", about: "show what would be deleted and restored, and change nothing" },
-      yes: { type: "boolean", short: "y", about: "do not ask; required if there is no terminal" },
-      ...COMMON,
+      turn: { value: "ID", about: "first turn to undo (default: the last one)" },
+      "dry-run": { about: "show what would be deleted and restored, and change nothing" },
+      yes: { short: "y", about: "do not ask; required if there is no terminal" },
     },
     // Without --yes, it asks its own question.
     confirmsDefault: ({ options }) => options.yes && !options["dry-run"],

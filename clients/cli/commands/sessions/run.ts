@@ -8,7 +8,7 @@ import { ATTACH_OPTION, uploadAttachments } from "../../local-file.ts";
 import { noteMissingSandbox, readSettings } from "../../options/agent-settings.ts";
 import { NEW_SESSION_OPTIONS, newSession } from "../../options/new-session.ts";
 import { withCurrentSource } from "../../options/repository-options.ts";
-import { COMMON, DETACH_OPTION } from "../../options/shared-options.ts";
+import { DETACH_OPTION } from "../../options/shared-options.ts";
 import { CONTINUE_OPTION, latestSession, sessionOptionOf, shortId } from "../../session-reference.ts";
 import { harmless } from "../../style.ts";
 import { readPipedInput, withInput } from "./piped-input.ts";
@@ -17,15 +17,14 @@ import { readPipedInput, withInput } from "./piped-input.ts";
 const RECONNECT_TIMEOUT_MS = 60_000;
 
 const RUN_OPTIONS = {
-  session: { type: "string", value: "ID", about: "run the turn in this session (default: create a session)", isSession: true },
+  session: { value: "ID", about: "run the turn in this session (default: create a session)", isSession: true },
   ...CONTINUE_OPTION,
   ...NEW_SESSION_OPTIONS,
   ...ATTACH_OPTION,
-  stdin: { type: "boolean", about: "wait for standard input beside PROMPT, however late it begins" },
-  approve: { type: "boolean", about: "grant all permissions that the agent requests (default: reject them)" },
-  wait: { type: "boolean", about: "at a usage limit, wait for its reset and continue (default: fail)" },
+  stdin: { about: "wait for standard input beside PROMPT, however late it begins" },
+  approve: { about: "grant all permissions that the agent requests (default: reject them)" },
+  wait: { about: "at a usage limit, wait for its reset and continue (default: fail)" },
   detach: { ...DETACH_OPTION.detach, about: "print the session's ID and exit; requests of the agent wait for sessions answer" },
-  ...COMMON,
 } as const satisfies Options;
 
 export const COMMANDS = [

@@ -1,17 +1,17 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { MarkedText, RestClient, SearchHit, SearchPage } from "#sdk";
 import { wrapLines } from "../../../../packages/text-files/wrap-text.ts";
+import { localMinute } from "../../../shared/local-time.ts";
 import { relaxedText } from "../../../shared/search-text.ts";
 import type { Options } from "../../arguments.ts";
 import { command } from "../../command.ts";
 import type { OptionValues } from "../../command-line.ts";
 import { UsageError } from "../../errors.ts";
 import { memberNames, type NameOf } from "../../format/member-names.ts";
-import { COMMON } from "../../options/shared-options.ts";
 import { readTime } from "../../options/time-option.ts";
 import { styleOf } from "../../output.ts";
 import { shortId } from "../../session-reference.ts";
-import { harmless, localMinute, type Style, utcMinute } from "../../style.ts";
+import { harmless, type Style, utcMinute } from "../../style.ts";
 
 type Request = Parameters<RestClient["search"]["find"]>[0];
 
@@ -24,20 +24,18 @@ const ORIGINS = { message: "message from", tool_call: "tool call of", file_chang
 
 const SEARCH_OPTIONS = {
   type: {
-    type: "string",
     value: "TYPE",
     about: "only results of this kind",
     choices: ["session", "message", "file", "skill", "automation", "setting", "entry"],
   },
-  activity: { type: "string", value: "KIND", about: "only tool calls, or only changed files", choices: ["tool_call", "file_change"] },
-  session: { type: "string", value: "ID", about: "only in this session", isSession: true },
-  agent: { type: "string", value: "AGENT", about: "only in sessions and automations of this agent" },
-  project: { type: "string", value: "ID", about: "only in sessions and automations of this project" },
-  user: { type: "string", value: "USER", about: "only what this user wrote or created" },
-  from: { type: "string", value: "TIME", about: "earliest time, for example 2030-01-31 or 24h ago as 24h" },
-  to: { type: "string", value: "TIME", about: "time before which the results lie" },
-  limit: { type: "string", value: "COUNT", about: "maximum number of results (default: 10)", isCount: true },
-  ...COMMON,
+  activity: { value: "KIND", about: "only tool calls, or only changed files", choices: ["tool_call", "file_change"] },
+  session: { value: "ID", about: "only in this session", isSession: true },
+  agent: { value: "AGENT", about: "only in sessions and automations of this agent" },
+  project: { value: "ID", about: "only in sessions and automations of this project" },
+  user: { value: "USER", about: "only what this user wrote or created" },
+  from: { value: "TIME", about: "earliest time, for example 2030-01-31 or 24h ago as 24h" },
+  to: { value: "TIME", about: "time before which the results lie" },
+  limit: { value: "COUNT", about: "maximum number of results (default: 10)", isCount: true },
 } as const satisfies Options;
 
 export const COMMANDS = [

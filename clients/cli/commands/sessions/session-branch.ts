@@ -5,7 +5,7 @@ import { UsageError } from "../../errors.ts";
 import { EXIT } from "../../exit-codes.ts";
 import { formatPath } from "../../format/changed-files.ts";
 import { currentSession, SKIP_OPTIONS, skippedSteps } from "../../options/commit-options.ts";
-import { COMMON, SESSION } from "../../options/shared-options.ts";
+import { SESSION } from "../../options/shared-options.ts";
 import { harmless } from "../../style.ts";
 
 const OUTCOMES: Readonly<Record<BranchUpdateReceipt["outcome"], string>> = {
@@ -22,7 +22,6 @@ export const COMMANDS = [
     about: "show how far a session's branch is ahead and behind, and which files would conflict",
     example: "diminuendo sessions status $ID",
     arguments: [SESSION],
-    options: COMMON,
     async run({ args: [sessionId], rest }) {
       const { body: state } = await rest.sessionBranch.read({ sessionId, fetch: true });
       const { session, problem } = await currentSession(rest, sessionId);
@@ -42,22 +41,19 @@ export const COMMANDS = [
     arguments: [SESSION],
     options: {
       from: {
-        type: "string",
         value: "BRANCH",
         about: "base, folder for the branch that you have checked out, or pushed for the session's branch at the server (default: base)",
         choices: ["base", "folder", "pushed"],
       },
       method: {
-        type: "string",
         value: "WAY",
         about: "merge or rebase (default: your last choice, else by your pull.rebase)",
         choices: ["merge", "rebase"],
       },
-      resolve: { type: "boolean", about: "start a turn in which the agent resolves conflicts, also those of an unfinished update" },
-      continue: { type: "boolean", about: "complete an unfinished merge or rebase whose conflicts are resolved" },
-      abort: { type: "boolean", about: "undo an unfinished merge or rebase" },
+      resolve: { about: "start a turn in which the agent resolves conflicts, also those of an unfinished update" },
+      continue: { about: "complete an unfinished merge or rebase whose conflicts are resolved" },
+      abort: { about: "undo an unfinished merge or rebase" },
       ...SKIP_OPTIONS,
-      ...COMMON,
     },
     confirmsDefault: ({ options }) => options.abort,
     async run({ args: [sessionId], options, rest }) {

@@ -11,7 +11,7 @@ import {
   skippedSteps,
   TREE_OPTION,
 } from "../../options/commit-options.ts";
-import { COMMON, SESSION } from "../../options/shared-options.ts";
+import { SESSION } from "../../options/shared-options.ts";
 import { printBody } from "../../output.ts";
 import { harmless, oneLine } from "../../style.ts";
 
@@ -33,13 +33,12 @@ export const COMMANDS = [
     details: "By default it shows all work of the session, and names your unpushed commits that it builds on.",
     arguments: [SESSION],
     options: {
-      uncommitted: { type: "boolean", about: "only what is not committed" },
-      push: { type: "boolean", about: "also your unpushed commits: all that a push would publish" },
-      turn: { type: "string", value: "ID", about: "only what this turn has changed" },
-      since: { type: "string", value: "CHECKPOINT", about: "only what has changed since this command printed that checkpoint" },
-      "ignore-whitespace": { type: "boolean", short: "w", about: "leave out lines that differ only in whitespace" },
-      patch: { type: "boolean", short: "p", about: "print the difference as a patch for git apply" },
-      ...COMMON,
+      uncommitted: { about: "only what is not committed" },
+      push: { about: "also your unpushed commits: all that a push would publish" },
+      turn: { value: "ID", about: "only what this turn has changed" },
+      since: { value: "CHECKPOINT", about: "only what has changed since this command printed that checkpoint" },
+      "ignore-whitespace": { short: "w", about: "leave out lines that differ only in whitespace" },
+      patch: { short: "p", about: "print the difference as a patch for git apply" },
     },
     async run({ args: [sessionId], options, rest }) {
       const { turn: turnId, since: checkpoint, uncommitted, push, patch } = options;
@@ -73,12 +72,11 @@ export const COMMANDS = [
     changesFiles: true,
     arguments: [SESSION],
     options: {
-      message: { type: "string", short: "m", value: "TEXT", about: "message of the commit; required" },
-      path: { type: "string", multiple: true, value: "PATH", about: "commit only this file; can be repeated" },
-      all: { type: "boolean", about: "also commit your own files that the session began with" },
+      message: { short: "m", value: "TEXT", about: "message of the commit; required" },
+      path: { multiple: true, value: "PATH", about: "commit only this file; can be repeated" },
+      all: { about: "also commit your own files that the session began with" },
       ...TREE_OPTION,
       ...SKIP_OPTIONS,
-      ...COMMON,
     },
     async run({ args: [sessionId], options, rest }) {
       const { message, path: paths, all } = options;
@@ -104,16 +102,14 @@ export const COMMANDS = [
     arguments: [SESSION],
     options: {
       how: {
-        type: "string",
         value: "WAY",
         about: "branch creates or updates the session's branch, merge merges into yours, apply changes only your files (default: branch)",
         choices: ["branch", "merge", "apply"],
       },
-      commit: { type: "string", value: "HASH", about: "commit to deliver (default: HEAD; for apply, also the uncommitted files)" },
-      "expected-base": { type: "string", value: "HASH", about: "for merge: fail unless your branch is at this commit; all 40 digits" },
+      commit: { value: "HASH", about: "commit to deliver (default: HEAD; for apply, also the uncommitted files)" },
+      "expected-base": { value: "HASH", about: "for merge: fail unless your branch is at this commit; all 40 digits" },
       ...REPLACES_OPTION,
       ...SKIP_OPTIONS,
-      ...COMMON,
     },
     confirmsDefault: true,
     async run({ args: [sessionId], options, rest }) {

@@ -5,7 +5,7 @@ import { isReviewer } from "../../../shared/review-terms.ts";
 import { command } from "../../command.ts";
 import { memberNames, type NameOf } from "../../format/member-names.ts";
 import { VISIBILITY_OPTION } from "../../options/new-session.ts";
-import { COMMON, SESSION } from "../../options/shared-options.ts";
+import { SESSION } from "../../options/shared-options.ts";
 import type { Result } from "../../output.ts";
 import { harmless, utcMinute } from "../../style.ts";
 
@@ -17,7 +17,7 @@ export const COMMANDS = [
     about: "show or change who can see a session",
     example: "diminuendo sessions access $ID --visibility private",
     arguments: [SESSION],
-    options: { visibility: { ...VISIBILITY_OPTION, about: "the whole tenant, or only its creator and those invited" }, ...COMMON },
+    options: { visibility: { ...VISIBILITY_OPTION, about: "the whole tenant, or only its creator and those invited" } },
     confirmsDefault: ({ options }) => options.visibility !== undefined,
     async run({ args: [sessionId], options: { visibility }, rest }) {
       const { sessions } = rest;
@@ -30,7 +30,6 @@ export const COMMANDS = [
     about: "invite a member to a private session",
     example: "diminuendo sessions invite $ID jonas@acme.example",
     arguments: [SESSION, USER],
-    options: COMMON,
     confirmsDefault: true,
     async run({ args: [sessionId, userId], rest }) {
       return access(rest, (await rest.sessionInvitations.invite({ sessionId, userId })).body);
@@ -41,7 +40,6 @@ export const COMMANDS = [
     about: "remove a member from a private session",
     example: "diminuendo sessions uninvite $ID jonas@acme.example",
     arguments: [SESSION, USER],
-    options: COMMON,
     confirmsDefault: true,
     async run({ args: [sessionId, userId], rest }) {
       await rest.sessionInvitations.uninvite({ sessionId, userId });
@@ -52,7 +50,6 @@ export const COMMANDS = [
     name: "private-sessions list",
     about: "list the private sessions of all members, with their usage",
     example: "diminuendo private-sessions list",
-    options: COMMON,
     async run({ rest }) {
       const found = await Array.fromAsync(rest.privateSessions.list({ limit: 100 }));
       if (found.length === 0) return { json: found, note: "No private sessions." };
@@ -69,7 +66,6 @@ export const COMMANDS = [
     about: "join the private session of another member, which is recorded",
     example: "diminuendo private-sessions open $ID",
     arguments: [{ name: "ID" }],
-    options: COMMON,
     async run({ args: [privateSessionId], rest }) {
       return access(rest, (await rest.privateSessions.open({ privateSessionId })).body);
     },

@@ -1,7 +1,7 @@
 import { command } from "../../command.ts";
 import { EXIT } from "../../exit-codes.ts";
 import { follow } from "../../gateway/follow.ts";
-import { COMMON, SESSION } from "../../options/shared-options.ts";
+import { SESSION } from "../../options/shared-options.ts";
 import { printable } from "../../output.ts";
 import { harmless } from "../../style.ts";
 
@@ -12,7 +12,7 @@ export const COMMANDS = [
     details: "It exits with 0 if the tests have passed, else with 1. It warns if the files have changed since the run began.",
     example: "diminuendo sessions test $ID",
     arguments: [SESSION],
-    options: { last: { type: "boolean", about: "show the result of the last run instead of starting one" }, ...COMMON },
+    options: { last: { about: "show the result of the last run instead of starting one" } },
     async run({ args: [sessionId], options, rest, gateway }) {
       const read = () => rest.sessionTests.read({ sessionId });
       const { body: first } = await (options.last ? read() : rest.sessionTests.run({ sessionId }));

@@ -7,6 +7,8 @@ import { columns } from "../../../../packages/text-files/columns.ts";
 import { UNSTORED_WARNING } from "../../../../packages/text-files/unstored-warnings.ts";
 import { collect } from "../../../shared/collect.ts";
 import { moneyText } from "../../../shared/cost-text.ts";
+import { localMinute } from "../../../shared/local-time.ts";
+import { lossText } from "../../../shared/turn-text.ts";
 import { command } from "../../command.ts";
 import { isConfirmed } from "../../confirmation.ts";
 import { UsageError } from "../../errors.ts";
@@ -19,12 +21,14 @@ import { settingsTable } from "../../format/settings-table.ts";
 import { noteMissingSandbox, readSettings, SETTING_OPTIONS } from "../../options/agent-settings.ts";
 import { NEW_SESSION_OPTIONS, newSession } from "../../options/new-session.ts";
 import { readSource } from "../../options/repository-options.ts";
-import { COMMON, OUTPUT_OPTION, SESSION, SOURCE_OPTIONS } from "../../options/shared-options.ts";
+import { OUTPUT_OPTION, SESSION, SOURCE_OPTIONS } from "../../options/shared-options.ts";
 import { printBody, styleOf } from "../../output.ts";
-import { harmless, localMinute, oneLine } from "../../style.ts";
+import { harmless, oneLine } from "../../style.ts";
 
 const DEFAULT_LIMIT = 20;
 const SHOWN_MESSAGES = 10;
+/** Number of the latest events among which a loss of files is reported. */
+const RECENT_EVENTS = 100;
 const NAME_LENGTH = 80;
 
 export const COMMANDS = [
@@ -36,10 +40,9 @@ export const COMMANDS = [
       "reviewState and landing.",
     example: "diminuendo sessions list --limit 5",
     options: {
-      search: { type: "string", value: "TEXT", about: "only sessions whose name contains each word of the text" },
-      all: { type: "boolean", about: "include archived sessions" },
-      limit: { type: "string", value: "COUNT", about: "maximum number of sessions (default: 20)", isCount: true },
-      ...COMMON,
+      search: { value: "TEXT", about: "only sessions whose name contains each word of the text" },
+      all: { about: "include archived sessions" },
+      limit: { value: "COUNT", about: "maximum number of sessions (default: 20)", isCount: true },
     },
     async run({ options, rest }) {
       const { limit = DEFAULT_LIMIT } = options;
@@ -58,7 +61,7 @@ export const COMMANDS = [
     about: "create a session, and print its ID",
     example: "diminuendo sessions create --agent coding-agent --mode auto",
     details: "Send it a prompt with: diminuendo run --session ID",
-    options: { ...NEW_SESSION_OPTIONS, ...COMMON },
+    options: NEW_SESSION_OPTIONS,
     async run({ options, rest }) {
       const { body: session } = await rest.sessions.create({ body: await newSession(rest, options) });
       return { json: session, text: session.id };
@@ -70,10 +73,9 @@ export const COMMANDS = [
     example: "diminuendo sessions fork $ID",
     arguments: [SESSION],
     options: {
-      name: { type: "string", value: "NAME", about: "name of the new session" },
-      seq: { type: "string", value: "NUMBER", about: "last event to copy, as in sessions export --json (default: the newest)" },
+      name: { value: "NAME", about: "name of the new session" },
+      seq: { value: "NUMBER", about: "last event to copy, as in sessions export --json (default: the newest)" },
       ...SOURCE_OPTIONS,
-      ...COMMON,
     },
     async run({ args: [sessionId], options: { name, seq, source, uncommitted }, rest }) {
       if (seq !== undefined && !/^\d+$/.test(seq)) throw new UsageError("--seq must be a whole number.");
@@ -93,8 +95,7 @@ export const COMMANDS = [
     arguments: [SESSION],
     options: {
       ...SETTING_OPTIONS,
-      reset: { type: "boolean", about: "first discard all chosen values, and restart the agent without them" },
-      ...COMMON,
+      reset: { about: "first discard all chosen values, and restart the agent without them" },
     },
     async run({ args: [sessionId], options, rest }) {
       const body = { ...readSettings(options).settings, ...(options.reset ? { reset: true } : {}) };
@@ -112,7 +113,6 @@ export const COMMANDS = [
     about: "show a session and its latest messages",
     example: "diminuendo sessions show $ID",
     arguments: [SESSION],
-    options: COMMON,
     async run({ args: [sessionId], rest }) {
       const { body: session } = await rest.sessions.read({ sessionId });
       const { body: page } = await rest.sessions.messages({ sessionId, limit: SHOWN_MESSAGES });
@@ -141,7 +141,14 @@ export const COMMANDS = [
         ["Usage", `${inputTokens} tokens in, ${outputTokens} out${cost === null ? "" : `, ${moneyText(cost)}`}`],
       ]);
       const text = `${style("bold", oneLine(session.name, NAME_LENGTH))}\n${facts}\n\n${formatHistory(page.items, style, session.cwd)}`;
-      return { json: { ...session, messages: page.items }, text, ...(session.hasUnstoredFiles && { footer: UNSTORED_WARNING }) };
+      const recent = rest.sessions.events({ sessionId, afterSeq: Math.max(0, session.lastSeq - RECENT_EVENTS), limit: RECENT_EVENTS });
+      const loss = (await Array.fromAsync(recent)).findLast((event) => event.type === "files_lost");
+      return {
+        json: { ...session, messages: page.items },
+        text,
+        ...(loss && { warning: lossText(loss) }),
+        ...(session.hasUnstoredFiles && { footer: UNSTORED_WARNING }),
+      };
     },
   }),
   command({
@@ -151,14 +158,12 @@ export const COMMANDS = [
     arguments: [SESSION],
     options: {
       format: {
-        type: "string",
         value: "FORMAT",
         about: "markdown for the conversation, jsonl for all events (default: markdown)",
         choices: ["markdown", "jsonl"],
       },
       ...OUTPUT_OPTION,
-      ...COMMON,
-      json: { type: "boolean", about: "same as --format jsonl" },
+      json: { about: "same as --format jsonl" },
     },
     async run({ args: [sessionId], options, rest }) {
       const format = options.json ? "jsonl" : (options.format ?? "markdown");
@@ -175,7 +180,7 @@ export const COMMANDS = [
     example: "diminuendo sessions archive $ID",
     changesFiles: true,
     arguments: [SESSION],
-    options: { undo: { type: "boolean", about: "unarchive it" }, ...COMMON },
+    options: { undo: { about: "unarchive it" } },
     confirmsDefault: ({ options }) => !options.undo,
     async run({ args: [sessionId], options, rest }) {
       const { sessions } = rest;
@@ -190,7 +195,7 @@ export const COMMANDS = [
     example: "diminuendo sessions delete $ID --yes",
     details: "Members can delete the sessions that they have created. Those of others need the permission session:delete.",
     arguments: [SESSION],
-    options: { yes: { type: "boolean", short: "y", about: "do not ask; required if there is no terminal" }, ...COMMON },
+    options: { yes: { short: "y", about: "do not ask; required if there is no terminal" } },
     // Without --yes, it asks its own question.
     confirmsDefault: ({ options }) => options.yes,
     async run({ args: [sessionId], options, rest }) {

@@ -19,7 +19,7 @@ import { formatPaths } from "../../format/changed-files.ts";
 import { commandLine, stepLines } from "../../format/next-step.ts";
 import { printProgress } from "../../format/progress.ts";
 import { askForLogin, currentSession, REPLACES_OPTION, SKIP_OPTIONS, skippedSteps } from "../../options/commit-options.ts";
-import { COMMON, SESSION } from "../../options/shared-options.ts";
+import { SESSION } from "../../options/shared-options.ts";
 import type { Result } from "../../output.ts";
 import { harmless } from "../../style.ts";
 import { TextsFile } from "./ship-texts.ts";
@@ -50,21 +50,19 @@ export const COMMANDS = [
     arguments: [SESSION],
     options: {
       how: {
-        type: "string",
         value: "WAY",
         about: "pull-request, push, merge, branch or apply, remembered for the repository; or commit (default: the next step)",
         choices: ["pull-request", "push", "merge", "branch", "apply", "commit"],
       },
-      message: { type: "string", short: "m", value: "TEXT", about: "message of the commit" },
-      title: { type: "string", value: "TEXT", about: "title of the pull request" },
-      body: { type: "string", value: "TEXT", about: "description of the pull request in Markdown" },
-      base: { type: "string", value: "BRANCH", about: "branch that the pull request is for" },
-      draft: { type: "boolean", about: "mark the pull request as not ready for review" },
-      all: { type: "boolean", about: "also commit and publish your own files that the session began with" },
-      yes: { type: "boolean", short: "y", about: "use the drafted texts without an editor" },
+      message: { short: "m", value: "TEXT", about: "message of the commit" },
+      title: { value: "TEXT", about: "title of the pull request" },
+      body: { value: "TEXT", about: "description of the pull request in Markdown" },
+      base: { value: "BRANCH", about: "branch that the pull request is for" },
+      draft: { about: "mark the pull request as not ready for review" },
+      all: { about: "also commit and publish your own files that the session began with" },
+      yes: { short: "y", about: "use the drafted texts without an editor" },
       ...REPLACES_OPTION,
       ...SKIP_OPTIONS,
-      ...COMMON,
     },
     confirmsDefault: true,
     async run({ args: [sessionId], options, rest, gateway }) {

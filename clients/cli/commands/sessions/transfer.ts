@@ -13,7 +13,6 @@ import { EXIT } from "../../exit-codes.ts";
 import { errorText } from "../../failure.ts";
 import { localFile, saveDownload, showProgress, uploadLocalFile } from "../../local-file.ts";
 import { VISIBILITY_OPTION } from "../../options/new-session.ts";
-import { COMMON } from "../../options/shared-options.ts";
 import { type Result, styleOf } from "../../output.ts";
 import { harmless } from "../../style.ts";
 import { withImportFile } from "./log-archive.ts";
@@ -34,9 +33,8 @@ export const COMMANDS = [
     example: "diminuendo export tenant.zip",
     arguments: [{ name: "FILE" }],
     options: {
-      sessions: { type: "boolean", about: "export only the sessions" },
-      session: { type: "string", value: "ID", about: "export only this session", isSession: true },
-      ...COMMON,
+      sessions: { about: "export only the sessions" },
+      session: { value: "ID", about: "export only this session", isSession: true },
     },
     async run({ args: [path], options, rest }) {
       const sessionId = options.session;
@@ -65,15 +63,13 @@ export const COMMANDS = [
     example: "diminuendo import tenant.zip --dry-run",
     arguments: [{ name: "FILE" }],
     options: {
-      "dry-run": { type: "boolean", about: "name each bad entry, and change nothing" },
-      copy: { type: "boolean", about: "import sessions again that the tenant has already" },
+      "dry-run": { about: "name each bad entry, and change nothing" },
+      copy: { about: "import sessions again that the tenant has already" },
       agent: {
-        type: "string",
         value: "TYPE",
         about: "agent that continues conversations of other products (default: the one that wrote a log, else that of the gateway)",
       },
       visibility: { ...VISIBILITY_OPTION, about: "who can see the sessions (default: private for logs, else the setting of the tenant)" },
-      ...COMMON,
     },
     async run({ args: [path], options, rest }) {
       const file = await withImportFile(path, async (packed) => {

@@ -9,7 +9,7 @@ import { formatTotals } from "../../format/changed-files.ts";
 import { questionOf } from "../../format/question.ts";
 import { statusText } from "../../format/session-status.ts";
 import { follow } from "../../gateway/follow.ts";
-import { COMMON, SESSION } from "../../options/shared-options.ts";
+import { SESSION } from "../../options/shared-options.ts";
 import { type Result, styleOf } from "../../output.ts";
 import { shortId } from "../../session-reference.ts";
 import { harmless } from "../../style.ts";
@@ -23,7 +23,6 @@ export const COMMANDS = [
       "It also waits for queued turns and background work. Ctrl-C ends only the wait.",
     example: "diminuendo sessions wait $ID",
     arguments: [SESSION],
-    options: COMMON,
     async run({ args: [sessionId], rest, gateway }) {
       const read = async () => ({ body: await activityOf(rest, sessionId) });
       const progressOf = (each?: SessionActivity) => (each ? `${statusText(each)}…` : "");
@@ -42,7 +41,6 @@ export const COMMANDS = [
     about: "stop the running turn of a session, or its background work",
     example: "diminuendo sessions stop $ID",
     arguments: [SESSION],
-    options: COMMON,
     run: async ({ args: [sessionId], rest }) => ({ json: (await rest.sessions.stop({ sessionId })).body, note: "Stopping the turn." }),
   }),
   command({
@@ -52,9 +50,8 @@ export const COMMANDS = [
     example: "diminuendo sessions answer $ID 1",
     arguments: [SESSION, { name: "ANSWER", isOptional: true, isRest: true }],
     options: {
-      request: { type: "string", value: "ID", about: "only this request, as in sessions wait --json (default: the oldest)" },
-      dismiss: { type: "boolean", about: "decline to answer" },
-      ...COMMON,
+      request: { value: "ID", about: "only this request, as in sessions wait --json (default: the oldest)" },
+      dismiss: { about: "decline to answer" },
     },
     // A permission may allow anything.
     confirmsDefault: ({ args: [, answer] }) => answer !== "",
