@@ -44,3 +44,12 @@ test("a proxy that goes silent or drops the connection costs neither a message n
   proxy.cut();
   await page.getByRole("list", { name: "Begin with an example" }).waitFor();
 });
+
+test("a page whose script a gateway of another version lacks says so, and loads again", async () => {
+  const gateway = await useGateway();
+  const { page } = await openConsole(await useBrowser(), "about:blank");
+  await page.route("**/console.js", (route) => route.fulfill({ status: 404 }), { times: 1 });
+  await page.goto(gateway.url);
+  await page.getByText("The gateway may be upgrading.").waitFor();
+  await page.getByRole("textbox", { name: "Describe a task" }).waitFor();
+});

@@ -40,8 +40,8 @@ test("browsers get the console at all of its addresses, and it may load nothing 
     const response = await gateway.request("GET", path, { headers: BROWSER });
     expect([path, response.status, response.headers.get("content-type")]).toEqual([path, 200, "text/html; charset=utf-8"]);
     expect(response.headers.get("cache-control")).toBe("no-cache");
-    expect(response.headers.get("content-security-policy")).toBe(
-      "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; font-src 'self'; img-src 'self' data: blob:; " +
+    expect(response.headers.get("content-security-policy")?.replace(/sha256-[^']+/, "sha256")).toBe(
+      "default-src 'none'; script-src 'self' 'sha256'; style-src 'self' 'unsafe-inline'; font-src 'self'; img-src 'self' data: blob:; " +
         "connect-src 'self'; frame-src http://*.localhost:*; manifest-src 'self'; " +
         "worker-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types console",
     );

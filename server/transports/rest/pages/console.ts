@@ -24,6 +24,15 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
 const PAGE_ADDRESS = /(?<=\s[\w-]+=")\/(?!\/)/g;
 /** Length of the version in addresses, in hexadecimal digits. */
 const VERSION_LENGTH = 16;
+/** Script of each page. During a rolling upgrade, the page and its assets can come from gateways of different versions. */
+const RETRY_SCRIPT = `addEventListener("error", ({ target }) => {
+  if (!target.matches?.("script, [rel=stylesheet]")) return;
+  addEventListener("load", () => {
+    document.body.textContent = "The page was not loaded completely. The gateway may be upgrading. Trying again…";
+    setTimeout(() => location.reload(), 2000);
+  });
+}, true);`;
+const RETRY_HASH = createHash("sha256").update(RETRY_SCRIPT).digest("base64");
 const COMPRESS = {
   // Higher qualities take many times as long and save 3 %.
   br: (content: Buffer) => brotli(content, { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } }),
@@ -112,7 +121,7 @@ function policy(signIn: SignIn | null, frameSource: string | null): string {
   const issuers = new Set(signIn?.issuers?.map(({ tokenEndpoint }) => new URL(tokenEndpoint).origin));
   return [
     "default-src 'none'",
-    "script-src 'self'",
+    `script-src 'self' 'sha256-${RETRY_HASH}'`,
     // The terminal and formulas write styles. These can load nothing from elsewhere.
     "style-src 'self' 'unsafe-inline'",
     "font-src 'self'",
@@ -181,7 +190,10 @@ class ConsoleFiles {
 
   /** Returns a page. @param root prefix of links to the gateway's own paths; ends with a slash */
   page(name: PageName, root: string): string {
-    return this.#pages[name].replaceAll(PAGE_ADDRESS, root).replaceAll(`="${root}assets/`, `="${root}assets/${this.#version}/`);
+    return this.#pages[name]
+      .replace("<title>", `<script>${RETRY_SCRIPT}</script>\n<title>`)
+      .replaceAll(PAGE_ADDRESS, root)
+      .replaceAll(`="${root}assets/`, `="${root}assets/${this.#version}/`);
   }
 
   /** Returns an asset by its address below `/assets/`; undefined if there is none, or only one of another version. */
