@@ -18,7 +18,11 @@ test("a dialog with the estimate leads from a finished turn to findings, which f
   const card = page.getByRole("region", { name: "Review", exact: true });
   const notedLine = page.locator(".diff-row:has(.finding)");
 
+  // Codex has five settings.
+  const options = [1, 2, 3, 4, 5].map((index) => ({ optionId: `option-${index}`, name: `Option ${index}`, value: false }));
+  await page.route("**/agents/*/settings", (route) => route.fulfill({ json: { modes: null, options, commands: [] } }));
   await button("Review").click();
+  await page.getByLabel("Option 5").waitFor();
   await page.getByRole("dialog").getByText("tokens). It runs commands without asking, and it has no sandbox.").waitFor();
   expect(await page.getByRole("dialog").evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBe(0);
   await button("Start the review").click();

@@ -64,13 +64,14 @@ test("a pull request is created from the review, shows its feedback, is replaced
   expect(complaints).toEqual([expect.stringContaining("409")]);
 });
 
-test("another account of gh is offered after a denial, and used once it is chosen", async () => {
+/** Registers a folder whose origin is at GitHub, where the account `work` of `gh` has access. */
+async function registerClone(activeAccount: "home" | "work") {
   const host = await startGithub();
   const [folder, programs] = [await temporaryFolder(), await temporaryFolder()];
   const gh = `#!/bin/sh
     case "$2 $6" in
       "token work") echo ${host.token};;
-      "token ") echo of-home;;
+      "token ") echo ${activeAccount === "work" ? host.token : "of-home"};;
       *) printf 'Logged in to host account %s (keyring)\\n- Active account: %s\\n' home true work false;;
     esac`;
   await writeFile(join(programs, "gh"), gh, { mode: 0o755 });
@@ -79,6 +80,11 @@ test("another account of gh is offered after a denial, and used once it is chose
   await git(folder, "remote", "set-url", "origin", host.location);
   const gateway = await startTestGateway({ catalogue: shellAgents() });
   const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: folder });
+  return { host, gateway, repositoryId };
+}
+
+test("another account of gh is offered after a denial, and used once it is chosen", async () => {
+  const { host, gateway, repositoryId } = await registerClone("home");
   await gateway.request("PATCH", `/api/v1/repositories/${repositoryId}`, { body: { ownLogin: host.location.replace(/\.git$/, "") } });
   const created = await gateway.request("POST", "/api/v1/sessions", { body: { agentType: "shell", source: { repositoryId } } });
   const { id } = (await created.json()) as Session;
@@ -97,4 +103,23 @@ test("another account of gh is offered after a denial, and used once it is chose
   await offer.click();
   await dialog.waitFor({ state: "detached" });
   expect(host.repository.pulls).toMatchObject([{ title: "Log in" }]);
+});
+
+test("several sessions land by pull request once the person has agreed to the use of their login", async () => {
+  const { host, gateway, repositoryId } = await registerClone("work");
+  await gateway.request("PATCH", `/api/v1/repositories/${repositoryId}`, { body: { testCommand: "true" } });
+  const client = await gateway.connect();
+  for (const name of ["login", "logout"]) {
+    const created = await gateway.request("POST", "/api/v1/sessions", { body: { agentType: "shell", name, source: { repositoryId } } });
+    const { id } = (await created.json()) as Session;
+    await client.join(id);
+    await runShell(client, id, `echo ${name} > ${name}.js`);
+  }
+  const { page } = await openConsole(await useBrowser(), gateway.url);
+  const dialog = page.getByRole("dialog");
+  await page.getByRole("button", { name: "Land several sessions" }).click();
+  for (const name of ["login", "logout"]) await dialog.getByRole("checkbox", { name }).check();
+  await dialog.getByRole("button", { name: "Agree, approve and land" }).click();
+  await dialog.waitFor({ state: "detached" });
+  await expect.poll(() => host.repository.pulls.length).toBeGreaterThan(0);
 });

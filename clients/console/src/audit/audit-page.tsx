@@ -54,7 +54,7 @@ function Audit(): JSX.Element {
       </header>
       <p class="soft">Who changed what, and what was denied.</p>
       <FilterBar filters={filters} onChange={change} />
-      {problem !== null && <Failure message={problem.message} onRetry={reload} />}
+      <Failure message={problem} onRetry={reload} />
       {items === null && problem === null && <Skeleton lines={6} />}
       {items?.length === 0 && (
         <div class="card nothing">

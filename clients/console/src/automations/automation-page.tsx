@@ -40,7 +40,7 @@ export function AutomationPage(): JSX.Element {
     return <Details automation={automation} changes={changes} onChanged={reload} />;
   return (
     <PageFrame title="" back={{ page: "automations" }}>
-      {problem === null ? <Skeleton lines={8} /> : <Failure message={problem.message} onRetry={reload} />}
+      {problem === null ? <Skeleton lines={8} /> : <Failure message={problem} onRetry={reload} />}
     </PageFrame>
   );
 }

@@ -52,7 +52,7 @@ function AutomationList(): JSX.Element {
   const automations = value ?? [];
   const isLong = automations.length >= SEARCHED_FROM;
   const found = isLong ? automations.filter(({ name }) => containsWords(name, search)) : automations;
-  if (problem !== null) return <Failure message={problem.message} onRetry={reload} />;
+  if (problem !== null) return <Failure message={problem} onRetry={reload} />;
   if (value === null) return <Skeleton lines={6} />;
   if (value.length === 0) return <EmptyState />;
   return (

@@ -43,7 +43,7 @@ export function RunHistory({ automationId, createdBy, isWorkflow, changes }: Run
   return (
     <section>
       <h2>History</h2>
-      {problem !== null && <Failure message={problem.message} onRetry={reload} />}
+      <Failure message={problem} onRetry={reload} />
       {value === null && problem === null && <Skeleton lines={4} />}
       {value !== null && (
         <div class="card rows">

@@ -47,7 +47,7 @@ export function RunPage(): JSX.Element {
   if (value === null) {
     return (
       <PageFrame title="Run" back={{ page: "automations" }}>
-        {problem === null ? <Skeleton lines={8} /> : <Failure message={problem.message} onRetry={reload} />}
+        {problem === null ? <Skeleton lines={8} /> : <Failure message={problem} onRetry={reload} />}
       </PageFrame>
     );
   }

@@ -47,7 +47,7 @@ function Files({ comparison: { id: comparisonId }, from, to }: AttemptChangesPro
     problem,
     reload,
   } = useLoaded(() => Array.fromAsync(rest.comparisons.changes({ comparisonId, from, to, limit: PAGE })), []);
-  if (problem !== null) return <Failure message={problem.message} onRetry={reload} />;
+  if (problem !== null) return <Failure message={problem} onRetry={reload} />;
   if (files === null) return <Skeleton />;
   return (
     <>

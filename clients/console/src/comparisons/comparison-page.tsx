@@ -58,7 +58,7 @@ function Page({ comparisonId, sides }: { comparisonId: string; sides: { from: st
       back={sides === null ? { page: "home" } : { page: "comparison", comparisonId }}
       isFilled={sides !== null}
     >
-      {problem !== null && <Failure message={problem.message} onRetry={reload} />}
+      <Failure message={problem} onRetry={reload} />
       {comparison === null ? (
         problem === null && <Skeleton />
       ) : sides === null ? (

@@ -43,7 +43,7 @@ const NEEDS_KEY = /\b(?:key|credential|sign)/;
 const MAX_NOTICE_LENGTH = 200;
 
 /** Shorter durations are not shown. Turns from a terminal are recorded at once, so theirs mean nothing. */
-const MIN_DURATION_MS = 100;
+const MIN_DURATION_MS = 1000;
 
 interface TurnProps {
   readonly turn: TurnView;
@@ -174,7 +174,7 @@ function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
       <div class="failure" role="note">
         <Icon name="alert" size={18} />
         <p>
-          {code === "GATEWAY_RESTARTED" ? "The gateway was restarted while the turn ran." : visibleText(failureText(message, turn))}{" "}
+          {visibleText(failureText(message, turn))}{" "}
           {code === "AGENT_UNAVAILABLE" && onRepeat !== undefined && NEEDS_KEY.test(message) && (
             <Link to={{ page: "myKeys" }}>Use your own key or sign-in</Link>
           )}

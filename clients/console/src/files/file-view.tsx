@@ -91,7 +91,7 @@ export function FileView({ file, view, query, isChangeable }: FileViewProps): JS
           </Menu>
         )}
       </header>
-      {problem !== null && <Failure message={problem} onRetry={() => void file.reload()} />}
+      <Failure message={problem} onRetry={() => void file.reload()} />
       {mode === "versions" ? (
         <Versions sessionId={sessionId} path={path} view={view} isDeleted={content?.kind === "missing"} isChangeable={isChangeable} />
       ) : present !== null ? (

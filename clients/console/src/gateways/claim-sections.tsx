@@ -117,7 +117,7 @@ function TakeoverRow({ takeover, isLatest }: { takeover: Takeover; isLatest: boo
 
 function Moves({ gatewayId }: { gatewayId: string }): JSX.Element {
   const moves = useWatched((page) => rest.gateways.listMoves({ gatewayId, ...page }), SHOWN_MOVES);
-  if (moves.problem !== null) return <Failure message={moves.problem.message} onRetry={moves.reload} />;
+  if (moves.problem !== null) return <Failure message={moves.problem} onRetry={moves.reload} />;
   return (
     <>
       <ul>

@@ -42,7 +42,7 @@ export function Exports(): JSX.Element {
         </Row>
       ))}
       <Problem message={problem} class="padded" />
-      {list.problem !== null && <Failure message={list.problem.message} onRetry={list.reload} />}
+      <Failure message={list.problem} onRetry={list.reload} />
       {list.value?.map((exported) => (
         <ExportRow key={exported.id} exported={exported} onChanged={list.reload} />
       ))}

@@ -69,7 +69,7 @@ export function Imports(): JSX.Element {
           </div>
         )}
         <Problem message={problem} class="padded" />
-        {list.problem !== null && <Failure message={list.problem.message} onRetry={list.reload} />}
+        <Failure message={list.problem} onRetry={list.reload} />
         {shown?.map((imported) => (
           <ImportRow key={imported.id} imported={imported} onImport={() => start(imported.fileId, false)} onChanged={list.reload} />
         ))}

@@ -9,8 +9,10 @@ import { Checkbox, Field } from "../ui/form.tsx";
 const WAYS = { folder: "Merge into my folder", remote: "Merge and push", pull_request: "Merge a pull request" };
 
 /** Returns the ways in which the person may land a session, the most useful one first. */
-export function landingWaysOf({ pullRequest }: Session, { ways, landingWays = [], testCommand }: DeliveryWays): LandingWay[] {
-  const preferred = pullRequest?.state === "open" || testCommand === undefined ? "pull_request" : ways[0] === "merge" && "folder";
+export function landingWaysOf({ pullRequest }: Session, { ways, landingWays = [], testCommand, ownLogin }: DeliveryWays): LandingWay[] {
+  // Until the person has agreed to the use of their login, `merge` comes first without their choice.
+  const choseFolder = ways[0] === "merge" && ownLogin === undefined;
+  const preferred = pullRequest?.state === "open" || testCommand === undefined ? "pull_request" : choseFolder && "folder";
   const allowed = landingWays.filter((way) => way !== "remote" || may("credential:manage"));
   return allowed.sort((a, b) => Number(b === preferred) - Number(a === preferred));
 }
@@ -69,5 +71,20 @@ export function LandingFields({ way, ways, hasTests, sessions, preset = {}, onWa
         </>
       )}
     </>
+  );
+}
+
+/** The agreement that pull requests use the person's own login at a server. */
+export function LoginField({ url, isDisabled = false }: { url: string; isDisabled?: boolean }): JSX.Element {
+  return (
+    <Field
+      label="Use my own login for pull requests at"
+      hint="The token comes from gh, glab or git, goes only there, and is not stored. Agents without a sandbox can read it anyway. Withdraw this under Repositories."
+      name="ownLogin"
+      disabled={isDisabled}
+      type="url"
+      defaultValue={url}
+      autoComplete="off"
+    />
   );
 }

@@ -8,18 +8,19 @@ import { TestCommandHint } from "../repositories/test-command-hint.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Checkbox, Form, Problem } from "../ui/form.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { LandingFields, landingOf, landingWaysOf } from "./landing-fields.tsx";
+import { LandingFields, LoginField, landingOf, landingWaysOf } from "./landing-fields.tsx";
 
 /** Lands some sessions of one repository, in the listed order. Those that fail stay listed. @param sessions at least one */
 export function SeveralDialog({ sessions, onClose }: { sessions: readonly Session[]; onClose: () => void }): JSX.Element {
   const first = sessions[0] as Session;
   const { value: known, problem, reload } = useLoaded(() => readWays(rest, first), []);
   const [left, setLeft] = useState(sessions);
-  // Only the dialog of a single session asks for the person's own login.
-  const ways = known === null ? [] : landingWaysOf(first, known).filter((way) => way !== "pull_request" || !known.ownLogin);
+  const ways = known === null ? [] : landingWaysOf(first, known);
   const [way = ways[0], setWay] = useState<LandingWay>();
-  const land = async (body: NewLanding, chosen: readonly unknown[]) => {
+  const login = way === "pull_request" ? known?.ownLogin : undefined;
+  const land = async (body: NewLanding, chosen: readonly unknown[], ownLogin: string | undefined) => {
     if (chosen.length === 0) throw new Error("Choose the sessions to land.");
+    if (ownLogin !== undefined) await rest.repositories.update({ repositoryId: first.source?.repositoryId ?? "", body: { ownLogin } });
     const failures: string[] = [];
     for (const { id: sessionId, name } of left.filter(({ id }) => chosen.includes(id))) {
       // Without `tree`, the gateway rejects work that would publish the person's own files or commits, which this dialog does not show.
@@ -38,7 +39,10 @@ export function SeveralDialog({ sessions, onClose }: { sessions: readonly Sessio
         <TestCommandHint repositoryId={first.source?.repositoryId} effect="only a pull request with checks can land" onSaved={reload} />
       )}
       {way !== undefined && (
-        <Form action="Approve and land" onSubmit={(values, data) => land(landingOf(way, values), data.getAll("session"))}>
+        <Form
+          action={login === undefined ? "Approve and land" : "Agree, approve and land"}
+          onSubmit={(values, data) => land(landingOf(way, values), data.getAll("session"), values["ownLogin"])}
+        >
           <p class="soft">This approves their present files. Uncommitted work gets the name of its session as its commit message.</p>
           <div class="paths">
             {left.map(({ id, name, changes }) => (
@@ -48,6 +52,7 @@ export function SeveralDialog({ sessions, onClose }: { sessions: readonly Sessio
             ))}
           </div>
           <LandingFields sessions={left} way={way} ways={ways} hasTests={known?.testCommand !== undefined} onWay={setWay} />
+          {login !== undefined && <LoginField url={login} />}
         </Form>
       )}
     </Dialog>

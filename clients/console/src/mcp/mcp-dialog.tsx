@@ -39,7 +39,7 @@ export function McpDialog({ owner, onClose }: { owner: McpOwner; onClose: () => 
     <Dialog key="list" title="MCP servers" onClose={onClose}>
       <p class="soft">{description}</p>
       {isNewSession && <TenantServerChoice />}
-      {problem !== null && <Failure message={problem.message} onRetry={reload} />}
+      <Failure message={problem} onRetry={reload} />
       {servers === null && problem === null && <Skeleton lines={2} />}
       {servers !== null && (
         <div class="card rows">

@@ -35,7 +35,7 @@ export function ServersPage(): JSX.Element {
   return (
     <SettingsFrame>
       <ReturnedSignIn onConnected={connections.reload} />
-      {connections.problem !== null && <Failure message={connections.problem.message} onRetry={connections.reload} />}
+      <Failure message={connections.problem} onRetry={connections.reload} />
       <ListSection
         title="MCP servers"
         description={mayManage ? DESCRIPTION : `${DESCRIPTION} To add one, ask an owner or admin of this tenant.`}

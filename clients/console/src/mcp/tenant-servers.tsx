@@ -16,7 +16,7 @@ export function useTenantServers(): Listed<TenantMcpServer> {
 export function TenantServerChoice(): JSX.Element | null {
   const { value: servers, problem, reload } = useTenantServers();
   const connections = useConnections().value;
-  if (problem !== null) return <Failure message={problem.message} onRetry={reload} />;
+  if (problem !== null) return <Failure message={problem} onRetry={reload} />;
   const chosen = chosenMcpNames.value;
   const names = [...new Set([...(servers ?? []).map(({ name }) => name), ...chosen])];
   if (servers === null || names.length === 0) return null;

@@ -50,7 +50,7 @@ export function InboxPage(): JSX.Element {
             <Button onClick={() => setArchive(!isArchive)}>{isArchive ? "Back to the inbox" : "Show archived notifications"}</Button>
           </div>
           <Problem message={problem} />
-          {failure !== null && <Failure message={failure.message} onRetry={reload} />}
+          <Failure message={failure} onRetry={reload} />
           {failure === null && (
             <div class="card rows">
               <h2 class="unseen">Notifications</h2>

@@ -48,7 +48,7 @@ function Settings(): JSX.Element {
   const { value, problem: failure, reload } = useLoaded(async () => (await rest.notifications.read()).body, []);
   const { run, isBusy, problem } = useAction();
   const settings = changed ?? value;
-  if (failure !== null) return <Failure message={failure.message} onRetry={reload} />;
+  if (failure !== null) return <Failure message={failure} onRetry={reload} />;
   if (settings === null) return <Skeleton lines={6} />;
   const change: ChangeSettings = async (changes) => {
     const body = Object.fromEntries(Object.entries({ ...settings, ...changes }).filter(([, entry]) => entry !== null));

@@ -87,7 +87,7 @@ function Jobs(): JSX.Element {
       </header>
       <p class="soft">Jobs are the gateway's work in the background. It retries a failed job for up to a day.</p>
       <Problem message={problem} />
-      {failure !== null && <Failure message={failure.message} onRetry={reload} />}
+      <Failure message={failure} onRetry={reload} />
       {failure === null && (
         <div class="card rows">
           {jobs === null && <Skeleton lines={3} />}

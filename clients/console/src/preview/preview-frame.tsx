@@ -29,7 +29,7 @@ export function PreviewFrame({ title, revision, ...preview }: PreviewProps & { t
   const { value: url, problem, reload } = useLoaded(() => linkTo(preview), [JSON.stringify(preview), revision]);
   const frame = useRef<HTMLIFrameElement>(null);
   useEffect(() => (frame.current === null ? undefined : guardTyping(frame.current)), [url]);
-  if (problem !== null) return <Failure message={problem.message} onRetry={reload} />;
+  if (problem !== null) return <Failure message={problem} onRetry={reload} />;
   if (url === null) return <Skeleton lines={4} />;
   // A new address in the same element would add to the browser's history.
   return (

@@ -43,7 +43,7 @@ export function PreviewTab({ session, view, route }: TabProps): JSX.Element {
         )}
         {place !== null && <NewTabButton sessionId={sessionId} target={place} />}
       </div>
-      {failure !== null && <Failure message={failure} onRetry={reload} />}
+      <Failure message={failure} onRetry={reload} />
       {processes === null && place === null && failure === null && <Skeleton lines={4} />}
       {processes !== null && ports.length === 0 && <ProcessNotices sessionId={sessionId} processes={processes} />}
       {processes !== null && (ports.length === 0 || isPanelWanted) && (

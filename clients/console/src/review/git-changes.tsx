@@ -85,7 +85,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
   // The gateway may have lost the checkpoint of the last look, for example by restoring a backup.
   const retry =
     code === "NOT_FOUND" && wanted === "since" && scope.startsWith("since ") ? () => allLooks.set(sessionId, undefined) : reload;
-  const failure = problem !== null && <Failure message={problem.message} onRetry={retry} />;
+  const failure = problem !== null && <Failure message={problem} onRetry={retry} />;
   if (scope === "branch" && code === "INVALID_STATE") return withoutGit(failure);
   const choose = (chosen: string) => {
     const isTurn = chosen !== "branch" && chosen !== "push" && chosen !== "uncommitted" && chosen !== "since" && chosen !== "approval";
@@ -182,7 +182,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
       <div ref={notes} class="changes-notes">
         {ignoreWhitespace && <p class="soft">Changes of whitespace are hidden.</p>}
         {failure}
-        {landingLoad.problem !== null && <Failure message={landingLoad.problem.message} onRetry={landingLoad.reload} />}
+        <Failure message={landingLoad.problem} onRetry={landingLoad.reload} />
         {repaired && (
           <UnreviewedPatch
             key={repaired.to}

@@ -73,7 +73,7 @@ export function PullRequestCard({ session, pullRequest, isBrief = false }: CardP
           {visibleText(title)}
         </span>
       </header>
-      {problem !== null && <Failure message={problem} onRetry={reload} />}
+      <Failure message={problem} onRetry={reload} />
       {feedback !== null && <FeedbackRows session={session} feedback={feedback} isBrief={isBrief} />}
       {state === "open" && !isBrief && (
         <OtherChecks checks={pullRequest.checks.filter((check) => feedback === null || check.state !== "failed")} />

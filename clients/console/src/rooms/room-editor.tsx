@@ -25,7 +25,7 @@ export function RoomEditorPage({ roomId }: { roomId: string | null }): JSX.Eleme
   if (roomId === null || value !== null) return <Editor room={value} />;
   return (
     <PageFrame title="Edit" back={{ page: "room", roomId }}>
-      {problem === null ? <Skeleton lines={8} /> : <Failure message={problem.message} onRetry={reload} />}
+      {problem === null ? <Skeleton lines={8} /> : <Failure message={problem} onRetry={reload} />}
     </PageFrame>
   );
 }
@@ -146,7 +146,7 @@ function Invitations({ draft: { members: invited }, onChange }: FieldsProps): JS
   return (
     <fieldset class="room-invitations">
       <legend>Invited</legend>
-      {problem !== null && <Failure message={problem.message} onRetry={reload} />}
+      <Failure message={problem} onRetry={reload} />
       {value !== null && names.size === 0 && <p class="soft">There are no other members to invite.</p>}
       {[...names]
         .sort(([, left], [, right]) => left.localeCompare(right))

@@ -53,7 +53,7 @@ export function RoomPage({ roomId }: { roomId: string }): JSX.Element {
       isFilled
     >
       <div class="room-top">
-        {problem !== null && <Failure message={problem} onRetry={retry} />}
+        <Failure message={problem} onRetry={retry} />
         {room === null && problem === null && <Skeleton lines={6} />}
         {isLive && <Participants room={room} agents={agents} />}
         {agents.map(

@@ -52,8 +52,8 @@ function Loaded({ content }: { content: (loaded: ContentProps) => JSX.Element })
 function Permitted({ content }: { content: (loaded: ContentProps) => JSX.Element }): JSX.Element {
   const agents = useAgents();
   const programs = usePrograms();
-  if (agents.problem !== null) return <Failure message={agents.problem.message} onRetry={agents.reload} />;
-  if (programs.problem !== null) return <Failure message={programs.problem.message} onRetry={programs.reload} />;
+  if (agents.problem !== null) return <Failure message={agents.problem} onRetry={agents.reload} />;
+  if (programs.problem !== null) return <Failure message={programs.problem} onRetry={programs.reload} />;
   if (agents.value === null || programs.value === null) return <Skeleton lines={4} />;
   return content({ agents: agents.value, programs: programs.value });
 }

@@ -38,7 +38,7 @@ function Providers({ person }: { person: Identity }): JSX.Element {
   const failed = [members, roles].find(({ problem }) => problem !== null);
   return (
     <>
-      {failed?.problem && <Failure message={failed.problem.message} onRetry={failed.reload} />}
+      {failed?.problem && <Failure message={failed.problem} onRetry={failed.reload} />}
       <ListSection
         title="Single sign-on"
         description="People sign in through your company's OpenID Connect provider, such as Entra, Okta or Keycloak."

@@ -11,7 +11,7 @@ export function SessionSkills({ sessionId, onClose }: { sessionId: string; onClo
   return (
     <Dialog title="Skills of this session" class="large" onClose={onClose}>
       <p class="soft">Changes apply when the agent starts the next time.</p>
-      {problem !== null && <Failure message={problem.message} onRetry={reload} />}
+      <Failure message={problem} onRetry={reload} />
       {value === null && problem === null && <Skeleton lines={3} />}
       {value?.length === 0 && <p class="soft">There are no skills yet. Add them in the settings.</p>}
       {value !== null && value.length > 0 && (

@@ -60,7 +60,7 @@ export function SkillRow({ skill, scope, onChanged, onReplace, onDelete }: Skill
 /** The instructions of a skill without their header, whose texts stand above, and the names of its files. */
 function SkillDetails({ skill }: { skill: Skill }): JSX.Element {
   const { value, problem, reload } = useLoaded(async () => (await rest.skills.read({ skillId: skill.id })).body, []);
-  if (problem !== null) return <Failure message={problem.message} onRetry={reload} />;
+  if (problem !== null) return <Failure message={problem} onRetry={reload} />;
   if (value === null) return <Skeleton lines={4} />;
   return (
     <>

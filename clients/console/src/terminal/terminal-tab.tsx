@@ -98,7 +98,7 @@ function Terminals({ sessionId }: { sessionId: string }): JSX.Element {
           <kbd class="key">F6</kbd> leaves the terminal
         </span>
       </div>
-      {failure !== null && <Failure message={failure} onRetry={reload} />}
+      <Failure message={failure} onRetry={reload} />
       {typeof opening === "object" && <Failure message={opening.failure} onRetry={open} />}
       {shown !== undefined && <ProcessNotices sessionId={sessionId} processes={[shown]} />}
       {processes?.length === 0 && typeof opening === "boolean" && (

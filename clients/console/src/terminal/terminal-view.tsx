@@ -61,7 +61,7 @@ export function TerminalView({
   const problem = terminal?.problem.value ?? null;
   return (
     <div class="terminal-view" hidden={!isShown}>
-      {problem !== null && <Failure message={problem} onRetry={() => terminal?.attach()} />}
+      <Failure message={problem} onRetry={() => terminal?.attach()} />
       <div class="terminal-screen" ref={screen} />
       <span class="terminal-end" ref={end} tabIndex={-1}>
         End of the terminal

@@ -52,7 +52,7 @@ export function ListSection<Item>(properties: ListSectionProps<Item>): JSX.Eleme
           onInput={({ currentTarget }) => setSearch(currentTarget.value)}
         />
       )}
-      {list.problem !== null && <Failure message={list.problem.message} onRetry={list.reload} />}
+      <Failure message={list.problem} onRetry={list.reload} />
       {list.problem === null && (
         <div class="card rows">
           {list.value === null && <Skeleton lines={3} />}

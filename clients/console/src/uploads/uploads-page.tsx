@@ -57,7 +57,7 @@ function Uploads(): JSX.Element {
 function StorageCard(): JSX.Element {
   const { value: usage, problem } = useLoaded(async () => (await rest.files.usage()).body, [fileChanges.value]);
   const [isChanging, setChanging] = useState(false);
-  if (problem !== null) return <Failure message={problem.message} onRetry={() => fileChanges.value++} />;
+  if (problem !== null) return <Failure message={problem} onRetry={() => fileChanges.value++} />;
   if (usage === null) {
     return (
       <Section title="Storage">

@@ -28,7 +28,7 @@ export function BudgetSection({ isCharged }: { isCharged: boolean }): JSX.Elemen
   const [isSaved, setSaved] = useState(false);
   const [added, setAdded] = useState<readonly string[]>([]);
   const { value, problem, reload } = useLoaded(() => rest.billing.readBudget(), []);
-  if (problem !== null) return <Failure message={problem.message} onRetry={reload} />;
+  if (problem !== null) return <Failure message={problem} onRetry={reload} />;
   if (value === null) return <Skeleton lines={4} />;
   const { body: budget, etag } = value;
   const members = [...new Set([...Object.keys(budget.members ?? {}), ...added])];

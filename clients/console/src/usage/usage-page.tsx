@@ -66,7 +66,7 @@ export function OwnUsagePage(): JSX.Element {
 
 function Usage(): JSX.Element {
   const balance = useLoaded(async () => (await rest.billing.balance()).body, []);
-  if (balance.problem !== null) return <Failure message={balance.problem.message} onRetry={balance.reload} />;
+  if (balance.problem !== null) return <Failure message={balance.problem} onRetry={balance.reload} />;
   if (balance.value === null) return <Skeleton lines={6} />;
   const { charged: isCharged } = balance.value;
   return (
@@ -89,7 +89,7 @@ function Report({ isOwn, charged }: { isOwn: boolean; charged?: boolean }): JSX.
   const days = lastDays(Number(period), Date.now());
   const from = days[0] ?? "";
   const byDay = useLoaded(() => readUsage("day", from, isOwn), [from]);
-  if (byDay.problem !== null) return <Failure message={byDay.problem.message} onRetry={byDay.reload} />;
+  if (byDay.problem !== null) return <Failure message={byDay.problem} onRetry={byDay.reload} />;
   const isCharged = charged ?? byDay.value?.some(({ credits }) => credits !== "0") ?? false;
   return (
     <>

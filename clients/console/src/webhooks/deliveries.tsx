@@ -31,7 +31,7 @@ export function Deliveries({ webhookId }: { webhookId: string }): JSX.Element {
   const [limit, setLimit] = useState(SHOWN);
   const { value, problem, reload } = useLoaded(async () => (await rest.webhooks.listDeliveries({ webhookId, limit })).body, [limit]);
   useInterval(reload, REFRESH_MS);
-  if (problem !== null) return <Failure message={problem.message} onRetry={reload} />;
+  if (problem !== null) return <Failure message={problem} onRetry={reload} />;
   if (value === null) return <Skeleton lines={3} />;
   if (value.items.length === 0) return <p class="soft">Nothing was sent yet.</p>;
   return (

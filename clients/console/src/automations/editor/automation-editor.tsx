@@ -80,7 +80,7 @@ export function AutomationEditorPage(): JSX.Element {
   if (found !== null) return <Editor key={found.id} automation={found} />;
   return (
     <PageFrame title="Edit" back={{ page: "automation", automationId }}>
-      {problem === null ? <Skeleton lines={8} /> : <Failure message={problem.message} onRetry={reload} />}
+      {problem === null ? <Skeleton lines={8} /> : <Failure message={problem} onRetry={reload} />}
     </PageFrame>
   );
 }

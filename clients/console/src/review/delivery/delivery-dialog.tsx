@@ -7,13 +7,13 @@ import { hasWork, ownPullRequest, rememberWay, updatedSource, type Way } from ".
 import { CopyButton } from "../../content/code-block.tsx";
 import { visibleText } from "../../content/visible-text.tsx";
 import { rest } from "../../gateway/rest.ts";
-import { LandingFields, landingOf, landingWaysOf } from "../../landings/landing-fields.tsx";
+import { LandingFields, LoginField, landingOf, landingWaysOf } from "../../landings/landing-fields.tsx";
 import { counted } from "../../page/format.ts";
 import { TestCommandHint } from "../../repositories/test-command-hint.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Failure } from "../../ui/failure.tsx";
-import { Checkbox, Field } from "../../ui/form.tsx";
+import { Checkbox } from "../../ui/form.tsx";
 import { Link } from "../../ui/link.tsx";
 import { useLoaded } from "../../ui/use-loaded.ts";
 import { branchOf, showBranch } from "../branch/branch-state.ts";
@@ -202,20 +202,9 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
             to={committed.tree}
           />
         )}
-        {problem !== null && <Failure message={problem.message} onRetry={reload} />}
+        <Failure message={problem} onRetry={reload} />
         <footer>
-          {login !== undefined && (
-            <Field
-              key={login}
-              label="Use my own login for pull requests at"
-              hint="The token comes from gh, glab or git, goes only there, and is not stored. Agents without a sandbox can read it anyway. Withdraw this under Repositories."
-              name="ownLogin"
-              disabled={isRunning}
-              type="url"
-              defaultValue={login}
-              autoComplete="off"
-            />
-          )}
+          {login !== undefined && <LoginField key={login} url={login} isDisabled={isRunning} />}
           {isRunning ? (
             <Progress activity={ACTIVITIES[run.step]} progress={run.progress} />
           ) : failure !== undefined ? (

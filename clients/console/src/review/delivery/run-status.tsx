@@ -28,7 +28,7 @@ export function UnreviewedPatch({ warning, ...range }: { warning: string; sessio
       <p class="warning" role="alert">
         {warning}
       </p>
-      {problem !== null && <Failure message={problem.message} onRetry={reload} />}
+      <Failure message={problem} onRetry={reload} />
       {patch !== null && <CodeBlock code={patch} language="diff" isComplete />}
     </>
   );

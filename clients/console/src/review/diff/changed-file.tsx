@@ -116,7 +116,7 @@ export const ChangedFileCard = memo(
         ) : lines !== null ? (
           <p class="soft padded">{reason}</p>
         ) : problem !== null ? (
-          <Failure message={problem.message} onRetry={reload} />
+          <Failure message={problem} onRetry={reload} />
         ) : (
           <div class="unloaded" style={{ "--rows": expectedRows(file) }}>
             <Skeleton lines={Math.min(PLACEHOLDER_LINES, additions + deletions)} />

@@ -44,7 +44,7 @@ function ThreadsDialog({ session }: { session: Session }): JSX.Element {
   useEffect(() => (hasThreads ? close : undefined), [hasThreads]);
   return (
     <Dialog title="Open threads" class="review-dialog" isForm onClose={close}>
-      {problem !== null && <Failure message={problem} onRetry={reload} />}
+      <Failure message={problem} onRetry={reload} />
       {value !== null && !hasThreads && <p>The token cannot resolve any of the open threads.</p>}
       {threads.map((thread) => (
         <div key={threadKey(thread)}>
