@@ -306,7 +306,7 @@ interface Exports {
    * Downloading the archive requires `file:read`, and that of a tenant also the permissions to export it. The export fails if it would
    * exceed a limit. A gateway runs one export at a time, and retries it later if less than 256 MiB are free on the disk.
    *
-   * - A workspace keeps its symlinks, executable bits and private permissions, but not permissions such as `0444` or `0666`.
+   * - A workspace keeps its symlinks, executable bits, private permissions and read-only files. Other permissions, such as `0666`, are reset.
    * - The export warns of sockets, pipes, unreadable files, names with a backslash, and names or targets of symlinks that are not UTF-8. It
    *   leaves them out unless the checkpoint has them.
    * - A repository is exported as a checkpoint with HEAD, branch, index and files. Of a submodule, the archive has only the files, and of

@@ -5,8 +5,6 @@ import type { StreamMethods } from "../../../generated/gateway/method-handlers.t
 import { methodNamed } from "../../../generated/gateway/methods.ts";
 import type { Permission } from "../../../generated/gateway/types.ts";
 import { resultFrame } from "../../../generated/runtime/rpc.ts";
-import { explain, type Validator } from "../../../generated/runtime/validation.ts";
-import { validateExact } from "../../../packages/text-files/exact-json.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { canonicalId, requirePermissionOrOwn } from "../../core/request/authorize.ts";
 import { currentActor } from "../../core/request/call.ts";
@@ -19,6 +17,7 @@ import type { AcpCaller, AcpConnection } from "./acp-connection.ts";
 import type { AgentMethods } from "./agent-methods.ts";
 import type { Params, RpcMessage, RpcRequest } from "./json-rpc.ts";
 import { rejectionFrame } from "./json-rpc.ts";
+import { checkParams } from "./meta.ts";
 import type { PromptMethods } from "./prompt-methods.ts";
 import { announcedCommands, type SessionMethods } from "./session-methods.ts";
 
@@ -41,8 +40,6 @@ type EarlyMethod = "initialize" | "authenticate";
 const LONG: ReadonlySet<string> = new Set<AgentMethod>(["session/prompt"]);
 /** Results longer than this wait until the client has read previous messages, in UTF-16 units. */
 const LARGE_RESULT = 64 * 1024;
-/** Maximum number of validation errors in a response. */
-const MAX_DETAILS = 20;
 
 /** Processes the messages of ACP clients: authenticate, authorize, validate, handle, reply. */
 export class AcpCalls {
@@ -125,18 +122,18 @@ export class AcpCalls {
     const configuration = methodNamed(method);
     if (configuration !== undefined) {
       const { member, subscriber, channel, clientId } = client;
-      check(configuration.validate, params);
+      checkParams(configuration.validate, params);
       const actor = { actor: member.actor, address: channel.address, correlationId: clientId };
       const handle = () => configuration.handle(this.#options.config, params, { membership: member, subscriber });
       return configuration.serialize((await currentActor.run(actor, handle)) as never);
     }
     if (!isCallable(method)) throw new GatewayError("METHOD_NOT_FOUND", "The method does not exist.", { method: method.slice(0, 256) });
     if (isEarly(method)) {
-      check(AGENT_METHODS[method], params);
+      checkParams(AGENT_METHODS[method], params);
       return JSON.stringify(await this.#early[method](params as never, client));
     }
     const caller = this.#admitted(client, method);
-    check(AGENT_METHODS[method], params);
+    checkParams(AGENT_METHODS[method], params);
     return JSON.stringify(await this.#handlers[method](params as never, caller, cancelled));
   }
 
@@ -146,7 +143,7 @@ export class AcpCalls {
       if (method === "$/cancel_request") client.cancelCall(params["requestId"]);
       if (method !== "session/cancel") return;
       const caller = this.#admitted(client, method);
-      check(AGENT_METHODS[method], params);
+      checkParams(AGENT_METHODS[method], params);
       await prompts.cancel(params as acp.CancelNotification, caller);
     } catch (error) {
       // Notifications have no response, so errors caused by the client are dropped.
@@ -190,13 +187,6 @@ function isEarly(method: AgentMethod): method is EarlyMethod {
 
 function isCallable(method: string): method is Exclude<AgentMethod, "session/cancel"> {
   return Object.hasOwn(AGENT_METHODS, method) && method !== "session/cancel";
-}
-
-/** @throws GatewayError INVALID_MESSAGE */
-function check(validate: Validator, params: Params): void {
-  if (validateExact(validate, params)) return;
-  const details = explain(validate.errors).slice(0, MAX_DETAILS);
-  throw new GatewayError("INVALID_MESSAGE", "The parameters do not match the schema of the method.", { details });
 }
 
 function sessionIdParam({ sessionId }: Params): string | null {

@@ -5,7 +5,10 @@ import { validateExact } from "../../../packages/text-files/exact-json.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { isRecord } from "../../core/util/objects.ts";
 
-/* Validation of the `_meta` field of client messages. */
+/* Validation of client messages and their `_meta` field. */
+
+/** Maximum number of validation errors in a response. */
+const MAX_DETAILS = 20;
 
 /** @throws GatewayError INVALID_MESSAGE */
 export function newSessionMeta(meta: unknown): AcpNewSessionMeta & Required<Pick<AcpNewSessionMeta, "name">> {
@@ -30,7 +33,15 @@ export function authenticateMeta(meta: unknown): AcpAuthenticateMeta {
 /** Treats null and other non-objects as empty. Validates a copy, because validators fill in defaults. */
 function checked<Meta>(validate: Validator, meta: unknown): Meta {
   const value = isRecord(meta) ? { ...meta } : {};
-  if (validateExact(validate, value)) return value as Meta;
-  const details = explain(validate.errors).map(({ path, message }) => ({ path: `/_meta${path}`, message }));
-  throw new GatewayError("INVALID_MESSAGE", "The parameters do not match the schema of the method.", { details });
+  checkParams(validate, value, "/_meta");
+  return value as Meta;
+}
+
+/** Validates the parameters of a method, or their part at a JSON Pointer, and adds defaults. @throws GatewayError INVALID_MESSAGE */
+export function checkParams(validate: Validator, value: object, at = ""): void {
+  if (validateExact(validate, value)) return;
+  const details = explain(validate.errors).map(({ path, message }) => ({ path: at + path, message }));
+  throw new GatewayError("INVALID_MESSAGE", "The parameters do not match the schema of the method.", {
+    details: details.slice(0, MAX_DETAILS),
+  });
 }

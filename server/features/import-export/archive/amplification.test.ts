@@ -9,7 +9,7 @@ import { newRecord } from "../../../sessions/session-record.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { Tally } from "../tally.ts";
 import { archiveOf } from "../testing/archives.ts";
-import { ARCHIVE_LIMITS, pathDefect } from "./archive-format.ts";
+import { pathDefect } from "./archive-format.ts";
 import { checkedJson } from "./checked-json.ts";
 import { hasDiskSpace } from "./disk-space.ts";
 import { ListedEntries } from "./listed-entries.ts";
@@ -29,7 +29,7 @@ test("paths have a limited depth, and the folders of an archive a limited number
   expect([pathDefect(`${"a/".repeat(99)}a`), pathDefect(`${"a/".repeat(100)}a`)]).toEqual([null, "The path has more than 100 parts."]);
   const folder = await temporaryFolder();
   await writeFile(join(folder, "a.zip"), await archiveOf({}));
-  const limits = { ...ARCHIVE_LIMITS, archiveEntries: 4 };
+  const limits = { ...LIMITS, archiveEntries: 4 };
   const zip = await ZipReader.open(join(folder, "a.zip"), limits);
   onTestFinished(() => zip.close());
   const job = new AbortController();

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { join } from "node:path";
-import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { Archive, ArchiveEntry } from "../../../../generated/gateway/types.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 
@@ -17,7 +17,6 @@ export type ItemOf<Name extends ListName> = NonNullable<Archive[Name]>[number];
 
 /** Limits of an archive. An export keeps them too, so that every archive can be imported. */
 export type ArchiveLimits = { readonly [Name in Extract<keyof typeof LIMITS, `archive${string}`>]: number };
-export const ARCHIVE_LIMITS: ArchiveLimits = LIMITS;
 
 /** Lists that an import only reports. They differ between gateways until people have joined. */
 const REPORTED: ReadonlySet<string> = new Set([listEntry("members"), listEntry("credentials")]);

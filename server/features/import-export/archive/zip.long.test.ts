@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { range, useSample } from "../../../../scripts/test/sample.ts";
 import { eachLine, PIECE_BYTES } from "../../../core/util/file-pieces.ts";
 import { seededRandom } from "../../../test/fixtures/seeded-random.ts";
@@ -11,7 +12,7 @@ import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { zipOf } from "../../skills/testing/skill-uploads.ts";
 import { entriesOf, sha256 } from "../testing/archives.ts";
 import { TransferError } from "../transfer-error.ts";
-import { ARCHIVE_LIMITS, type ArchiveLimits, pathDefect } from "./archive-format.ts";
+import { type ArchiveLimits, pathDefect } from "./archive-format.ts";
 import { ZipReader } from "./zip-reader.ts";
 import { ZipWriter } from "./zip-writer.ts";
 
@@ -19,7 +20,7 @@ const sample = useSample();
 
 async function written(fill: (zip: ZipWriter) => void, limits: Partial<ArchiveLimits> = {}): Promise<Buffer> {
   const path = join(await temporaryFolder(), "a.zip");
-  const zip = new ZipWriter(path, { ...ARCHIVE_LIMITS, ...limits });
+  const zip = new ZipWriter(path, { ...LIMITS, ...limits });
   try {
     fill(zip);
     zip.finish();
@@ -33,7 +34,7 @@ async function written(fill: (zip: ZipWriter) => void, limits: Partial<ArchiveLi
 async function read(archive: Buffer, limits: Partial<ArchiveLimits> = {}, folder?: string): Promise<Record<string, string>> {
   const path = join(folder ?? (await temporaryFolder()), "a.zip");
   await writeFile(path, archive);
-  const zip = await ZipReader.open(path, { ...ARCHIVE_LIMITS, ...limits });
+  const zip = await ZipReader.open(path, { ...LIMITS, ...limits });
   const found: Record<string, string> = {};
   try {
     for (const entry of zip.entries) found[entry.name] = await buffer(zip.read(entry)).then(sha256, messageOf);

@@ -56,8 +56,7 @@ export class ApiKeyDirectory implements KeyAuthenticator {
   authenticate(token: string, address: string): Promise<Authenticated> | null {
     const id = keyIdOf(token);
     if (id === null) return null;
-    const isFault = (error: unknown) => error instanceof GatewayError && error.code === "AUTH_FAILED";
-    return this.#attempts.run(address, () => this.#authenticate(id, token, address), isFault);
+    return this.#attempts.run(address, () => this.#authenticate(id, token, address));
   }
 
   /** Returns the current permissions of the member or API key that has signed a link; none if the member or the key is gone. */

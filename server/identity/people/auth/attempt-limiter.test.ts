@@ -1,12 +1,13 @@
 import fc from "fast-check";
 import { expect, test, vi } from "vitest";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { stub } from "../../../core/request/testing/access-checks.ts";
 import { AttemptLimiter } from "./attempt-limiter.ts";
 
 const MAX_ATTEMPTS = LIMITS.authenticationAttempts;
-const WRONG = new Error("wrong");
-const UPSTREAM = new Error("upstream");
+const WRONG = new GatewayError("AUTH_FAILED", "wrong");
+const UPSTREAM = new GatewayError("UPSTREAM_TIMEOUT", "upstream");
 
 /** A limiter with its own clock, and attempts that end as they are told to. */
 function limiter() {
@@ -19,9 +20,9 @@ function limiter() {
       return "right";
     };
     return limiter
-      .run(address, run, (error) => error === WRONG)
+      .run(address, run)
       .catch((error: { code?: string; message: string; data?: { retryAfterMs?: number } }) =>
-        error.code === undefined ? error.message : `${error.code} ${error.data?.retryAfterMs}`,
+        error.code !== "AUTH_RATE_LIMITED" ? error.message : `${error.code} ${error.data?.retryAfterMs}`,
       );
   };
   return { clock, attempt };
@@ -105,13 +106,7 @@ test("failures count on other gateways from their beginning, and at most 50 in a
   const [publish, subscribe] = [vi.fn(), vi.fn()];
   const [here, there] = [new AttemptLimiter(() => now, stub({ publish, subscribe })), new AttemptLimiter(() => 7, stub({ subscribe }))];
   const fail = (limiter: AttemptLimiter, address: string) =>
-    limiter
-      .run(
-        address,
-        () => Promise.reject(WRONG),
-        () => true,
-      )
-      .catch((error: unknown) => error);
+    limiter.run(address, () => Promise.reject(WRONG)).catch((error: unknown) => error);
   for (let count = 0; count < MAX_ATTEMPTS; count++) await fail(here, "a");
   wall.mockReturnValue(50_300);
   for (const [, failure] of publish.mock.calls) subscribe.mock.lastCall?.[1](failure);

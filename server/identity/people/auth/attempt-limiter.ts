@@ -44,21 +44,20 @@ export class AttemptLimiter {
   }
 
   /**
-   * Runs an attempt.
+   * Runs an attempt. It counts as failed if it throws `AUTH_FAILED`.
    *
-   * @param isFault returns whether an error is caused by the caller and counts as a failed attempt
    * @throws GatewayError AUTH_RATE_LIMITED in place of that error if too many attempts of the address have failed
    */
-  async run<T>(address: string, attempt: () => Promise<T>, isFault: (error: unknown) => boolean): Promise<T> {
+  async run<T>(address: string, attempt: () => Promise<T>): Promise<T> {
     const begun = this.#now();
     try {
       return await attempt();
     } catch (error) {
-      if (!isFault(error)) throw error;
+      if (!(error instanceof GatewayError) || error.code !== "AUTH_FAILED") throw error;
       const failures = this.#recent(address);
       if (failures.length >= LIMITS.authenticationAttempts) {
         const retryAfterMs = Math.max(Math.ceil(Math.min(...failures) + LIMITS.authenticationWindow - this.#now()), 1);
-        const message = `Too many failed authentication attempts from this address. ${(error as Error).message}`;
+        const message = `Too many failed authentication attempts from this address. ${error.message}`;
         throw new GatewayError("AUTH_RATE_LIMITED", message, { retryAfterMs });
       }
       this.#failures.set(address, [...failures, begun]);

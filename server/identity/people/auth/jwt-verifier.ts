@@ -80,7 +80,7 @@ export class JwtVerifier implements TokenVerifier {
       this.#cache.set(token, claims, now());
       return claims;
     };
-    return this.#attempts.run(address, verified, (error) => error instanceof GatewayError && error.code === "AUTH_FAILED");
+    return this.#attempts.run(address, verified);
   }
 
   admit<T>({ audiences = [], scopes }: Claims, enter: () => Promise<T>): Promise<T> {

@@ -50,8 +50,7 @@ export class Directories {
 
   /** Finds the directory that sends a SCIM request. @throws GatewayError AUTH_FAILED, AUTH_RATE_LIMITED, TENANT_SUSPENDED, TENANT_ARCHIVED */
   authenticate(providerId: string, token: string, source: Source & { readonly address: string }): Promise<Directory> {
-    const isFault = (error: unknown) => error instanceof GatewayError && error.code === "AUTH_FAILED";
-    return this.#attempts.run(source.address, () => this.#verify(providerId, token, source), isFault);
+    return this.#attempts.run(source.address, () => this.#verify(providerId, token, source));
   }
 
   async #verify(providerId: string, token: string, source: Source): Promise<Directory> {
