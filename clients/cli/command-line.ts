@@ -35,7 +35,7 @@ export function readCommandLine(
   isInteractive = false,
 ): CommandLine | null {
   const { values, positionals: given } = parseArguments(words, options, known.length > 0);
-  if (values["help"] === true) return null;
+  if (values["help"]) return null;
   const isShort = given.length < known.filter(({ isOptional }) => !isOptional).length;
   if (!isInteractive && hasDefaultSession(known) && given.length === 0) {
     throw new UsageError(`${known[0]?.name} is missing. It is required when input or output is piped or redirected.`);

@@ -9,10 +9,8 @@ import { Checkbox, Field } from "../ui/form.tsx";
 const WAYS = { folder: "Merge into my folder", remote: "Merge and push", pull_request: "Merge a pull request" };
 
 /** Returns the ways in which the person may land a session, the most useful one first. */
-export function landingWaysOf({ pullRequest }: Session, { ways, landingWays = [], testCommand, ownLogin }: DeliveryWays): LandingWay[] {
-  // Until the person has agreed to the use of their login, `merge` comes first without their choice.
-  const choseFolder = ways[0] === "merge" && ownLogin === undefined;
-  const preferred = pullRequest?.state === "open" || testCommand === undefined ? "pull_request" : choseFolder && "folder";
+export function landingWaysOf({ pullRequest }: Session, { ways, landingWays = [], testCommand }: DeliveryWays): LandingWay[] {
+  const preferred = pullRequest?.state === "open" || testCommand === undefined ? "pull_request" : ways[0] === "merge" && "folder";
   const allowed = landingWays.filter((way) => way !== "remote" || may("credential:manage"));
   return allowed.sort((a, b) => Number(b === preferred) - Number(a === preferred));
 }
