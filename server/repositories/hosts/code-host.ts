@@ -7,7 +7,11 @@ import type {
   SessionPullRequest,
 } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { safeMessage } from "../../core/security/error-message.ts";
+import { HostNotPermittedError } from "../../core/security/restricted-fetch.ts";
 
+/** Timeout for a response of a host in ms, and its maximum size in bytes. */
+export const BOUNDS = { timeoutMs: 15_000, maxBytes: 8 * 1024 * 1024 };
 export const GITLAB_DRAFT: DraftMarker = { prefix: "Draft: ", pattern: /^(?:(?:\[draft\]|\(draft\)|draft:)\s*)+/i };
 /** The defaults of `WORK_IN_PROGRESS_PREFIXES`. */
 export const GITEA_DRAFT: DraftMarker = { prefix: "WIP: ", pattern: /^(?:(?:\[wip\]|wip:)\s*)+/i };
@@ -125,7 +129,7 @@ export interface CodeHost {
   merge(request: MergeRequest): Promise<void>;
   /** Lets the host merge once its rules are met, if the commit is still the newest one. */
   enableAutoMerge(request: MergeRequest): Promise<void>;
-  /** Whether the automatic merge is on. Takes one request, unlike `mergeStatus`. */
+  /** Whether the automatic merge is on. Takes fewer requests than `mergeStatus`, and throws if the token cannot see that. */
   hasAutoMerge(number: number): Promise<boolean>;
   cancelAutoMerge(number: number): Promise<void>;
   /** Removes a pull request from the merge queue or merge train, if it is in one. */
@@ -147,6 +151,23 @@ export class HostRejection extends GatewayError {
     super(code, message);
     this.withoutAdvice = withoutAdvice;
   }
+}
+
+/** Returns the error for a request that has got no response. */
+export function unreachable(service: string, error: unknown): GatewayError {
+  const unavailable = (message: string) => new GatewayError("INTEGRATION_UNAVAILABLE", message);
+  const { name, message } = error instanceof Error ? error : new Error(String(error));
+  if (error instanceof HostNotPermittedError)
+    return unavailable(`${message} The operator can permit the network with INTEGRATION_NETWORKS.`);
+  return unavailable(
+    name === "TimeoutError" ? `${service} has not responded in time.` : `${service} cannot be reached: ${safeMessage(message)}`,
+  );
+}
+
+/** Returns the error for a request that has to wait for a rate limit. */
+export function limited(service: string, retryAfterMs: number): GatewayError {
+  const message = `${service} limits the requests of this token. Retry in ${Math.ceil(retryAfterMs / 1000)} s.`;
+  return new GatewayError("INTEGRATION_UNAVAILABLE", message, { retryAfterMs });
 }
 
 /** Returns the text of the commented line, with which the hunk of a comment ends. */

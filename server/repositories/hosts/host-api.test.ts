@@ -33,3 +33,14 @@ test.each([200, 303, 304, 307])("a page with the status %i does not count as an 
   await expect(new HostApi(OPTIONS).change("PUT", server.url, {})).rejects.toMatchObject({ code: "INTEGRATION_UNAVAILABLE" });
   expect(other.arrived).toEqual([]);
 });
+
+test("a change may take longer than a read, whose timeout is not reported as an unreachable server", async () => {
+  const server = await GitServer.start();
+  server.intercept = (_request, response) => Boolean(response.end("{}"));
+  // The server takes a minute.
+  vi.spyOn(AbortSignal, "timeout").mockImplementation((ms) =>
+    ms < 60_000 ? AbortSignal.abort(new DOMException("", "TimeoutError")) : new AbortController().signal,
+  );
+  await expect(new HostApi(OPTIONS).change("GET", server.url)).rejects.toThrow("Host has not responded in time.");
+  await expect(new HostApi(OPTIONS).change("POST", server.url, {})).resolves.toBeUndefined();
+});

@@ -1,16 +1,16 @@
 import type { z } from "zod";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
-import { HostNotPermittedError, restrictedFetch } from "../../core/security/restricted-fetch.ts";
+import { restrictedFetch } from "../../core/security/restricted-fetch.ts";
 import { retryTime } from "../../core/util/http-headers.ts";
 import { parsedJson } from "../../core/util/json.ts";
 import { isRecord } from "../../core/util/objects.ts";
-import { HostRejection, MAX_PAGES } from "./code-host.ts";
+import { BOUNDS, HostRejection, limited, MAX_PAGES, unreachable } from "./code-host.ts";
 import { conditionalFetch } from "./conditional-fetch.ts";
 import { downloadEnd } from "./job-log.ts";
 
-/** Timeout for a response in ms, and its maximum size in bytes. */
-const BOUNDS = { timeoutMs: 15_000, maxBytes: 8 * 1024 * 1024 };
+/** Gitea merges during the request, and stops halfway if its client disconnects. That can leave a merged pull request open. */
+const CHANGE_BOUNDS = { ...BOUNDS, timeoutMs: 300_000 };
 /** Time to wait if a host limits requests without saying how long, and the maximum that it can ask for, in s. */
 const DEFAULT_WAIT_S = 60;
 const MAX_WAIT_S = 3600;
@@ -33,7 +33,8 @@ export interface HostApiOptions {
 /** Calls the JSON API of GitLab or Gitea with one token. Remembers ETags and rate limits. Throws like a `CodeHost`. */
 export class HostApi {
   readonly #options: HostApiOptions;
-  readonly #fetch: typeof fetch;
+  readonly #read: typeof fetch;
+  readonly #write: typeof fetch;
   #authorization: string;
   /** Concurrent requests share a renewal, because a refresh token works only once. */
   #renewal: Promise<string | null> | undefined;
@@ -43,7 +44,8 @@ export class HostApi {
   constructor(options: HostApiOptions) {
     this.#options = options;
     this.#authorization = options.authorization;
-    this.#fetch = conditionalFetch(restrictedFetch(options.networks, undefined, BOUNDS));
+    this.#read = conditionalFetch(restrictedFetch(options.networks, undefined, BOUNDS));
+    this.#write = conditionalFetch(restrictedFetch(options.networks, undefined, CHANGE_BOUNDS));
   }
 
   async request<Answer>(schema: z.ZodType<Answer>, method: string, url: string, body?: object): Promise<Answer> {
@@ -83,8 +85,9 @@ export class HostApi {
   async #send<Answer>(schema: Parser<Answer>, method: string, url: string, body?: object) {
     const { service } = this.#options;
     const headers = { accept: "application/json", ...(body && { "content-type": "application/json" }) };
+    const send = method === "GET" ? this.#read : this.#write;
     const response = await this.#authorized((authorization) =>
-      this.#fetch(url, { method, headers: { ...headers, authorization }, body: body ? JSON.stringify(body) : null }),
+      send(url, { method, headers: { ...headers, authorization }, body: body ? JSON.stringify(body) : null }),
     );
     const parsed = schema.safeParse(parsedJson(await response.text()));
     // A proxy can respond with its sign-in page and the status 200.
@@ -98,7 +101,7 @@ export class HostApi {
     if (this.#blockedUntil > Date.now()) throw this.#limited();
     const sent = this.#authorization;
     const response = await send(sent).catch((error: unknown) => {
-      throw unavailable(unreachable(this.#options.service, error));
+      throw unreachable(this.#options.service, error);
     });
     if (response.ok) return response;
     if (response.status === 401 && mayRenew) {
@@ -147,19 +150,12 @@ export class HostApi {
   }
 
   #limited(): GatewayError {
-    const retryAfterMs = Math.max(1, this.#blockedUntil - Date.now());
-    const message = `${this.#options.service} limits the requests of this token. Retry in ${Math.ceil(retryAfterMs / 1000)} s.`;
-    return new GatewayError("INTEGRATION_UNAVAILABLE", message, { retryAfterMs });
+    return limited(this.#options.service, Math.max(1, this.#blockedUntil - Date.now()));
   }
 }
 
 function unavailable(message: string): GatewayError {
   return new GatewayError("INTEGRATION_UNAVAILABLE", message);
-}
-
-function unreachable(service: string, error: unknown): string {
-  if (error instanceof HostNotPermittedError) return `${error.message} The operator can permit the network with INTEGRATION_NETWORKS.`;
-  return `${service} cannot be reached: ${safeMessage(error instanceof Error ? error.message : String(error))}`;
 }
 
 /** Flattens a message. GitLab sends a text, a list of texts, or such lists by field. */

@@ -42,6 +42,19 @@ test.each([
   expect(sent).toEqual(expected);
 });
 
+test("the automatic merge is found on a later page of the timeline, also after a page with only comments on lines", async () => {
+  const pages = [[{ type: "pull_cancel_scheduled_merge" }], null, [{ type: "pull_scheduled_merge" }], [{ type: "comment" }]];
+  // Recent versions send only the first page to a request that names none.
+  const request = async (schema: z.ZodType, _method: string, url: string) =>
+    schema.parse(pages[Number(new URL(url).searchParams.get("page") ?? 1) - 1] ?? null);
+  const host = new GiteaHost(stub({ request }), "https://git.example", "acme/shop");
+  expect(await host.hasAutoMerge(1)).toBe(true);
+  pages.push([{ type: "pull_cancel_scheduled_merge" }]);
+  expect(await host.hasAutoMerge(1)).toBe(false);
+  pages.push(...Array.from({ length: 20 }, () => [{ type: "comment" }]));
+  await expect(host.hasAutoMerge(1)).rejects.toThrow("too many events");
+});
+
 test("a cancelled or missing check does not meet a rule, and neither does an approval that Gitea ignores", () => {
   const rules = {
     ...revealedRules(""),

@@ -12,6 +12,7 @@ import {
   type HostedThread,
   joinTitle,
   lastLineOf,
+  MAX_PAGES,
   type MergeRequest,
   type PullRequestFields,
   splitTitle,
@@ -99,6 +100,8 @@ const CHECK_STATES: Readonly<Record<string, PullRequestCheck["state"]>> = {
 };
 /** The default of `MAX_RESPONSE_ITEMS`. */
 const PAGE = "limit=50";
+/** Number of empty pages in a row that count as the end of a timeline. */
+const EMPTY_PAGES_AT_END = 2;
 
 /** Pull requests, reviews, commit statuses and logs of Actions at Gitea and Forgejo. */
 export class GiteaHost implements CodeHost {
@@ -282,10 +285,19 @@ export class GiteaHost implements CodeHost {
     return this.#merge(request, { merge_when_checks_succeed: true });
   }
 
-  /** Reads the timeline, because the pull request has no field for it. */
+  /**
+   * Reads the timeline, because the pull request has no field for it. Its pages do not show whether more follow. Gitea removes the comments
+   * on lines from each page, so a large review can leave one empty.
+   */
   async hasAutoMerge(number: number): Promise<boolean> {
-    const events = await this.#api.request(TIMELINE, "GET", `${this.#url}/issues/${number}/timeline`);
-    return events?.findLast((event) => event?.type.endsWith("_scheduled_merge"))?.type === "pull_scheduled_merge";
+    let last: string | undefined;
+    for (let page = 1, empty = 0; empty < EMPTY_PAGES_AT_END; page++) {
+      if (page > MAX_PAGES) throw new GatewayError("INTEGRATION_REFUSED", "The pull request has too many events to read them all.");
+      const events = await this.#api.request(TIMELINE, "GET", `${this.#url}/issues/${number}/timeline?${PAGE}&page=${page}`);
+      last = events?.findLast((event) => event?.type.endsWith("_scheduled_merge"))?.type ?? last;
+      empty = events?.length ? 0 : empty + 1;
+    }
+    return last === "pull_scheduled_merge";
   }
 
   cancelAutoMerge(number: number): Promise<void> {

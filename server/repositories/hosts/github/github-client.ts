@@ -3,15 +3,13 @@ import type { Octokit } from "@octokit/core";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { safeMessage, truncate } from "../../../core/security/error-message.ts";
-import { HostNotPermittedError, restrictedFetch } from "../../../core/security/restricted-fetch.ts";
+import { restrictedFetch } from "../../../core/security/restricted-fetch.ts";
 import { isRecord } from "../../../core/util/objects.ts";
-import { HostRejection } from "../code-host.ts";
+import { BOUNDS, HostRejection, limited, unreachable } from "../code-host.ts";
 import { conditionalFetch } from "../conditional-fetch.ts";
 
 /** Address of GitHub's API, unless a tenant has its own installation. */
 export const GITHUB_API = "https://api.github.com";
-/** Timeout for a response of GitHub in ms, and its maximum size in bytes. */
-const BOUNDS = { timeoutMs: 15_000, maxBytes: 8 * 1024 * 1024 };
 /** If GitHub asks to wait longer than this, the request fails with the time to wait, in s. */
 const MAX_WAIT_S = 5;
 /** GitHub asks for a second between writes. The plugin would wait three between comments. */
@@ -92,7 +90,7 @@ export class GithubClient {
    */
   async ask<Answer>(request: GithubRequest<Answer>): Promise<Answer> {
     const wait = this.#blockedUntil - Date.now();
-    if (wait > 0) throw limited(wait);
+    if (wait > 0) throw limited("GitHub", wait);
     try {
       this.#octokit ??= this.#create();
       return (await request(await this.#octokit)).data;
@@ -130,13 +128,13 @@ export class GithubClient {
   #reported(error: unknown): unknown {
     if (error instanceof GatewayError || !(error instanceof Error) || !("status" in error)) return error;
     const { response } = error as { response?: { status: number; headers: Record<string, string | undefined>; data: unknown } };
-    if (response === undefined) return new GatewayError("INTEGRATION_UNAVAILABLE", unreachable(error));
+    if (response === undefined) return unreachable("GitHub", error.cause instanceof Error ? error.cause : error);
     const { status, headers } = response;
     const message = reasonOf(response.data) || error.message;
     const wait = secondsToWait(status, message, headers);
     if (wait !== null) {
       this.#blockedUntil = Date.now() + wait * 1000;
-      return limited(wait * 1000);
+      return limited("GitHub", wait * 1000);
     }
     if (status === 401 || status === 403 || status === 404) return new GithubRejection(status, message, headers);
     if (status === 410) return new GatewayError("NOT_FOUND", `GitHub no longer has this resource: ${safeMessage(message)}`);
@@ -193,11 +191,6 @@ function withBearer(send: typeof fetch, token: () => Promise<string>): typeof fe
   };
 }
 
-function unreachable({ cause, message }: Error): string {
-  if (!(cause instanceof HostNotPermittedError)) return `GitHub cannot be reached: ${safeMessage(message)}`;
-  return `${cause.message} The operator can permit the network with INTEGRATION_NETWORKS.`;
-}
-
 /** Returns how long GitHub asks to wait, in s; null if it does not limit the request. */
 function secondsToWait(status: number, message: string, headers: Readonly<Record<string, string | undefined>>): number | null {
   if (status === 422 && /submitted too quickly/i.test(message)) return 60;
@@ -207,10 +200,4 @@ function secondsToWait(status: number, message: string, headers: Readonly<Record
   if (headers["x-ratelimit-remaining"] === "0") return Math.max(1, Math.ceil(Number(headers["x-ratelimit-reset"]) - Date.now() / 1000));
   // GitHub asks to wait a minute if a secondary limit does not specify how long.
   return status === 429 || /secondary rate|abuse detection/i.test(message) ? 60 : null;
-}
-
-/** Returns the error for a request that has to wait for a rate limit. */
-export function limited(retryAfterMs: number): GatewayError {
-  const message = `GitHub limits the requests of this token. Retry in ${Math.ceil(retryAfterMs / 1000)} s.`;
-  return new GatewayError("INTEGRATION_UNAVAILABLE", message, { retryAfterMs });
 }

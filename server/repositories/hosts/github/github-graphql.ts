@@ -1,5 +1,6 @@
 import { isRecord } from "../../../core/util/objects.ts";
-import { type AskGithub, GithubRejection, invalidRequest, limited, unconfirmed } from "./github-client.ts";
+import { limited } from "../code-host.ts";
+import { type AskGithub, GithubRejection, invalidRequest, unconfirmed } from "./github-client.ts";
 
 /** By the client of a token: the time at which its used-up quota for GraphQL returns. The REST API has its own quota. */
 const resets = new WeakMap<object, number>();
@@ -33,7 +34,7 @@ export async function mutate(ask: AskGithub, name: string, input: object, field?
 function send<Answer>(ask: AskGithub, query: string, variables: Record<string, unknown>, field?: string): Promise<Answer> {
   return ask(async (octokit) => {
     const wait = (resets.get(octokit) ?? 0) - Date.now();
-    if (wait > 0) throw limited(wait);
+    if (wait > 0) throw limited("GitHub", wait);
     const data = await octokit.graphql(query, variables).catch((error: GraphqlFailure) => {
       // The plugin for throttling throws its own error, but not for GitHub Enterprise Server.
       const errors = error.errors ?? error.data?.errors;
@@ -42,7 +43,7 @@ function send<Answer>(ask: AskGithub, query: string, variables: Record<string, u
       if (errors.some(({ type }) => type?.startsWith("RATE_LIMIT"))) {
         const duration = Math.max((Number(headers["x-ratelimit-reset"]) * 1000 || 0) - Date.now(), MIN_WAIT_MS);
         resets.set(octokit, Date.now() + duration);
-        throw limited(duration);
+        throw limited("GitHub", duration);
       }
       const isForbidden = errors.every(({ type }) => type === "FORBIDDEN" || type === "INSUFFICIENT_SCOPES");
       if (isForbidden && error.data?.repository?.pullRequest) return error.data;

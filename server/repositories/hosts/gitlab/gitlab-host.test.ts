@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { stub } from "../../../core/request/testing/access-checks.ts";
-import { git } from "../../../test/fixtures/git-repository.ts";
+import { GitServer, git } from "../../../test/fixtures/git-repository.ts";
 import { CodeHosts } from "../../pull-requests/host-access/code-hosts.ts";
 import { MockHost } from "../../pull-requests/testing/mock-hosts.ts";
 import type { Remote } from "../../remotes/remote.ts";
@@ -138,6 +138,21 @@ test.each([{ errors: [{ message: "Locked" }] }, { data: { mergeRequestReviewerRe
     await expect(host.requestReview(1, ["grace"])).rejects.toThrow("GitLab rejects the request: Locked");
   },
 );
+
+test("a token that may not merge sees the automatic merge of others, and an empty response is no place on a train", async () => {
+  const merge = { iid: 1, web_url: "https://git.example/1", title: "", state: "opened", source_branch: "", target_branch: "" };
+  const project = { id: 7, path_with_namespace: "", merge_trains_enabled: false };
+  const server = await GitServer.start();
+  server.intercept = ({ url = "" }, response) => {
+    const found = { ...project, ...merge, created_at: "", merge_when_pipeline_succeeds: true, user: { can_merge: false } };
+    return Boolean(response.end(url.includes("merge_trains") ? "" : JSON.stringify(url.includes("reviewers") ? [] : found)));
+  };
+  const api = new HostApi({ service: "GitLab", authorization: "Bearer token", networks: ["127.0.0.1"] });
+  const status = async () => (await GitlabHost.find(api, server.url, "acme/shop")).mergeStatus({ number: 1 });
+  expect(await status()).toMatchObject({ blocker: "permission", autoMerge: "enabled" });
+  project.merge_trains_enabled = true;
+  await expect(status()).rejects.toThrow("not that of GitLab");
+});
 
 test("a removal from the merge train is reported until the next push", async () => {
   const { gitlab, host, pull } = await begin(true);

@@ -275,14 +275,15 @@ export class GitlabHost implements CodeHost {
       ...(this.#project.merge_trains_enabled && { usesQueue: true }),
       ...(awaited.length > 0 && { requestedReviewers: awaited.map(({ user }) => user.username) }),
     };
-    if (found.user?.can_merge === false) return { ...status, ...blockedBy("permission") };
     if (status.usesQueue && (await this.#isOnTrain(number))) return { ...status, ...blockedBy("queued") };
+    const enabled = found.merge_when_pipeline_succeeds && ({ autoMerge: "enabled" } as const);
+    if (found.user?.can_merge === false) return { ...status, ...blockedBy("permission"), ...enabled };
     // Versions before 15.6 lack the field, and decide at the merge.
     const reason = found.detailed_merge_status ?? "mergeable";
     return {
       ...status,
       ...(BLOCKERS[reason] ?? blockedBy("other", safeMessage(`GitLab reports: ${reason.replaceAll("_", " ")}.`))),
-      ...(await this.#autoMerge(found)),
+      ...(enabled || (await this.#autoMerge(found))),
       ...(status.usesQueue && removalFromTrain(await this.#discussions(number))),
     };
   }
@@ -339,7 +340,6 @@ export class GitlabHost implements CodeHost {
 
   /** Asks GitLab, because the rules that an automatic merge can wait for depend on its version. */
   async #autoMerge(found: z.infer<typeof MERGE_REQUEST>): Promise<Pick<MergeStatus, "autoMerge">> {
-    if (found.merge_when_pipeline_succeeds) return { autoMerge: "enabled" };
     if (found.detailed_merge_status === "mergeable") return {};
     const data = await this.#graphql(READ_STRATEGIES, found.iid).catch(orElse(null));
     return HAS_STRATEGY.safeParse(data).success ? { autoMerge: "available" } : {};
@@ -382,7 +382,7 @@ export class GitlabHost implements CodeHost {
 
   #isOnTrain(number: number): Promise<boolean> {
     const url = `${this.#url}/merge_trains/merge_requests/${number}`;
-    return this.#api.request(z.unknown(), "GET", url).then(() => true, orElse(false, "NOT_FOUND"));
+    return this.#api.request(z.object({ status: z.string() }), "GET", url).then(() => true, orElse(false, "NOT_FOUND"));
   }
 
   #read(number: number) {

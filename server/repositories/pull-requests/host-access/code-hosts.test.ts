@@ -418,6 +418,7 @@ test("GitLab's threads leave out its own and internal notes, and a project with 
       source_branch: "",
       target_branch: "",
       target_project_id: 7,
+      status: "fresh",
       created_at: "",
     };
     return { ...request, id: 7, path_with_namespace: "", merge_method: "ff", squash_option: "default_on", merge_trains_enabled: true };

@@ -16,6 +16,8 @@ import { readToken, renewGlabToken, type TokenSource } from "./own-login.ts";
 
 /** Number of clients and repositories whose ETags, rate limits and addresses are remembered. */
 const MAX_CACHED = 200;
+/** Time for which a token that a repository has accepted is not tested again, in ms. Gitea sends all open pull requests for a test. */
+const TESTED_MS = 60_000;
 const KINDS: readonly string[] = ["github", "gitlab", "gitea"];
 /** Ways to a user's own login, in the order in which they are tried. */
 const LOGINS: readonly Login[] = [
@@ -68,6 +70,8 @@ export class CodeHosts {
   readonly #apis = new BoundedMap<string, HostApi>(MAX_CACHED);
   /** The login that each repository has last accepted. */
   readonly #accepted = new BoundedMap<string, Login>(MAX_CACHED);
+  /** Time of the last successful test of each token for a repository. */
+  readonly #testedAt = new BoundedMap<string, number>(MAX_CACHED);
 
   constructor(options: CodeHostsOptions) {
     this.#options = options;
@@ -128,7 +132,10 @@ export class CodeHosts {
       try {
         const renew = source === "glab" ? () => renewGlabToken(folder, location) : undefined;
         const host = await this.#open({ tenantId, kind, location, secret, renew, isOwnLogin: true });
+        const key = cacheKey(kind, location, secret);
+        if (performance.now() - (this.#testedAt.use(key) ?? -Infinity) < TESTED_MS) return host;
         await host.openFor("diminuendo");
+        this.#testedAt.set(key, performance.now());
         this.#accepted.set(location, login);
         return host;
       } catch (error) {

@@ -82,3 +82,20 @@ test.each([true, false])("glab refreshes an expired login once; with success: %s
   else await expect(opening).rejects.toThrow(/repository\. GitLab reports: .*glab auth login/);
   expect(await readFile(join(folder.location, "renewed"), "utf8")).toMatch(/^.+\n$/);
 });
+
+test("a token that a repository has accepted is tested again only after a minute, and another one at once", async () => {
+  const host = await MockHost.start();
+  const address = host.location.replace(/\.git$/, "");
+  const folder = await folderWith({ glab: `cat token || echo ${host.token}` }, address);
+  const hosts = new CodeHosts(stub({}));
+  const countTests = async () => {
+    await hosts.ofOwnLogin("acme", folder, address, address);
+    return host.answered.filter((line) => line.includes("merge_requests")).length;
+  };
+  expect([await countTests(), await countTests()]).toEqual([1, 1]);
+  const now = performance.now.bind(performance);
+  vi.spyOn(performance, "now").mockImplementation(() => now() + 60_000);
+  expect(await countTests()).toBe(2);
+  await writeFile(join(folder.location, "token"), "revoked");
+  await expect(countTests()).rejects.toThrow("rejects your login");
+});
