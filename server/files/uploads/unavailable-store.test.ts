@@ -5,6 +5,11 @@ import { expect, onTestFinished, test } from "vitest";
 import type { Readiness } from "../../../generated/gateway/types.ts";
 import type { BucketConfig } from "../../core/config/objects.ts";
 import { testLog } from "../../core/observability/testing/test-log.ts";
+import { stub } from "../../core/request/testing/access-checks.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
+import { ALONE } from "../../core/util/gateways.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { Objects } from "./objects/objects.ts";
 import { S3Store } from "./objects/s3-store.ts";
 import { ADA, hashOf, startFilesGateway } from "./testing/files-gateway.ts";
 
@@ -41,6 +46,17 @@ test("while the store is unreachable, uploads fail with 503 and take no quota, a
   expect([status, checks.find(({ name }) => name === "object store")]).toMatchObject(["ok", { status: "failed", required: false }]);
   expect(lines.join()).toContain("object store request failed");
   expect(lines.join()).not.toContain("a-secret");
+});
+
+test("a purge fails if the store confirms deletions and keeps the objects", async () => {
+  const object = `<Key>acme/objects/${hashOf("a")}</Key><Size>1</Size><LastModified>2026-01-01T00:00:00Z</LastModified>`;
+  const list = `<ListBucketResult><Contents>${object}</Contents></ListBucketResult>`;
+  const bucket = await bucketAt((socket) => socket.once("data", () => socket.end(`HTTP/1.1 200 OK\r\nconnection: close\r\n\r\n${list}`)));
+  const store = new S3Store({ bucket, logger: testLog() });
+  onTestFinished(() => store.close());
+  await expect(store.removeTenant("acme")).rejects.toThrow("still lists deleted objects");
+  const objects = new Objects(stub({ layout: new Layout(await temporaryFolder()), bucket, opened: store, gateways: ALONE }));
+  await expect(objects.removeAll("acme")).rejects.toThrow("still lists deleted objects");
 });
 
 test.each([

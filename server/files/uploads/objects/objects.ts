@@ -5,7 +5,7 @@ import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { withTemporaryPath } from "../../../core/storage/data-folder/temporary-path.ts";
-import type { ObjectStore, ReadOptions } from "../../../core/storage/file-store/object-store.ts";
+import { notDeleted, type ObjectStore, type ReadOptions } from "../../../core/storage/file-store/object-store.ts";
 import type { Queue } from "../../../core/util/queues.ts";
 import { DiskStore } from "./disk-store.ts";
 
@@ -148,6 +148,7 @@ export class Objects {
         removed++;
       }
       await store.removeUnfinished(tenantId, Number.POSITIVE_INFINITY);
+      for await (const _left of store.list(tenantId)) throw notDeleted();
     }
     return removed;
   }

@@ -22,7 +22,7 @@ import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { isHash } from "../../../core/storage/data-folder/content-hash.ts";
-import type { ObjectStore, ReadOptions, StoredObject } from "../../../core/storage/file-store/object-store.ts";
+import { notDeleted, type ObjectStore, type ReadOptions, type StoredObject } from "../../../core/storage/file-store/object-store.ts";
 import { withIdleTimeout } from "../../../core/util/streams.ts";
 
 /** Size of the parts of large objects, in bytes. S3 accepts 10,000 parts. */
@@ -146,6 +146,8 @@ export class S3Store implements ObjectStore {
       for await (const { Key } of objects) await this.#ask(tenantId, this.#delete(Key));
     };
     await Promise.all(Array.from({ length: PARALLEL_REMOVALS }, remove));
+    // Some stores list empty folders.
+    for await (const { Key } of this.#below(tenantId, prefix)) if (!Key?.endsWith("/")) throw notDeleted();
   }
 
   async check(): Promise<void> {
