@@ -94,7 +94,13 @@ export class RequestRelay {
     void relayed.finish(rest);
     if (head.type === "reply") return { status: head.status, headers: head.headers, body: head.body ?? "" };
     if (head.type === "error") throw new GatewayError(head.code, head.message, head.data);
-    throw new Unreachable(`The gateway ${owner.id} has declined the request.`);
+    if (relayed.hasBegun || upload !== null) throw new Unreachable(`The gateway ${owner.id} has declined the request.`);
+    // An owner declines a request before it has asked for the body only if it does not know the endpoint.
+    logger().warn({ gatewayId: owner.id }, "the owner runs a version without this endpoint");
+    throw new GatewayError(
+      "OWNER_UNAVAILABLE",
+      "The responsible gateway runs an older version. Nothing was changed. Retry after its upgrade.",
+    );
   }
 
   /** Serves the events of the owner as a stream of this gateway, which ends between two events whichever gateway ends it. */

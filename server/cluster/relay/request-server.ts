@@ -41,7 +41,7 @@ export class RequestServer {
     const { requestId, address, method } = request;
     const logger = () => this.#options.logger.child({ requestId, operation, address, tenantId: caller?.tenantId, userId: caller?.userId });
     const row = ROWS.get(operation);
-    // A gateway of the version before may not know the endpoint.
+    // A gateway of the version before may not know the endpoint. `RequestRelay` recognizes that because no body was read.
     if (row === undefined) return DECLINED;
     await gateways.sync();
     if (!row.takesFiles && !row.takesBytes) await body.next();
