@@ -6,7 +6,7 @@ import { DeliveryWaysOperations } from "./delivery-ways.ts";
 test("the ways of a folder follow its remote, which only development mode uses", async () => {
   const location = await createRepository();
   const address = "https://git.example.com/acme/shop";
-  const read = async (devMode: boolean, fields: object = {}) => {
+  const read = async (devMode: boolean, fields: object = {}, repositoryId?: string) => {
     const remotes = stub({ ofSession: async () => ({ kind: "folder", location, ...fields }) });
     const operations = new DeliveryWaysOperations({
       store: { read: async () => null },
@@ -14,7 +14,7 @@ test("the ways of a folder follow its remote, which only development mode uses",
       hosts: { ofRemote: async () => null },
       devMode,
     });
-    const call = { membership: {}, session: { record: { inPlaceFolder: null, source: { ref: "main" } } } };
+    const call = { membership: {}, session: { record: { inPlaceFolder: null, source: { kind: "folder", ref: "main", repositoryId } } } };
     return (await operations.read(stub({}), stub(call))).body;
   };
   const local = ["merge", "branch", "apply"];
@@ -27,6 +27,7 @@ test("the ways of a folder follow its remote, which only development mode uses",
     await git(location, "config", "remote.origin.url", url);
     expect(await read(true)).toEqual(expected);
   }
+  expect(await read(true, {}, "shop")).toMatchObject({ landingWays: ["pull_request", "folder", "remote"], ownLogin: address });
   expect(await read(true, { ownLogin: { remote: address } })).not.toHaveProperty("ownLogin");
   expect(await read(false)).toEqual({ ways: local });
   expect(await read(false, { kind: "git" })).toEqual({ ways: ["push"] });

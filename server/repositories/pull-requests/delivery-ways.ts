@@ -69,11 +69,11 @@ export class DeliveryWaysOperations implements rest.SessionDeliveryWaysOperation
 }
 
 /** The token of a host with pull requests could bypass its rules, so it never pushes to the base. Pure. */
-function landingWaysOf(record: SessionRecord, { ways, ownLogin }: DeliveryWays): LandingWay[] {
+function landingWaysOf(record: SessionRecord, { ways }: DeliveryWays): LandingWay[] {
   const { source } = record;
   if (!isRegistered(source) || source.pullRequest !== undefined || isReviewer(record)) return [];
   const proposed = ways.filter((way) => way === "pull_request");
   const folder = ways.includes("merge") ? (["folder"] as const) : [];
   const remote = ways.includes("push") && (source.kind === "folder" || proposed.length === 0) ? (["remote"] as const) : [];
-  return ownLogin === undefined ? [...proposed, ...folder, ...remote] : [...folder, ...proposed, ...remote];
+  return [...proposed, ...folder, ...remote];
 }
