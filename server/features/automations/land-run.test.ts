@@ -1,11 +1,13 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { PATIENT } from "../../repositories/comparisons/testing/test-comparisons.ts";
 import { landingClient } from "../../repositories/landings/testing/test-landings.ts";
+import { Checkpoints } from "../../sessions/git/checkpoints.ts";
+import { GitError } from "../../sessions/git/git.ts";
 import { AccessTenant } from "../../test/fixtures/access-tenant.ts";
 import { createRepository } from "../../test/fixtures/git-repository.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
@@ -84,6 +86,11 @@ test("a run fails if its landing cannot start, and tries none without changes, s
     await tenant.ok("bob", `PATCH ${path}`, { policy });
     expect(await end()).toMatchObject({ status: "succeeded" });
   }
+
+  const unread = await begin("new");
+  const take = vi.spyOn(Checkpoints.prototype, "current").mockRejectedValue(new GitError("The disk is full."));
+  expect(await unread.end()).toMatchObject(failure("INVALID_STATE", "The disk is full."));
+  take.mockRestore();
 
   const steered = await begin("new");
   await (await tenant.gateway.connect("acme~eve")).request({ type: "steer", sessionId: steered.sessionId, content: "Also this" }, "ack");

@@ -12,6 +12,7 @@ import { CheckpointDiff, type DiffSide } from "../test-runs/checkpoint-diff.ts";
 import { isFlaky } from "../test-runs/repeats.ts";
 import { isRunnerFile, settingsMerge } from "../test-runs/runner-settings.ts";
 import type { TestRunner } from "../test-runs/test-runner.ts";
+import { testRunsOf } from "../test-runs/test-worker.ts";
 import type { FileChange } from "../test-runs/verdicts/file-change.ts";
 import { testPathsAmong } from "../test-runs/verdicts/test-paths.ts";
 import { describeTestChanges, judgeFailure, writeFeedback } from "../test-runs/verdicts/verdict-tasks.ts";
@@ -120,15 +121,9 @@ export class ComparisonFiles {
   async test(tenantId: string, comparison: StoredComparison, cell: Cell, signal: AbortSignal): Promise<RunResult> {
     const [{ id, sessionId, progress }, { code, tests }] = [comparison, cell];
     const { runner, sessions } = this.#options;
-    const { command, paths: testPaths, setupCommand, timeLimitMs } = progress.settings;
-    if (command === null) throw new Error("A comparison without a test command has a cell.");
     const session = await runner.rulesFor(tenantId, (await sessions.records.find(tenantId, sessionId)).record, progress.attempts);
-    const settings = { command, testPaths, setupCommand, timeLimitMs };
-    const run = async () => {
-      const ended = await runner.run({ ...settings, tenantId, group: id, session, code, tests, signal });
-      if (ended.status === "cancelled") throw new GatewayError("SHUTTING_DOWN", "The test run was interrupted.");
-      return { ...ended, ...(ended.message !== undefined && { message: safeMessage(ended.message) }) };
-    };
+    const runTests = testRunsOf(runner, progress.settings, { tenantId, group: id, session, signal });
+    const run = () => runTests({ code, tests });
     const first = await run();
     const result = await this.#judge(tenantId, comparison, cell, first);
     return result.status === "failed" && (await isFlaky(tenantId, first, run)) ? { ...result, status: "error", message: FLAKY } : result;

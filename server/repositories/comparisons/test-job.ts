@@ -2,7 +2,7 @@ import type { JobDefinition } from "../../core/jobs/job.ts";
 import type { SessionKey } from "../../sessions/directory/owner-calls.ts";
 import { lastingFailure } from "../jobs/job-failure.ts";
 import { COMMAND_JOB } from "../jobs/job-kinds.ts";
-import { abortUnless } from "../jobs/job-parts.ts";
+import { runWhile } from "../jobs/job-parts.ts";
 import { onTestWorker } from "../test-runs/test-worker.ts";
 import type { RunResult } from "./comparison-files.ts";
 import type { ComparisonParts } from "./comparison-parts.ts";
@@ -36,11 +36,11 @@ export function testJob(parts: ComparisonParts): JobDefinition<RunInput> {
       const cell = comparison && resultsOf(comparison.progress).find(({ run }) => run.id === runId && isOpen(run));
       if (!cell) return;
       // The deletion of its session deletes a comparison, but cancels no jobs.
-      const deletion = abortUnless(parts, tenantId, () => store.exists(key));
+      const exists = () => store.exists(key);
       const request = { tenantId, sessionId: comparison.sessionId, comparison, cell };
-      const { output, ...result } = await test(request, AbortSignal.any([signal, deletion.signal]))
-        .catch((error: unknown): RunResult => ({ status: "error", message: lastingFailure(error, context, parts), output: "" }))
-        .finally(deletion.close);
+      const { output, ...result } = await runWhile(parts, context, exists, (stop) => test(request, stop)).catch(
+        (error: unknown): RunResult => ({ status: "error", message: lastingFailure(error, context, parts), output: "" }),
+      );
       signal.throwIfAborted();
       const changed = await store.change(key, update(result), () => [storeOutput(comparisonId, runId, output)]);
       if (changed?.state !== "running" && changed?.state !== "testing") await (await files()).release(comparisonId);

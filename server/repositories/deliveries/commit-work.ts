@@ -1,9 +1,9 @@
-import type { NewCommit } from "../../../generated/gateway/types.ts";
+import type { CommitSummary, NewCommit } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import type { Diffs } from "../../sessions/changes/diffs.ts";
 import { changedPaths } from "../../sessions/changes/tree-diff.ts";
-import { treeOf } from "../../sessions/git/store-queries.ts";
+import { isAncestor, treeOf } from "../../sessions/git/store-queries.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { abbreviatedPaths } from "../git-commands.ts";
 import type { CommitsOperations } from "./commits-operations.ts";
@@ -16,12 +16,14 @@ export interface CommitWorkParts {
 
 export type SkippedSteps = Pick<NewCommit, "skipHooks" | "skipSigning">;
 
-interface WorkCommit extends SkippedSteps {
+export interface WorkCommit extends SkippedSteps {
   readonly message: string;
   /** Tree of the working files, if a person has reviewed them. */
   readonly reviewed?: string | undefined;
   /** Whether the commit is going to be pushed. */
   readonly isPublished: boolean;
+  /** The commit of an earlier approval. `reviewed` then covers only the changes since, which leave out new commits of the folder. */
+  readonly approved?: string | undefined;
 }
 
 export function needsReview(cause: string, advice = "Review the changes of the session, and deliver them yourself."): GatewayError {
@@ -34,10 +36,11 @@ export function needsReview(cause: string, advice = "Review the changes of the s
  * @throws GatewayError INVALID_STATE if a user's own work would be delivered without a review; GitError
  */
 export async function commitWork({ diffs, commits }: CommitWorkParts, call: SessionCall, request: WorkCommit): Promise<string | null> {
-  const { reviewed, isPublished, ...fields } = request;
+  const { reviewed, isPublished, approved, ...fields } = request;
   const { session, membership } = call;
   const diff = await diffs.ofBranch(membership.tenantId, session);
-  const { store, from, checkpoint, unpushed } = diff;
+  const { store, from, checkpoint, unpushed, failure } = diff;
+  if (failure !== undefined) throw failure;
   const { tree, head } = checkpoint;
   expectReviewed(tree, reviewed);
   const headTree = await treeOf(store.git, head);
@@ -48,7 +51,9 @@ export async function commitWork({ diffs, commits }: CommitWorkParts, call: Sess
   if (mixed.length > 0) throw needsReview(`The work contains uncommitted changes of the folder: ${abbreviatedPaths(mixed)}.`);
   const isCommitted = (await changedPaths(store.git, headTree, tree)).every(({ path }) => uncommitted.has(path));
   if (isCommitted && headTree === from) return null;
-  if (isPublished && unpushed !== undefined && reviewed === undefined)
+  const isSeen = async ([newest]: readonly CommitSummary[]) =>
+    approved === undefined ? reviewed !== undefined : isAncestor(store.git, newest?.commit ?? approved, approved);
+  if (isPublished && unpushed !== undefined && !(await isSeen(unpushed.commits)))
     throw needsReview(
       "The work builds on commits of the folder that are not pushed.",
       "Push those first, or review what would be published.",

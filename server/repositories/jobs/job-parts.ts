@@ -11,18 +11,24 @@ export interface JobParts extends MemberCallParts, Pick<ModuleContext, "storage"
   readonly sessions: Sessions;
 }
 
-/** Returns a signal that is aborted when a condition no longer holds. It is checked after each entry of the tenant's journal. */
-export function abortUnless(
+/**
+ * Runs the work of a job while a condition holds. That is checked after each entry of the tenant's journal.
+ *
+ * @param work its first signal is aborted with the job or by the condition, its second one only by the condition
+ */
+export function runWhile<Result>(
   { storage }: JobParts,
-  tenantId: string,
+  { tenantId, signal }: Pick<JobContext, "tenantId" | "signal">,
   holds: () => Promise<boolean>,
-): { signal: AbortSignal; close: () => void } {
+  work: (signal: AbortSignal, ended: AbortSignal) => Promise<Result>,
+): Promise<Result> {
   const ended = new AbortController();
   const check = async () => {
     // After a failure, the next entry repeats the check.
     if (!(await holds().catch(() => true))) ended.abort();
   };
-  return { signal: ended.signal, close: storage.onEntries((changed) => void (changed === tenantId && check())) };
+  const close = storage.onEntries((changed) => void (changed === tenantId && check()));
+  return work(AbortSignal.any([signal, ended.signal]), ended.signal).finally(close);
 }
 
 /** Returns the handler of a job that appends an event to a session, on its owner. It skips a session that was deleted. */

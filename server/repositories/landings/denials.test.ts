@@ -6,7 +6,15 @@ import { Landings } from "./landings.ts";
 import { beginWrite } from "./steps/merge.ts";
 
 const work = { head: "head", files: "files" };
-const LANDING = { sessionId: "id", repositoryId: "shop", phase: "held", way: "remote", options: { permissions: "allow" }, work };
+const LANDING = {
+  sessionId: "id",
+  repositoryId: "shop",
+  phase: "held",
+  way: "remote",
+  options: { permissions: "allow" },
+  work,
+  approval: work,
+};
 const deny = () => Promise.reject(new GatewayError("FORBIDDEN", "Denied."));
 
 test("an approval needs the rights to merge, to allow requests, and to direct the session", async () => {

@@ -7,7 +7,7 @@ import { SerialQueue } from "../../core/util/queues.ts";
 import { lacksFiles } from "../../sessions/errors.ts";
 import { lastingFailure } from "../jobs/job-failure.ts";
 import { COMMAND_JOB, SHORT_JOB, TURN_JOB } from "../jobs/job-kinds.ts";
-import { abortUnless, announcer } from "../jobs/job-parts.ts";
+import { announcer, runWhile } from "../jobs/job-parts.ts";
 import { onTestWorker } from "../test-runs/test-worker.ts";
 import type { LandingEvent } from "./landing-machine.ts";
 import type { LandingParts } from "./landing-parts.ts";
@@ -18,7 +18,7 @@ import { hasEnded, type StoredLanding } from "./stored-landing.ts";
 
 type StepKey = StepInput & { readonly tenantId: string };
 /** Does the work of a step. Returns null if the landing has left it, or has ended. */
-type StepWork = (key: StepKey, signal: AbortSignal) => Promise<LandingEvent | null>;
+type StepWork = (key: StepKey, context: JobContext) => Promise<LandingEvent | null>;
 
 /** Errors whose cause ends by itself. */
 const TEMPORARY: readonly ErrorCode[] = ["INTEGRATION_UNAVAILABLE", "TURN_IN_PROGRESS", "OWNER_UNAVAILABLE"];
@@ -32,10 +32,10 @@ export function stepJob(parts: LandingParts): JobDefinition<StepInput> {
   const run = parts.sessions.owners.define<StepInput, LandingEvent | null>(STEP_JOB, (session, key, signal) =>
     attempts.run(`${key.landingId}.${key.step}`, async () => (await import("./steps/run-phase.ts")).runPhase(parts, session, key, signal)),
   );
-  const work: StepWork = (key, signal) => {
+  const work: StepWork = (key, context) => {
+    const exists = () => parts.store.isAt({ tenantId: key.tenantId, landingId: key.landingId });
     // The queue must not wait for a hook of a deleted session.
-    const deletion = abortUnless(parts, key.tenantId, () => parts.store.isAt({ tenantId: key.tenantId, landingId: key.landingId }));
-    return untilAborted(run(key, AbortSignal.any([signal, deletion.signal])), deletion.signal).finally(deletion.close);
+    return runWhile(parts, context, exists, (signal, deleted) => untilAborted(run(key, signal), deleted));
   };
   return { ...TURN_JOB, type: STEP_JOB, ...stepHandlers(parts, work) };
 }
@@ -45,10 +45,13 @@ export function testJob(parts: LandingParts): JobDefinition<StepInput> {
     const landing = await parts.store.read(key);
     return landing && (await import("./steps/test-candidate.ts")).testCandidate(parts, key.tenantId, landing, signal);
   });
-  const work: StepWork = (key, signal) => {
-    const left = abortUnless(parts, key.tenantId, () => parts.store.isAt(key));
-    return test(key, AbortSignal.any([signal, left.signal])).finally(left.close);
-  };
+  const work: StepWork = (key, context) =>
+    runWhile(
+      parts,
+      context,
+      () => parts.store.isAt(key),
+      (signal) => test(key, signal),
+    );
   return { ...COMMAND_JOB, type: TEST_JOB, ...stepHandlers(parts, work) };
 }
 
@@ -81,7 +84,7 @@ function stepHandlers(parts: LandingParts, work: StepWork): Pick<JobDefinition<S
       let retryAfterMs = 0;
       const event = input.isGivenUp
         ? ({ type: "held", reason: "blocked", message: "A step has failed repeatedly. The gateway's log has the reason." } as const)
-        : await work(key, context.signal).catch(async (error: unknown) => {
+        : await work(key, context).catch(async (error: unknown) => {
             if (error instanceof GatewayError) retryAfterMs = error.data.retryAfterMs ?? 0;
             return (await store.isAt(key)) ? eventFor(error, context, parts) : null;
           });

@@ -1,8 +1,9 @@
 import type { BranchUpdateReceipt, NewBranchUpdate } from "../../../generated/gateway/types.ts";
-import { GatewayError, shuttingDown } from "../../core/request/gateway-error.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { expectCloned, noRepository } from "../../sessions/changes/diffs.ts";
+import { expectNoShutdown } from "../../sessions/directory/owner-calls.ts";
 import { turnInProgress } from "../../sessions/errors.ts";
 import { absentPaths } from "../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
@@ -13,7 +14,7 @@ import type { SessionCall } from "../../sessions/session-call.ts";
 import { isWorking } from "../../sessions/state/session-state.ts";
 import type { Tip } from "../branch/branch-tips.ts";
 import { findUnfinished, type Unfinished } from "../branch/unfinished.ts";
-import { commitWork, needsReview, type SkippedSteps } from "../deliveries/commit-work.ts";
+import { commitWork, needsReview, type SkippedSteps, type WorkCommit } from "../deliveries/commit-work.ts";
 import { expectReviewed } from "../deliveries/committer.ts";
 import { type FolderServer, folderServers, pushServer } from "../folders/folder-servers.ts";
 import { abbreviatedPaths } from "../git-commands.ts";
@@ -24,11 +25,6 @@ import type { LandingParts } from "./landing-parts.ts";
 import { type StoredLanding, subjectWith, type Work } from "./stored-landing.ts";
 
 type Target = Pick<StoredLanding, "way" | "base" | "options">;
-
-/** @throws GatewayError SHUTTING_DOWN, after which the next owner of the session repeats the step */
-export function expectNoShutdown({ state: { closing } }: SessionRuntime): void {
-  if (closing === "shutdown" || closing === "suspended") throw shuttingDown();
-}
 
 /** The clone of a session and its base, as a landing uses them. Use it on the owner of the session. Throws GatewayError, GitError. */
 export class LandingWorkspace {
@@ -69,20 +65,30 @@ export class LandingWorkspace {
     };
   }
 
-  /** Commits the files that a person approves. @param tree the one that they have reviewed, if any */
-  async commitApproved(call: SessionCall, message: string, tree: string | undefined, isFirst: boolean): Promise<Work> {
+  /**
+   * Commits the files that a person approves.
+   *
+   * @param tree the one that they have reviewed, if any
+   * @param approved the commit of the previous approval, if any
+   */
+  async commitApproved(call: SessionCall, tree: string | undefined, approved: string | undefined): Promise<Work> {
     const { work, unfinished, absent } = await this.read();
     expectReviewed(work.files, tree);
     if (tree === undefined && absent.length > 0) throw needsReview(`These files cannot be committed: ${abbreviatedPaths(absent)}.`);
-    if (unfinished !== null && isFirst)
+    if (unfinished !== null && approved === undefined)
       throw new GatewayError("INVALID_STATE", "An update of the branch is unfinished. Continue or abort it first.");
     // After a failed repair, the next one begins with the same conflicts.
     if (unfinished !== null) await this.update(call, { action: unfinished.view.hasMarkers ? "abort" : "continue" });
     const reviewed = unfinished?.view.hasMarkers && tree !== undefined ? (await this.read()).work.files : tree;
-    const request = { message, reviewed, isPublished: isFirst && this.#target.way !== "folder", ...this.skipped };
-    const commit = await commitWork(this.#parts, call, request);
-    if (commit === null) throw new GatewayError("INVALID_STATE", "The session has no changes to land.");
-    return this.seal(commit);
+    const committed = await this.commit(call, { message: this.#target.options.commitMessage, reviewed, approved });
+    if (committed === null) throw new GatewayError("INVALID_STATE", "The session has no changes to land.");
+    return committed;
+  }
+
+  /** Commits and seals the files. Returns null if they equal those of the base. */
+  async commit(call: SessionCall, request: Omit<WorkCommit, "isPublished">): Promise<Work | null> {
+    const commit = await commitWork(this.#parts, call, { ...request, isPublished: this.#target.way !== "folder", ...this.skipped });
+    return commit === null ? null : this.seal(commit);
   }
 
   /** Signs the commits now, so that their IDs stay the same on their way, and stores them for other workers. */

@@ -1,13 +1,13 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import type { ChangedFilePage, Session, SessionTestRun } from "../../../generated/gateway/types.ts";
+import { Checkpoints } from "../../sessions/git/checkpoints.ts";
+import { GitError } from "../../sessions/git/git.ts";
 import { PATIENT } from "../comparisons/testing/test-comparisons.ts";
 import { sh } from "../deliveries/testing/test-review.ts";
-import { writeHooks } from "./testing/gates.ts";
+import { entriesOf, writeHooks } from "./testing/gates.ts";
 import { ADD_CALLER, RENAME, startLanding, TEST_COMMAND, USE_NEW_NAME } from "./testing/test-landings.ts";
-
-const subjects = async (folder: string) => (await sh(folder, "git log --first-parent --reverse --format=%s main")).split("\n").slice(1);
 
 test("work that conflicts, or breaks only together, is repaired, and the base passes at each of its commits", async () => {
   const { folder, ...api } = await startLanding();
@@ -21,7 +21,7 @@ test("work that conflicts, or breaks only together, is repaired, and the base pa
   expect(landings.map(({ state, repairs, message }) => [state, repairs, message])).toEqual(
     [0, 1, 1].map((count) => ["landed", count, undefined]),
   );
-  expect((await subjects(folder)).sort()).toEqual(["Invoice", "Notes", "Rename"]);
+  expect((await entriesOf(folder)).sort()).toEqual(["Invoice", "Notes", "Rename"]);
   expect(await sh(folder, "git status --short; cat notes.txt")).toBe("Notes\nTwo\nOne");
   for (const { commit } of landings) expect(await sh(folder, `git checkout -q ${commit}; ${TEST_COMMAND}; echo passed`)).toBe("passed");
   await expect
@@ -36,7 +36,7 @@ test("a repair that passes only by a weaker test is held, shows what it has chan
   await api.land(id);
   const held = await api.until(id);
   expect(held).toMatchObject({ state: "held", reason: "tests_changed", message: expect.stringContaining("the approved tests fail") });
-  expect(await subjects(folder)).toEqual(["Rename"]);
+  expect(await entriesOf(folder)).toEqual(["Rename"]);
   const { items, from, to } = await api.call<ChangedFilePage>(
     "GET",
     `/sessions/${id}/changes?scope=since&checkpoint=${held.approvedCheckpoint}`,
@@ -46,7 +46,7 @@ test("a repair that passes only by a weaker test is held, shows what it has chan
   expect(await api.approve(id, { tree: from })).toMatchObject({ code: "CONFLICT" });
   expect(await api.approve(id, { tree: to })).toMatchObject({ round: 0 });
   expect(await api.until(id)).toMatchObject({ state: "landed", repairs: 1 });
-  expect(await subjects(folder)).toEqual(["Rename", "Work"]);
+  expect(await entriesOf(folder)).toEqual(["Rename", "Work"]);
 });
 
 /** Returns a script that waits until `open` is called. */
@@ -76,7 +76,7 @@ test("the oldest work lands first, a repair blocks nobody, and stopped work stay
   expect(await api.until(sessions.Rewound)).toMatchObject({ state: "stopped", message: "A rewind has ended the landing." });
   await gate.open();
   await api.until(sessions.Second);
-  expect(await subjects(folder)).toEqual(["First", "Second"]);
+  expect(await entriesOf(folder)).toEqual(["First", "Second"]);
 
   const status = async () => (await api.call<Session>("GET", `/sessions/${sessions.Broken}`)).status;
   await expect.poll(status, PATIENT).toBe("running");
@@ -111,7 +111,7 @@ test("each obstacle holds the landing with its reason, and a flaky test is only 
   expect(await api.latest(id)).toMatchObject({ repairs: 2, steps: expect.arrayContaining([expect.objectContaining({ kind: "flaky" })]) });
   await sh(folder, "git checkout -qb other");
   expect(await continued()).toBe("landed: undefined");
-  expect(await subjects(folder)).toEqual(["Break", "Rename", "Work"]);
+  expect(await entriesOf(folder)).toEqual(["Break", "Rename", "Work"]);
   expect(await sh(folder, "git log -1 --format=%s; cat lib/invoice.sh")).toBe("Rename\nMine");
 });
 
@@ -132,7 +132,7 @@ test("edits during a landing, and a rewritten base, need another approval", asyn
   await client.next("activity_synced");
   const watched = client.heard.flatMap((event) => (event.type === "session_activity" ? event.session.id : []));
   expect(watched.filter((id) => id !== newer)).toEqual(expect.arrayContaining([edited, outdated]));
-  expect(await subjects(folder)).toEqual([]);
+  expect(await entriesOf(folder)).toEqual([]);
 });
 
 test("all messages follow the conventions of the repository, and no approval lands conflict markers", async () => {
@@ -183,4 +183,6 @@ test("a session's tests run on a fresh copy, and their result belongs to its tre
   expect(await read()).toMatchObject({ status: "failed", isOutdated: true });
   await api.post(path);
   await expect.poll(read, PATIENT).toMatchObject({ status: "passed", exitCode: 0, isOutdated: false });
+  vi.spyOn(Checkpoints.prototype, "current").mockRejectedValueOnce(new GitError("The disk is full."));
+  expect(await read()).toMatchObject({ status: "passed", isOutdated: true });
 });

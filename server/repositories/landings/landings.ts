@@ -52,7 +52,7 @@ export class Landings {
       const base = way === "pull_request" && pullRequest?.state === "open" ? pullRequest.base : (source?.ref ?? "");
       const options = { ...chosen, commitMessage: chosen.commitMessage ?? (await this.#draftMessage(call)) };
       const terms = { id: randomUUID(), repositoryId: source?.repositoryId ?? "", way, base, options };
-      const landing = beginLanding({ ...terms, sessionId, approval: await this.#approvalOf(call, terms, tree, true) }, now());
+      const landing = beginLanding({ ...terms, sessionId, approval: await this.#approvalOf(call, terms, tree) }, now());
       await store.insert(membership.tenantId, landing, { actor, ...(also && { also }) });
       return landing;
     });
@@ -62,7 +62,7 @@ export class Landings {
     return this.#approving(call.session, async () => {
       const before = await this.find(call, landingId);
       if (before.phase !== "held") throw notHeld();
-      const approval = await this.#approvalOf(call, before, tree, false);
+      const approval = await this.#approvalOf(call, before, tree, before.approval.head);
       const key = { tenantId: call.membership.tenantId, landingId, step: before.step };
       const after = await this.#parts.store.apply(key, { type: "approved", approval }, cause);
       if (after === null) throw notHeld();
@@ -136,7 +136,7 @@ export class Landings {
   }
 
   /** Checks that the caller may land on these terms, and commits the files. */
-  async #approvalOf(call: SessionCall, terms: Terms, tree: string | undefined, isFirst: boolean): Promise<Approval> {
+  async #approvalOf(call: SessionCall, terms: Terms, tree: string | undefined, approved?: string): Promise<Approval> {
     const { sessions, repositories } = this.#parts;
     const { session, membership } = call;
     const { tenantId, userId } = membership;
@@ -155,7 +155,7 @@ export class Landings {
     const workspace = new LandingWorkspace(this.#parts, session, terms);
     // A landing waits for a server that is down, but not for a branch that does not exist.
     const base = await workspace.fetchBase().catch(orElse(null, "INTEGRATION_UNAVAILABLE"));
-    return { ...(await workspace.commitApproved(own, options.commitMessage, tree, isFirst)), requester, tests, base: base?.commit };
+    return { ...(await workspace.commitApproved(own, tree, approved)), requester, tests, base: base?.commit };
   }
 }
 

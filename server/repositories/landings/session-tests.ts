@@ -2,10 +2,9 @@ import { randomUUID } from "node:crypto";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { SessionTestRun } from "../../../generated/gateway/types.ts";
 import { addJob, cancelJob } from "../../core/jobs/add-job.ts";
-import { type JobDefinition, type JobType, LaterError } from "../../core/jobs/job.ts";
+import type { JobDefinition, JobType } from "../../core/jobs/job.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { found } from "../../core/request/resource.ts";
-import { safeMessage } from "../../core/security/error-message.ts";
 import { journalEntry } from "../../core/storage/journal-entry.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { isoTime } from "../../core/util/text.ts";
@@ -15,10 +14,9 @@ import type { SessionKey } from "../../sessions/directory/owner-calls.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { lastingFailure } from "../jobs/job-failure.ts";
 import { COMMAND_JOB } from "../jobs/job-kinds.ts";
-import { abortUnless } from "../jobs/job-parts.ts";
-import type { TestRunResult } from "../test-runs/test-run.ts";
+import { runWhile } from "../jobs/job-parts.ts";
 import { readTestSettings, type TestSettings } from "../test-runs/test-settings.ts";
-import { onTestWorker, withTestRuns } from "../test-runs/test-worker.ts";
+import { type EndedRun, onTestWorker, withTestRuns } from "../test-runs/test-worker.ts";
 import type { LandingParts } from "./landing-parts.ts";
 
 interface StoredRun {
@@ -28,8 +26,6 @@ interface StoredRun {
 }
 
 const RUN_JOB: JobType<{ sessionId: string }> = "session.test";
-/** Delay before a run is repeated whose worker has stopped, in ms. */
-const RETRY_MS = 2000;
 const REPLACE = `INSERT INTO session_tests (document, session_id, id) VALUES (?, ?, ?)
   ON CONFLICT (session_id) DO UPDATE SET id = excluded.id, document = excluded.document`;
 const UPDATE = "UPDATE session_tests SET document = ? WHERE session_id = ? AND id = ?";
@@ -52,8 +48,8 @@ export class SessionTests implements rest.SessionTestsOperations<SessionCall> {
       const settings = await readTestSettings(repositories, tenantId, session.record.source?.repositoryId);
       const { command } = settings;
       if (command === null) throw new GatewayError("INVALID_STATE", "The session has no repository with a test command. Set one first.");
-      const { checkpoint, warnings } = await reportingGitErrors(() => diffs.current(tenantId, session));
-      if (warnings[0] !== undefined) throw new GatewayError("INVALID_STATE", warnings[0]);
+      const { checkpoint, failure } = await reportingGitErrors(() => diffs.current(tenantId, session));
+      if (failure !== undefined) throw new GatewayError("INVALID_STATE", failure.message);
       const last = (await this.#find({ tenantId, sessionId }))?.view;
       if (last?.status === "running" && last.tree === checkpoint.tree && last.command === command) return respond(last);
       await session.workspace.storeFolder();
@@ -78,8 +74,8 @@ export class SessionTests implements rest.SessionTestsOperations<SessionCall> {
 
   async read({ sessionId }: rest.SessionTestsReadInput, { session, membership: { tenantId } }: SessionCall) {
     const { view } = found(await this.#find({ tenantId, sessionId }), "test run");
-    const { checkpoint } = await reportingGitErrors(() => this.#parts.diffs.current(tenantId, session, !session.record.archived));
-    return { status: 200, body: { ...view, isOutdated: checkpoint.tree !== view.tree } } as const;
+    const { checkpoint, failure } = await reportingGitErrors(() => this.#parts.diffs.current(tenantId, session, !session.record.archived));
+    return { status: 200, body: { ...view, isOutdated: failure !== undefined || checkpoint.tree !== view.tree } } as const;
   }
 
   job(): JobDefinition<{ sessionId: string }> {
@@ -104,13 +100,11 @@ export class SessionTests implements rest.SessionTestsOperations<SessionCall> {
         const key = { tenantId: context.tenantId, sessionId };
         const run = await this.#find(key);
         if (run === null) return;
-        const deletion = abortUnless(parts, key.tenantId, async () => (await this.#find(key)) !== null);
-        const { message, ...result } = await test({ ...key, ...run }, AbortSignal.any([context.signal, deletion.signal]))
-          .catch((error: unknown): TestRunResult => ({ status: "error", message: lastingFailure(error, context, parts), output: "" }))
-          .finally(deletion.close);
-        if (result.status === "cancelled") throw new LaterError(parts.now() + RETRY_MS);
-        const view = { ...run.view, ...result, ...(message !== undefined && { message: safeMessage(message) }) };
-        await finish({ ...key, run: { ...run, view } }, context.signal).catch(nullIfDeleted);
+        const exists = async () => (await this.#find(key)) !== null;
+        const result = await runWhile(parts, context, exists, (signal) => test({ ...key, ...run }, signal)).catch(
+          (error: unknown): EndedRun => ({ status: "error", message: lastingFailure(error, context, parts), output: "" }),
+        );
+        await finish({ ...key, run: { ...run, view: { ...run.view, ...result } } }, context.signal).catch(nullIfDeleted);
       },
     };
   }

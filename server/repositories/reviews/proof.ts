@@ -1,9 +1,8 @@
 import type { FindingRun } from "../../../generated/gateway/types.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
-import { safeMessage } from "../../core/security/error-message.ts";
 import { excerpt, withoutEscapes } from "../../core/util/text.ts";
 import { MIN_RUNS, runsWithin } from "../test-runs/repeats.ts";
 import type { StoredCheckpoint, TestFile, TestRunResult } from "../test-runs/test-run.ts";
+import { testRunsOf } from "../test-runs/test-worker.ts";
 import { type AddedTestResult, OUTPUT_LENGTH } from "../test-runs/verdicts/test-outcome.ts";
 import { judgeTest } from "../test-runs/verdicts/verdict-tasks.ts";
 import type { StepInput } from "./review-store.ts";
@@ -80,7 +79,7 @@ export class Suite {
     const before: TestRunResult = this.#withoutTest ?? { status: "passed", output: "" };
     const run = hasExited(before) ? await this.#run(test, prefersAlone) : before;
     if (!hasExited(run)) {
-      const message = safeMessage(run.message ?? "The test command did not run.");
+      const message = run.message ?? "The test command did not run.";
       return { run, outcome: "inconclusive", message, output: excerpt(withoutEscapes(run.output), OUTPUT_LENGTH) };
     }
     if (!run.isAlone) this.#withoutTest ??= await this.#run();
@@ -111,19 +110,11 @@ export async function testFindings(
 ): Promise<void> {
   const { store, sessions } = parts;
   const { tenantId, sessionId } = key;
-  const { command, paths: testPaths, ...settings } = review.tests;
-  if (command === null) throw new Error("A review without a test command has tests.");
   const [runner, { record }] = await Promise.all([parts.runner(), sessions.records.find(tenantId, sessionId)]);
   const session = await runner.rulesFor(tenantId, { ...record, restrictions: review.restrictions }, [review]);
-  const request = { ...settings, tenantId, group: review.id, session, command, testPaths, signal };
-  const suiteOf = (code: StoredCheckpoint, tests = code) => {
-    const run: RunTests = async (added, prefersAlone) => {
-      const result = await runner.run({ ...request, code, tests, added, prefersAlone });
-      if (result.status === "cancelled") throw new GatewayError("SHUTTING_DOWN", "The test run was interrupted.");
-      return result;
-    };
-    return new Suite(tenantId, run, testPaths ?? undefined);
-  };
+  const run = testRunsOf(runner, review.tests, { tenantId, group: review.id, session, signal });
+  const suiteOf = (code: StoredCheckpoint, tests = code) =>
+    new Suite(tenantId, (added, prefersAlone) => run({ code, tests, added, prefersAlone }), review.tests.paths ?? undefined);
   const work = { sessionId, checkpoint: review.work.checkpoint };
   const fix = review.state === "confirming" ? review.fix : undefined;
   // A fix gets the test files and the runner's settings of the reviewed work, so that editing them has no effect.

@@ -2,9 +2,11 @@ import { expect, test } from "vitest";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { outcomeOf, pass, stub } from "../../core/request/testing/access-checks.ts";
 import { reviewRuns } from "../../features/automations/turns/review-run.ts";
+import { GitError } from "../../sessions/git/git.ts";
 import { expectRechecksAccess, type JobStubs, REQUESTER } from "../../sessions/testing/job-access.ts";
 import { askJob, fixJob } from "./review-jobs.ts";
 import { askReviewer, forkReviewer } from "./reviewer.ts";
+import { Reviews } from "./reviews.ts";
 import { automaticJob } from "./unattended.ts";
 
 const STEP = { tenantId: "acme", reviewId: "review", sessionId: "session", step: 1 };
@@ -76,4 +78,15 @@ test("a review whose member has lost access ends with that reason, and its job i
   };
   await askJob(stub(parts), async () => undefined).run(STEP, CONTEXT);
   expect(review).toMatchObject({ state: "failed", message: "Access has ended.", allowance: { rounds: 0 } });
+});
+
+test("an earlier checkpoint is not reviewed in place of files that cannot be read", async () => {
+  const sessions = {
+    catalogues: { of: async () => ({ check: () => undefined }) },
+    sandboxPolicy: { isolationOf: () => ({}) },
+    forker: { whenCloned: async () => undefined },
+  };
+  const reviews = new Reviews(stub({ sessions, diffs: { ofBranch: async () => ({ failure: new GitError("The disk is full.") }) } }));
+  const call = stub({ membership: {}, session: { record: { metadata: {} } } });
+  await expect(reviews.estimate(call, "echo", true)).rejects.toMatchObject({ code: "INVALID_STATE", message: "The disk is full." });
 });

@@ -9,7 +9,7 @@ import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import { stopTurns } from "../../sessions/runtime/stop-turns.ts";
 import { lastingFailure } from "../jobs/job-failure.ts";
 import { COMMAND_JOB, SHORT_JOB, TURN_JOB } from "../jobs/job-kinds.ts";
-import { abortUnless, announcer } from "../jobs/job-parts.ts";
+import { announcer, runWhile } from "../jobs/job-parts.ts";
 import { hasEnded } from "../landings/stored-landing.ts";
 import { onTestWorker } from "../test-runs/test-worker.ts";
 import { ANNOUNCE_JOB, ASK_JOB, FIX_JOB, type StepInput, TEST_JOB } from "./review-store.ts";
@@ -123,15 +123,13 @@ async function runStep(
   work: (signal: AbortSignal) => Promise<unknown>,
 ): Promise<void> {
   const { store } = parts;
-  const left = abortUnless(parts, step.tenantId, () => store.isAt(step));
+  const isDue = () => store.isAt(step);
   try {
-    if (await store.isAt(step)) await work(AbortSignal.any([context.signal, left.signal]));
+    await runWhile(parts, context, isDue, async (signal) => (await isDue()) && work(signal));
   } catch (error) {
-    if (left.signal.aborted) return;
+    if (!(await isDue())) return;
     const failure = lastingFailure(error, context, parts);
     await store.change(step, (review) => interrupt(review, failure));
-  } finally {
-    left.close();
   }
 }
 

@@ -26,22 +26,20 @@ import { diffExcerpt } from "../drafts/diff-excerpt.ts";
 import type { JobParts } from "../jobs/job-parts.ts";
 import { checkCredits } from "../jobs/turn-credits.ts";
 import type { RepositoryStore } from "../remotes/repository-store.ts";
-import type { TestRunner } from "../test-runs/test-runner.ts";
+import type { TestRuns } from "../test-runs/test-runs-module.ts";
 import { readTestSettings } from "../test-runs/test-settings.ts";
 import { type AlsoStore, aboutReview, type ReviewStore } from "./review-store.ts";
 import { descriptionSection, FIX_INTRODUCTION, reviewPrompt } from "./review-texts.ts";
 import { type Allowance, forgetRewound, interrupt, isRewound, presentReview, type StoredReview } from "./stored-review.ts";
 
 /** Services that the endpoints and jobs of reviews share. */
-export interface ReviewParts extends JobParts, Pick<ModuleContext, "config"> {
+export interface ReviewParts extends JobParts, TestRuns, Pick<ModuleContext, "config"> {
   readonly store: ReviewStore;
   readonly checkpoints: CheckpointHistory;
   readonly diffs: Pick<Diffs, "ofBranch" | "personalFiles">;
   readonly repositories: Pick<RepositoryStore, "read" | "all">;
   readonly agents: Pick<AgentsOperations, "problem">;
   readonly checker: Pick<OutputChecker, "check">;
-  /** Loads the code that runs tests. */
-  readonly runner: () => Promise<TestRunner>;
 }
 
 /** A review as a client or the gateway asks for it. */
@@ -213,6 +211,7 @@ export class Reviews {
     const { tenantId, userId } = call.membership;
     const { id, source } = session.record;
     const diff = await diffs.ofBranch(tenantId, session, "branch", mayFetch, isTaken);
+    if (diff.failure !== undefined) throw diff.failure;
     await session.log.whenPersisted();
     const [changed, personal, tests, earlier, prompts] = await Promise.all([
       changedFiles(diff.store.git, diff.from, diff.checkpoint.tree),

@@ -12,7 +12,7 @@ import { changedFiles, changedPaths, changeTotals, fingerprintedFiles, type Tree
 import { ONLY_CHECKPOINTS } from "../../sessions/git/checkpoint-store.ts";
 import { decodeLines, Git } from "../../sessions/git/git.ts";
 import { objectHeaders, readObjects } from "../../sessions/git/read-objects.ts";
-import { resolveRevisions } from "../../sessions/git/store-queries.ts";
+import { resolvePaths, resolveRevisions } from "../../sessions/git/store-queries.ts";
 import type { FileChange } from "./verdicts/file-change.ts";
 
 export const MAX_TEXT_BYTES = 2 * 1024 * 1024;
@@ -112,6 +112,12 @@ export class CheckpointDiff {
 
 function missingCheckpoint(): GatewayError {
   return new GatewayError("NOT_FOUND", "The files of one of the compared sessions are no longer stored.");
+}
+
+/** Returns the text of a file in a tree; empty if it is missing, or if `readTexts` leaves it out. */
+export async function readText(git: Git, tree: string, path: string): Promise<string> {
+  const [id] = await resolvePaths(git, tree, [path]);
+  return (id && (await readTexts(git, new Set([id]))).get(id)) ?? "";
 }
 
 /** Returns the texts of blobs by their IDs. Leaves out binary and oversized ones, and the largest ones if all together are too large. */

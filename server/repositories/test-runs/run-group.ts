@@ -12,9 +12,8 @@ import type { Checkpoint } from "../../sessions/git/checkpoint.ts";
 import { CheckpointStore, ONLY_CHECKPOINTS } from "../../sessions/git/checkpoint-store.ts";
 import { GitError } from "../../sessions/git/git.ts";
 import { existingMirror, sessionBase } from "../../sessions/git/session-base.ts";
-import { resolvePaths } from "../../sessions/git/store-queries.ts";
 import { SetupOutput } from "../setup/setup-output.ts";
-import { readTexts } from "./checkpoint-diff.ts";
+import { readText } from "./checkpoint-diff.ts";
 import { combine } from "./combine.ts";
 import { type RunServices, RunWorkspace } from "./run-workspace.ts";
 import { scriptsOf } from "./runner-settings.ts";
@@ -144,8 +143,7 @@ export class RunGroup {
 async function commandForAdded({ git }: CheckpointStore, { tree }: Checkpoint, request: TestRunRequest): Promise<string | null> {
   const { command, added, prefersAlone } = request;
   if (added === undefined || !prefersAlone) return null;
-  const [id] = /npm|yarn/.test(command) ? await resolvePaths(git, tree, ["package.json"]) : [];
-  const manifest = id && parsedJson((await readTexts(git, new Set([id]))).get(id) ?? "");
+  const manifest = /npm|yarn/.test(command) && parsedJson(await readText(git, tree, "package.json"));
   return singleFileCommand(command, added, scriptsOf(manifest));
 }
 

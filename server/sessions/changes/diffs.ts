@@ -26,6 +26,8 @@ export interface Diff {
   readonly since: string | null;
   readonly warnings: readonly (string | undefined)[];
   readonly unpushed?: UnpushedCommits;
+  /** Set if `checkpoint` is an earlier one, because the present files cannot be read. Work that acts on them has to fail with it. */
+  readonly failure?: GitError;
 }
 
 export interface DiffsOptions {
@@ -59,9 +61,10 @@ export class Diffs {
     const reading = this.current(tenantId, session, isTaken);
     const finding = mayFetch ? bases.fetchAndFind(tenantId, session, reading) : bases.find(tenantId, session, await reading);
     const { commit, tip, parts, warning } = await finding;
-    const { store, checkpoint, warnings } = await reading;
+    const current = await reading;
+    const { store } = current;
     const base = await treeOf(store.git, commit);
-    const diff = { store, from: base, base, checkpoint, since: tip, warnings: [...warnings, warning] };
+    const diff = { ...current, from: base, base, since: tip, warnings: [...current.warnings, warning] };
     const { ofFolder, ofRemotes } = parts ?? { ofFolder: commit, ofRemotes: [] };
     if (commit === null || ofFolder === null) return diff;
     const found = await this.#options.remotes.unpushed(tenantId, session.record, store.path, ofFolder).catch(returnGitError);
@@ -126,7 +129,7 @@ export class Diffs {
   }
 
   /** Takes a checkpoint. If that fails, returns the newest one with a warning. @param isTaken see `ofBranch` */
-  async current(tenantId: string, session: SessionRuntime, isTaken = true): Promise<Pick<Diff, "store" | "checkpoint" | "warnings">> {
+  async current(tenantId: string, session: SessionRuntime, isTaken = true): Promise<Omit<Diff, "from" | "base" | "since">> {
     const { checkpoints, history } = this.#options;
     const readNewest = async () => checkpoints.read(tenantId, session, await history.newest(session));
     const known = isTaken ? null : await readNewest();
@@ -137,7 +140,7 @@ export class Diffs {
     if (!(taken instanceof GitError)) return { store, checkpoint: taken, warnings: [] };
     const checkpoint = await readNewest();
     if (checkpoint === null) throw taken;
-    return { store, checkpoint, warnings: [`These are the changes of an earlier checkpoint. ${taken.message}`] };
+    return { store, checkpoint, failure: taken, warnings: [`These are the changes of an earlier checkpoint. ${taken.message}`] };
   }
 }
 

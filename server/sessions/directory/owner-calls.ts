@@ -28,6 +28,11 @@ export class SessionMoved extends GatewayError {
   }
 }
 
+/** @throws GatewayError SHUTTING_DOWN, after which the next owner of the session repeats the operation */
+export function expectNoShutdown({ state: { closing } }: SessionRuntime): void {
+  if (closing === "shutdown" || closing === "suspended") throw shuttingDown();
+}
+
 /** Runs the work that the gateway does in the background on the gateway that owns its session. */
 export class OwnerCalls {
   readonly #directory: Pick<SessionDirectory, "find">;
@@ -54,12 +59,21 @@ export class OwnerCalls {
     name: string,
     run: (session: SessionRuntime, request: SessionKey & Request, signal: AbortSignal) => Promise<Result> | Result,
   ): SessionOperation<Request, Result> {
-    const ask = this.serve(name, run);
+    const here = async (session: SessionRuntime, request: SessionKey & Request, signal: AbortSignal) => {
+      try {
+        return await run(session, request, signal);
+      } catch (error) {
+        // A shutdown ends git, hooks and agents, so their failure says nothing about the work.
+        if (!signal.aborted) expectNoShutdown(session);
+        throw error;
+      }
+    };
+    const ask = this.serve(name, here);
     return (request, signal = NEVER) =>
       this.reach(
         request,
         signal,
-        async (session, interrupted) => run(session, request, interrupted),
+        (session, interrupted) => here(session, request, interrupted),
         (owner) => ask(owner, request, signal),
       );
   }

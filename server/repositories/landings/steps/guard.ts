@@ -5,10 +5,8 @@ import { isRecord } from "../../../core/util/objects.ts";
 import { yieldIfBusy } from "../../../core/util/time-slice.ts";
 import { isHook } from "../../../sessions/changes/changes-operations.ts";
 import type { MergedTree } from "../../../sessions/changes/trees.ts";
-import type { Git } from "../../../sessions/git/git.ts";
-import { resolvePaths } from "../../../sessions/git/store-queries.ts";
 import { abbreviatedPaths } from "../../git-commands.ts";
-import { CheckpointDiff, readTexts } from "../../test-runs/checkpoint-diff.ts";
+import { CheckpointDiff, readText } from "../../test-runs/checkpoint-diff.ts";
 import { isRunnerFile, mayAffectRunner, scriptsOf, settingsMerge } from "../../test-runs/runner-settings.ts";
 import type { FileChange } from "../../test-runs/verdicts/file-change.ts";
 import { testPathMatcher } from "../../test-runs/verdicts/test-paths.ts";
@@ -76,7 +74,8 @@ async function rolesOf(step: Step, approved: MergedTree, { base, tree }: Candida
     if (merge === undefined) return "code";
     // A file with conflict markers cannot be parsed.
     const trees = approved.conflicts.includes(path) ? [tree, head, base.commit] : [tree, approved.tree];
-    const [present = "", ...earlier] = await Promise.all(trees.map((each) => readText(git, each, path)));
+    // A missing file reads as one without settings.
+    const [present = "", ...earlier] = await Promise.all(trees.map(async (each) => (await readText(git, each, path)) || "{}"));
     if (!earlier.map(automaticEntries).includes(automaticEntries(present))) return "protected";
     return earlier.some((text) => merge(present, text, command) !== present) ? "settings" : "code";
   };
@@ -105,10 +104,4 @@ function automaticEntries(text: string): string {
   const manifest = parsedJson(text.trim());
   const entries = [manifest, scriptsOf(manifest)].filter(isRecord).flatMap(Object.entries);
   return JSON.stringify(entries.filter(([name]) => AUTOMATIC_ENTRY.test(name)));
-}
-
-/** A missing file reads as one without settings. */
-async function readText(git: Git, tree: string, path: string): Promise<string> {
-  const [id] = await resolvePaths(git, tree, [path]);
-  return (id && (await readTexts(git, new Set([id]))).get(id)) || "{}";
 }

@@ -190,3 +190,17 @@ test.each(["test", "pre-merge-commit"])("a session that is deleted during %s rel
   await expect.poll(() => api.call("GET", "/jobs?type=landing.step"), PATIENT).toMatchObject({ items: [] });
   expect(await entriesOf(folder)).toEqual(["Other", "Rename"]);
 });
+
+test("neither a repair nor a later approval publishes commits of the folder that nobody has reviewed", async () => {
+  const { api, gateway, remote, folder, work } = await start("folder");
+  const id = await work(ADD_CALLER, `${USE_NEW_NAME}; git pull -q --no-rebase --no-edit --no-gpg-sign ${folder} main`);
+  await sh(folder, `${RENAME}; ${pushAsColleague("Rename")}; touch private; git add .; git commit -qm Private`);
+  await api.land(id, { way: "remote" });
+  expect(await api.until(id)).toMatchObject({ state: "held", message: expect.stringContaining("not pushed") });
+  const tree = await sh(gateway.workspaceOf(id), "git add .; git write-tree");
+  expect(await api.approve(id, { tree })).toMatchObject({ code: "INVALID_STATE" });
+  expect(await entriesOf(remote)).toEqual(["Rename"]);
+  await sh(folder, "git push -q --no-verify");
+  await api.approve(id, { tree });
+  expect(await api.until(id)).toMatchObject({ state: "landed" });
+});

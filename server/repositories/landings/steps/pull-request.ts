@@ -34,12 +34,11 @@ export async function push(step: Step): Promise<LandingEvent | null> {
   const [{ work: before }, { git }] = [await workspace.read(), await workspace.store()];
   // Otherwise an earlier attempt has updated the branch.
   if (before.head === landing.work.head) expectUnchanged(landing, before);
-  if (!(await isAncestor(git, base.commit, before.head))) {
-    const { outcome, conflicts } = await workspace.update(await step.call(), { method: "merge" }, base);
-    if (outcome !== "updated")
-      throw new Hold("blocked", `Uncommitted files prevent the update from ${base.name}: ${abbreviatedPaths(conflicts)}.`);
-  }
-  const work = await workspace.seal((await workspace.read()).work.head);
+  const isCurrent = await isAncestor(git, base.commit, before.head);
+  const update = isCurrent ? null : await workspace.update(await step.call(), { method: "merge" }, base);
+  if (update !== null && update.outcome !== "updated")
+    throw new Hold("blocked", `Uncommitted files prevent the update from ${base.name}: ${abbreviatedPaths(update.conflicts)}.`);
+  const work = await workspace.seal((update ?? before).head);
   if ((await treeOf(git, work.head)) !== tree) throw editedByOthers();
   if (!(await parts.store.isAt(key))) return null;
   // No client waits for this push, or could choose another name for its branch.

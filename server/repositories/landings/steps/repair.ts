@@ -2,7 +2,6 @@ import { withoutFileMentions } from "../../../agents/runtime/file-mentions.ts";
 import { type JobTurnResult, runJobTurn } from "../../../sessions/api/background/job-turn.ts";
 import { costOf } from "../../../sessions/api/background/turn-outcome.ts";
 import { isAncestor, treeOf } from "../../../sessions/git/store-queries.ts";
-import { commitWork } from "../../deliveries/commit-work.ts";
 import { abbreviatedPaths } from "../../git-commands.ts";
 import { costLimit, type LandingEvent } from "../landing-machine.ts";
 import { candidateOf, subjectWith } from "../stored-landing.ts";
@@ -30,9 +29,9 @@ export async function repair(step: Step): Promise<LandingEvent | null> {
     throw new Hold("repair_failed", `The repair has left conflicts in ${abbreviatedPaths(unfinished.marked)}.`);
   if (unfinished !== null) await workspace.update(call, { action: "continue" });
   const message = `${subjectWith(landing.options.commitMessage, `repair ${landing.repairs}`)}\n\nRepair by the agent, after the approval.`;
-  const commit = await commitWork(parts, call, { message, isPublished: false, ...workspace.skipped });
-  if (commit === null) throw new Hold("repair_failed", "The repair has undone all of the approved work.");
-  const [work, { git }] = [await workspace.seal(commit), await workspace.store()];
+  const work = await workspace.commit(call, { message, approved: landing.approval.head });
+  if (work === null) throw new Hold("repair_failed", "The repair has undone all of the approved work.");
+  const { git } = await workspace.store();
   if (!(await isAncestor(git, candidateOf(landing).base.commit, work.head))) {
     throw new Hold("repair_failed", `The agent has not completed the merge with ${landing.base}.`);
   }

@@ -1,11 +1,12 @@
 import { memberCall } from "../../../sessions/api/background/member-call.ts";
 import { reportingGitErrors } from "../../../sessions/changes/diffs.ts";
+import { expectNoShutdown } from "../../../sessions/directory/owner-calls.ts";
 import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
 import { stopTurns } from "../../../sessions/runtime/stop-turns.ts";
 import { orElse } from "../../failures.ts";
 import type { LandingEvent } from "../landing-machine.ts";
 import type { LandingParts } from "../landing-parts.ts";
-import { expectNoShutdown, LandingWorkspace } from "../landing-workspace.ts";
+import { LandingWorkspace } from "../landing-workspace.ts";
 import type { Phase } from "../stored-landing.ts";
 import { mergeDirectly } from "./merge.ts";
 import { mergePullRequest } from "./merge-pull-request.ts";
@@ -40,10 +41,9 @@ export async function runPhase(
     const workspace = new LandingWorkspace(parts, session, landing);
     return await reportingGitErrors(() => run({ parts, key, landing, session, workspace, call, signal }));
   } catch (error) {
-    // A shutdown ends git and hooks, which says nothing about the work.
+    if (!(error instanceof Hold)) throw error;
     expectNoShutdown(session);
-    if (error instanceof Hold) return { type: "held", reason: error.reason, message: error.message };
-    throw error;
+    return { type: "held", reason: error.reason, message: error.message };
   } finally {
     session.runningRequests--;
   }

@@ -1,4 +1,3 @@
-import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { fenced } from "../../../core/util/escaping.ts";
 import { withoutEscapes } from "../../../core/util/text.ts";
 import { abbreviatedPaths } from "../../git-commands.ts";
@@ -54,7 +53,6 @@ export function testCandidate(parts: LandingParts, tenantId: string, landing: St
 
 async function failureOf(tenantId: string, run: TestRunResult): Promise<Failure | null> {
   if (run.status === "passed") return null;
-  if (run.status === "cancelled") throw new GatewayError("OWNER_UNAVAILABLE", "The test run was interrupted, and will be repeated.");
   const names = run.status === "failed" ? await failedNames(tenantId, run) : [];
   const reason = run.status === "failed" ? "" : (run.message ?? "");
   return {
