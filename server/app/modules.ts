@@ -229,7 +229,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     gateways,
     diskMonitor,
     leftFiles: shared?.leftFiles ?? {},
-    health: healthModule(contextOf("health"), { parts, settings, verifier, cluster, identity }),
+    health: healthModule(contextOf("health"), { parts, settings, verifier, identity }),
   };
   for (const [name, module] of Object.entries(modules)) all.push({ ...module, name });
   for (const job of all.flatMap((module) => module.jobs ?? [])) jobs.runner.defineJob(job);
