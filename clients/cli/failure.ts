@@ -85,7 +85,7 @@ export function unreachable(url: string, error: unknown): UnreachableError {
   const { protocol, host, pathname } = new URL(url);
   const advice =
     url === localGatewayUrl(process.env)
-      ? "To start it again, run diminuendo in a repository. To use another gateway, run: diminuendo stop"
+      ? "To start it again, run diminuendo in a repository. In a script, add --sandbox or --no-sandbox. To forget it, run: diminuendo stop"
       : "Start a gateway with: diminuendo start";
   const unsent = unsentOf(proxyFailure()) ?? unsentOf(error);
   const reason = unsent === null || unsent.kind === "connection" ? advice : unsent.explanation;
