@@ -121,7 +121,7 @@ test.each<[string, Fields[], string]>([
     "a running command, once the model has written it",
     [
       { type: "turn_started", text: "go", userId: "ann" },
-      { type: "tool_call_start", toolCallId: "c", toolName: "Bash", title: "Terminal", kind: "execute" },
+      { type: "tool_call_start", toolCallId: "c", toolName: "Bash", kind: "execute" },
       { type: "tool_call", toolCallId: "c", toolName: "Bash", input: { command: "npm test" } },
       { type: "tool_call_update", toolCallId: "c", title: "npm test" },
       { type: "tool_call_update", toolCallId: "c", title: "npm test" },

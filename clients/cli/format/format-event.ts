@@ -15,6 +15,7 @@ import { type SessionView, type ToolItem, type TurnView, titleOf } from "#sdk/vi
 import { type Choice, choiceQuestions } from "../../../packages/text-files/schema-choices.ts";
 import { markUnseen } from "../../../packages/text-files/unseen-characters.ts";
 import { UNSTORED_WARNING } from "../../../packages/text-files/unstored-warnings.ts";
+import { wrapLines, wrapMessage } from "../../../packages/text-files/wrap-text.ts";
 import { updateText } from "../../shared/branch-text.ts";
 import { summaryOf } from "../../shared/call-summary.ts";
 import { continuationOf } from "../../shared/continuation.ts";
@@ -24,7 +25,7 @@ import { type DiffLine, diffLines } from "../../shared/line-diff.ts";
 import { pauseText } from "../../shared/pause-text.ts";
 import { readableTitle, subjectOf } from "../../shared/request-subject.ts";
 import { answerText, backgroundText, failureText, lossText, RETRY_REASONS, withoutFence } from "../../shared/turn-text.ts";
-import { fewLines, harmless, oneLine, type Style, wrapLines, wrapMessage } from "../style.ts";
+import { fewLines, harmless, oneLine, type Style } from "../style.ts";
 
 const TITLE_LENGTH = 200;
 const SUBAGENT_LENGTH = 30;
@@ -62,9 +63,9 @@ export function wrapEvent({ type }: SessionItem, lines: string, width?: number):
   return PROSE.test(type) ? wrapLines(lines, width) : lines;
 }
 
-/** Whether a call has the title that Claude Code uses until the model has written the command. */
-function lacksCommand({ kind, title }: Partial<Pick<ToolItem, "kind" | "title">> = {}): boolean {
-  return kind === "execute" && title === "Terminal";
+/** Whether a call runs a command that the model has not written yet. Its title is then absent, or the name of its tool. */
+function lacksCommand({ kind, name, title = name }: Partial<Pick<ToolItem, "kind" | "name" | "title">> = {}): boolean {
+  return kind === "execute" && title === name;
 }
 
 /** Whether an event only names a read or an edit that the end of its tool call shows. */
@@ -123,7 +124,7 @@ function eventLines(
     }
     case "tool_call_update": {
       const tool = toolIn(turn, event.toolCallId);
-      const { title = tool?.title } = event;
+      const { title } = event;
       const start = lacksCommand(tool) && title && title !== tool?.title ? [`${style("cyan", "●")} ${titled(title)}`] : [];
       return [...start, ...progressLines(event.output, tool?.output).map((line) => style("dim", line))].join("\n");
     }

@@ -268,6 +268,12 @@ test.each([
   expect(mapper.toolCall({ toolCallId: "t", kind, rawInput: {}, content: [] })?.input).toEqual(input);
 });
 
+test("a command has no title until the model has written it", () => {
+  const call = { sessionUpdate: "tool_call", toolCallId: "t", kind: "execute", title: "Terminal", rawInput: {} };
+  const titles = map(call, change({ title: "npm test", rawInput: { command: "npm test" } })).flatMap((one) => Object(one).title ?? []);
+  expect(titles).toEqual(["npm test"]);
+});
+
 const anyJson = fc.jsonValue({ maxDepth: 3 });
 const maybe = <T>(arbitrary: fc.Arbitrary<T>) => fc.option(fc.oneof(arbitrary, anyJson), { nil: undefined });
 const block = fc.record({ type: fc.constantFrom("text", "image", "resource", "resource_link", "audio"), text: maybe(fc.string()) });

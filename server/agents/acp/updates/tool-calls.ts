@@ -363,7 +363,9 @@ function toolCallIdField(fields: Fields, name = "toolCallId"): string | undefine
 
 function titleField(fields: Fields): string | undefined {
   const title = textField(fields, "title");
-  return title === undefined ? undefined : truncate(title, TITLE_LENGTH);
+  // Claude Code uses this title until its model has written the command.
+  const isPlaceholder = title === "Terminal" && fields["kind"] === "execute" && fieldsAt(fields, "rawInput")["command"] === undefined;
+  return title === undefined || isPlaceholder ? undefined : truncate(title, TITLE_LENGTH);
 }
 
 function toolKind(kind: unknown): ToolKind | undefined {
