@@ -25,6 +25,8 @@ export interface PresentFile {
   readonly mode: FileMode;
   /** See `privatePermissions`. */
   readonly permissions?: number | undefined;
+  /** Permissions of a file that is read-only, or that everybody may write. */
+  readonly unusualPermissions?: number | undefined;
   readonly inode: number;
   /** Size in bytes. */
   readonly size: number;
@@ -184,6 +186,7 @@ export function presentFile(facts: Stats): PresentFile {
     stamp: isRecent ? null : `${ino}:${size}:${mtimeMs}:${ctimeMs}`,
     mode: modeOf(facts),
     permissions: privatePermissions(facts),
+    unusualPermissions: facts.isFile() && (facts.mode & 0o202) !== 0o200 ? facts.mode & 0o777 : undefined,
     inode: ino,
     size,
     createdAt: birthtimeMs > 0 && !isBackdated ? birthtimeMs : null,

@@ -33,11 +33,13 @@ export class PrivatePaths {
     return new PrivatePaths(fileOf(layout, sessionId), []);
   }
 
-  /** Returns the stored permissions, corrected by those that the workspace has now. */
+  /** Returns the stored permissions, corrected by those that the workspace has now, and the `unusualPermissions` of its files. */
   static async current(layout: Layout, sessionId: string, workspace: string): Promise<PathPermissions> {
     const paths = await PrivatePaths.read(layout, sessionId);
     const listing = await listPresentFiles(workspace, new IgnoredFolders(workspace, [])).catch(nullIfOutside);
-    if (listing !== null) paths.update(permissionsIn(listing));
+    if (listing === null) return paths.all;
+    paths.update(permissionsIn(listing));
+    paths.add(listing.present.entries().map(([path, file]) => [path, file.unusualPermissions]));
     return paths.all;
   }
 

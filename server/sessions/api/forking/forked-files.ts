@@ -105,7 +105,7 @@ export class ForkedFiles {
   }
 
   /**
-   * Makes the files and folders private that are so in the original. Call it when all are written.
+   * Gives private, read-only and world-writable files, and private folders, their permissions. Call it when all are written.
    *
    * @param former the permissions that files had before the changes which the fork lacks
    */

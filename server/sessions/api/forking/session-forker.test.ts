@@ -34,6 +34,13 @@ test("private files and folders stay private in a fork, also if they were opened
   expect(["keys", "key", "opened"].map((path) => statSync(join(workspace, path)).mode & 0o777)).toEqual([0o700, 0o600, 0o600]);
 });
 
+test("a fork keeps read-only and world-writable files as they are", async () => {
+  const { session, layout, fork } = await begin(FIRST_COMMIT);
+  await session.turn("chmod 444 a; chmod 666 d/b; echo x > tool; chmod 555 tool");
+  const workspace = layout.workspace(await fork({}));
+  expect(["a", "d/b", "tool"].map((path) => statSync(join(workspace, path)).mode & 0o777)).toEqual([0o444, 0o666, 0o555]);
+});
+
 test("a fork has the ignored files and the edits that git hides, and they stay out of its commits", async () => {
   const { session, layout, fork } = await begin(FIRST_COMMIT);
   await session.turn(`git update-index --assume-unchanged a; git update-index --skip-worktree d/b
