@@ -7,6 +7,12 @@ const NOTES_PER_WINDOW = 50;
 const WINDOW_MS = 10_000;
 /** Maximum length of a logged text, in code points. */
 const NOTE_LENGTH = 1000;
+export const STDERR_MESSAGE = "agent wrote to standard error";
+
+/** Returns the level of an agent's log message. Healthy agents also write to standard error, and a failure quotes the last lines. */
+export function levelOf(message: string): "info" | "warn" {
+  return message === STDERR_MESSAGE ? "info" : "warn";
+}
 
 /** Writes the output of an agent to the gateway's log, with limited rate and without secrets. */
 export class AgentLog {
