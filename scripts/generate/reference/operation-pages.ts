@@ -37,7 +37,7 @@ export function operationsPage(source: RestSource, tag?: string): Page {
     ),
     ...Object.entries(protocol.resourceDocs ?? {}).map(([resource, doc]) => {
       const links = endpoints.filter(({ operation }) => operation.resource === resource).map(({ name }) => link(name, `#${anchor(name)}`));
-      return links.length === 0 ? "" : page(heading(2, `About ${inWords(resource)}`), doc, list(links));
+      return links.length === 0 ? "" : page(heading(2, `About ${inWords(resource)}`), doc, `Endpoints: ${links.join(", ")}.`);
     }),
     ...endpoints.map(({ operation, described }) => operationSection(source, operation, described)),
     ...Object.entries(openapi.webhooks ?? {}).map(([name, { post }]) => (post && isShown(post) ? webhookSection(name, post) : "")),
@@ -49,6 +49,7 @@ export function operationsPage(source: RestSource, tag?: string): Page {
 function inWords(resource: string): string {
   return wordsOf(resource)
     .join(" ")
+    .replace("sign in", "sign-in")
     .replace(/\b(api|mcp)\b/g, (letters) => letters.toUpperCase());
 }
 

@@ -106,7 +106,7 @@ test("the description of a resource stands on the page of its endpoints, and lin
   const [tag = ""] = OPENAPI.paths["/api/v1/api-keys"]?.["get"]?.tags ?? [];
   const found = section(page(GATEWAY, tagPageName(tag)), "About API keys");
   expect(found).toContain(GATEWAY.resourceDocs?.["ApiKeys"] ?? "a description");
-  expect(found).toContain("- [`GET /api/v1/api-keys`](#get-");
+  expect(found).toContain("Endpoints: [`GET /api/v1/api-keys`](#get-");
 });
 
 test("plain types are printed in place, with their descriptions, values and rules", () => {
