@@ -16,7 +16,7 @@ async function working() {
   const turn = await agents.next();
   const { page } = await openConsole(await useBrowser(), `${gateway.url}/s/${sessionId}`);
   await page.getByRole("button", { name: "Stop" }).waitFor();
-  return { agents, turn, page, url: gateway.url };
+  return { agents, turn, page, url: gateway.url, client, sessionId };
 }
 
 test("a command in the background stays in sight, and its turn is not announced as done", async () => {
@@ -64,15 +64,13 @@ test("a usage limit reads as a pause, and the start page names it", async () => 
 });
 
 test("Stop at a pause returns only the person's own prompts to the text field", async () => {
-  const { turn, page } = await working();
-  const field = page.locator(".composer textarea");
+  const { turn, page, client, sessionId } = await working();
+  const queued = { type: "run_turn", sessionId, whenBusy: "queue" } as const;
+  await client.request({ ...queued, text: "Fix the failed check", writtenBy: "gateway" }, "ack");
+  await client.request({ ...queued, text: "Then the tests" }, "ack");
   const pause = { reason: "usageLimit", resetsAt: new Date(Date.now() + HOUR_MS).toISOString() } as const;
   turn.end({ kind: "failed", code: "AGENT_FAILED", message: "Limit.", pause, limitsSignIn: true });
-  const queue = page.getByRole("list", { name: "Next tasks" });
-  await queue.getByText("Diminuendo").waitFor();
-  await field.fill("Then the tests");
-  await field.press("Enter");
-  await queue.getByText("Then the tests").waitFor();
+  await page.getByRole("list", { name: "Next tasks" }).getByText("Then the tests").waitFor();
   await page.getByRole("region", { name: "Pause" }).getByRole("button", { name: "Stop" }).click();
-  await expect.poll(() => field.inputValue()).toBe("Then the tests");
+  await expect.poll(() => page.locator(".composer textarea").inputValue()).toBe("Then the tests");
 });

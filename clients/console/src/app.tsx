@@ -7,6 +7,7 @@ import { isEntering, signInRequest } from "./gateway/sign-in/token.ts";
 import { Home } from "./home/home.tsx";
 import { announcements } from "./page/announce.ts";
 import { attempt, problem } from "./page/problems.ts";
+import { SIGN_IN } from "./page/root.ts";
 import { open, route } from "./page/router.ts";
 import { PAGES } from "./page/routes.ts";
 import { suspendShortcuts, useShortcuts } from "./page/shortcuts.ts";
@@ -19,6 +20,8 @@ import { Button } from "./ui/button.tsx";
 import { Lazy } from "./ui/lazy.tsx";
 import { Link } from "./ui/link.tsx";
 
+/** Nothing restarts a person's own gateway. */
+const RECONNECTING = `Reconnecting … What you send waits until then.${SIGN_IN === null ? " If your gateway has ended, start it again with diminuendo." : ""}`;
 const isJustPaired = location.search === "?paired";
 const loadPushOffer = async () => (await import("./devices/push-offer.tsx")).PushOffer;
 
@@ -63,7 +66,7 @@ export function App(): JSX.Element {
     <div class={`app on-${route.value.page}`}>
       <Sidebar />
       <main>
-        {connection.value === "lost" && <p class="banner">{suspension.value ?? "Reconnecting … What you send waits until then."}</p>}
+        {connection.value === "lost" && <p class="banner">{suspension.value ?? RECONNECTING}</p>}
         {connection.value === "closed" && (
           <p class="banner bad" role="alert">
             {closedBy.value?.message ?? "Disconnected"}

@@ -16,8 +16,10 @@ export function landingRows(landings: readonly Landing[], detailOf: (landing: La
     "\n",
   );
   return landings.map((landing, index) => {
-    const detail = harmless([detailOf(landing), landing.pullRequestUrl].filter(Boolean).join(" ")).replace(/\s+/g, " ");
-    return [rows[index], ...(detail === "" ? [] : wrap(detail, DETAIL_WIDTH))].join(`\n${INDENT}`);
+    const detail = [detailOf(landing), landing.pullRequestUrl].flatMap((text) =>
+      text ? wrap(harmless(text).replace(/\s+/g, " "), DETAIL_WIDTH) : [],
+    );
+    return [rows[index], ...detail].join(`\n${INDENT}`);
   });
 }
 

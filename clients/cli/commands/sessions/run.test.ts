@@ -138,3 +138,10 @@ test("with --wait, the command ends with the turn that continues the work", asyn
   );
   expect(await command.result).toMatchObject({ code: 0, output: "Done.\n", errors: expect.stringContaining("Continues at") });
 });
+
+test("a script learns once that its turn waits for a worker", async () => {
+  const { command, connection, turn } = await accepted();
+  const waiting = [2, 3].map((seq) => ({ ...delta(seq), type: "agent.starting", elapsedMs: seq, workerLabels: [] }));
+  connection.send(started(1, turn), ...waiting, stopped(4));
+  expect((await command.result).errors).toBe("  The turn is waiting for a worker.\n");
+});

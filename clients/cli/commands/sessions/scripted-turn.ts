@@ -93,6 +93,7 @@ export class ScriptedTurn {
     this.#follow({ turnId: turn.id, isQueued: turn.ack.queued === true });
     if (turn.ack.pause) process.stderr.write(`${harmless(pauseText(turn.ack.pause))}\n`);
     let last: TurnEnd | undefined;
+    let hasLackedWorker = false;
     for await (const event of eventsOfWork(turn, events, this.#options.waits)) {
       if (isEnd(event)) last = event;
       const next = isEnd(event) ? awaited(event, this.#options.waits) : null;
@@ -110,8 +111,13 @@ export class ScriptedTurn {
       if (event.type === "permission_requested") this.#answer(event.requestId, this.#decide(event));
       else if (event.type === "question_requested") this.#answer(event.requestId, { dismissed: true });
       // A script's log has to explain a delay of minutes, missing tools, killed programs and rejected hosts, too.
+      const lacksWorker = event.type === "agent.starting" && event.workerLabels !== undefined && !hasLackedWorker;
+      hasLackedWorker ||= lacksWorker;
       const isImportant =
-        IMPORTANT.includes(event.type) || (event.type === "agent.notice" && IMPORTANT_NOTICES.includes(event.code)) || next !== null;
+        lacksWorker ||
+        IMPORTANT.includes(event.type) ||
+        (event.type === "agent.notice" && IMPORTANT_NOTICES.includes(event.code)) ||
+        next !== null;
       if (isImportant && !process.stderr.isTTY) process.stderr.write(`${formatEvent(event, before, this.#style)}\n`);
       else if (event.type !== "turn_started") {
         const lines = formatEvent(event, before, this.#style, this.#session.snapshot.session.cwd);

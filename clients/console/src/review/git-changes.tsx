@@ -200,7 +200,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
         {shown !== null && landing?.way !== "folder" && (
           <AlsoPublished changes={shown} onShow={scope === "branch" ? () => choose("push") : undefined} />
         )}
-        {shown !== null && <Remarks changes={shown} />}
+        {shown !== null && !(hasLanded && session.archived) && <Remarks changes={shown} />}
         {shown?.totals.files === 0 && !repaired && (
           <p class="empty">
             {scope === "uncommitted"

@@ -41,6 +41,11 @@ export function CloneNote({ session }: { session: Session }): JSX.Element | null
   );
 }
 
+/** The note of a finished clone, which concerns the start of the session. */
+export function StartNote({ session }: { session: Session }): JSX.Element | null {
+  return originOf(session)?.state === "ready" ? <CloneNote session={session} /> : null;
+}
+
 interface RepositoryNotesProps {
   readonly session: Session;
   readonly view: SessionView;
@@ -57,7 +62,7 @@ export function RepositoryNotes({ session, view, showsChanges }: RepositoryNotes
     pullRequest !== undefined && (hasNewFeedback(pullRequest) || (view.activeTurn === null && waitingNotes(pullRequest).length > 0));
   return (
     <div class="workspace-lines">
-      {!isReported && <CloneNote session={session} />}
+      {!isReported && originOf(session)?.state !== "ready" && <CloneNote session={session} />}
       {isReviewer(session) && <Link to={{ page: "changes", sessionId: session.attemptOf ?? "" }}>Back to the reviewed work</Link>}
       {!showsChanges && <BriefReview session={session} view={view} />}
       {hasUpdate && <PullRequestCard session={session} pullRequest={pullRequest} isBrief />}

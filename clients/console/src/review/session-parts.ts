@@ -2,5 +2,5 @@
 
 export { LandingBar } from "../landings/landing-bar.tsx";
 export { RepositoryLine } from "./repository-line.tsx";
-export { RepositoryNotes } from "./repository-notes.tsx";
+export { RepositoryNotes, StartNote } from "./repository-notes.tsx";
 export { WorkspaceLines } from "./workspace-lines.tsx";

@@ -264,7 +264,8 @@ export class RestTransport implements RestCaller {
       if (error instanceof NoTokenError) {
         throw RequestTimeoutError.after(`${request.method} ${route.path} timed out after ${Math.round(timeoutMs)} ms.`, error);
       }
-      const message = `${request.method} ${route.path} was not answered within ${Math.round(timeoutMs)} ms. Whether it took effect is unknown.`;
+      const effect = request.method === "GET" ? "" : " Whether it took effect is unknown.";
+      const message = `${request.method} ${route.path} was not answered within ${Math.round(timeoutMs)} ms.${effect}`;
       throw new RequestTimeoutError(message, { cause: error });
     } finally {
       clearTimeout(timer);
