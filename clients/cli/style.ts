@@ -46,5 +46,3 @@ export function utcSecond(instant: string): string {
 export function utcMinute(instant: string): string {
   return utcSecond(instant).slice(0, 16);
 }
-
-export { wrapLines, wrapMessage } from "../../packages/text-files/wrap-text.ts";

@@ -29,7 +29,7 @@ export const COMMANDS = [
       await rest.sessionProcesses.delete(target).catch((error: unknown) => {
         if (!(error instanceof GatewayError && error.code === "NOT_FOUND")) throw error;
       });
-      const { failure } = (await rest.sessions.get({ sessionId })).body;
+      const { failure } = (await rest.sessions.read({ sessionId })).body;
       if (failure?.turnId === body.id) throw new CommandError(failure.message);
       if (exitCode) throw new CommandError(`The agent exited with code ${exitCode}. The session accepts turns again.`);
       return { json: { ...body, exitCode }, note: "Back in the session. It accepts turns again." };
