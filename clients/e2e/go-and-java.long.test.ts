@@ -8,7 +8,7 @@ import { DriverPool } from "../../conformance/clients/driver-pool.ts";
 import { judge } from "../../conformance/clients/judge.ts";
 import { readScenarios } from "../../conformance/clients/scenario.ts";
 import { readFailures } from "../../conformance/clients/transport/failure-table.ts";
-import type { ActivityPage, EventPage, Session, SessionPage } from "../../generated/gateway/types.ts";
+import type { ActivityPage, EventPage, Repository, Session, SessionPage } from "../../generated/gateway/types.ts";
 import { ROOT } from "../../scripts/build/bundles.ts";
 import { goProgram } from "../../scripts/generate/emit/go/sample.ts";
 import { javaProgram } from "../../scripts/generate/emit/java/sample.ts";
@@ -16,6 +16,7 @@ import { has, testWith } from "../../scripts/test/needs.ts";
 import { useSample } from "../../scripts/test/sample.ts";
 import { testAgentEntry } from "../../server/agents/acp/testing/start-test-agent.ts";
 import { GatewayProcess } from "../../server/test/fixtures/gateway-process.ts";
+import { createRepository, git } from "../../server/test/fixtures/git-repository.ts";
 import { type Build, buildGo, buildJava, GO, JAVA, outputOf } from "../testing/toolchains.ts";
 
 /* One file for both SDKs, so that each is compiled once and they share a gateway and its restart. */
@@ -24,6 +25,22 @@ const test = testWith("Go", "Java");
 const sample = useSample();
 const LANGUAGES = ["go", "java"] as const;
 const TIMEOUT_MS = 120_000;
+/** Statements that land the session in the first argument, and print the result. */
+const LANDING = {
+  Go: `landing, err := client.Landings.Create(ctx, os.Args[1], diminuendo.NewLanding{MaxRounds: diminuendo.Ptr[int64](0)})
+    for err == nil && landing.State != "landed" && landing.State != "held" {
+      time.Sleep(100 * time.Millisecond)
+      landing, err = client.Landings.Read(ctx, os.Args[1], landing.ID)
+    }
+    check(err)
+    fmt.Print(landing.State, " ", *landing.Commit)`,
+  Java: `var landing = client.landings().create(args[0], NewLanding.builder().maxRounds(0).build());
+    while (!landing.state().matches("landed|held")) {
+      Thread.sleep(100);
+      landing = client.landings().read(args[0], landing.id());
+    }
+    System.out.print(landing.state() + " " + landing.commit());`,
+};
 
 let folder: string;
 let gateway: GatewayProcess;
@@ -71,7 +88,8 @@ function programsOf(language: "Go" | "Java", around: (statements: string) => str
   const functions = sample
     .oneIn(10, samples)
     .map((code) => (language === "Go" ? `_ = func() {\n${code}}` : `{ AutoCloseable sample = () -> {\n${code}}; }`));
-  return { turn, opening, calls: around([calls, ...functions].map((code) => `{\n${code}\n}`).join("\n")) };
+  const all = [calls, ...functions].map((code) => `{\n${code}\n}`).join("\n");
+  return { turn, opening, calls: around(all), landing: around(LANDING[language]) };
 }
 
 async function api<Result>(path: string, body?: object): Promise<Result> {
@@ -93,6 +111,16 @@ test.each(LANGUAGES)("%s: the unit tests pass", async (language) => {
 test.each(LANGUAGES)("%s: the calls of the README and the opening of the reference run as printed", async (language) => {
   expect(await outputOf(folder, sdks[language].program("calls"))).toMatch(/^My notes\n.*Renamed\n/s);
   expect(await outputOf(folder, sdks[language].program("opening"))).toMatch(/Hello again\s*$/);
+});
+
+test.each(LANGUAGES)("%s: a session lands in its folder", async (language) => {
+  const location = await createRepository();
+  const repository = await api<Repository>("repositories", { kind: "folder", location, testCommand: "test -e work.txt" });
+  const { id } = await api<Session>("sessions", { agentType: "echo", source: { repositoryId: repository.id } });
+  await api("turns", { sessionId: id, text: "Add a file" });
+  writeFileSync(join(gateway.dataDir, "sessions", id, "workspace/work.txt"), language);
+  const output = await outputOf(folder, [...sdks[language].program("landing"), id]);
+  expect([output, await git(location, "show", "HEAD:work.txt")]).toEqual([`landed ${await git(location, "rev-parse", "HEAD")}`, language]);
 });
 
 test("both pass the table of transport failures and the scenarios of server-sent events", async () => {

@@ -30,6 +30,11 @@ func (a answer) decode(result any) error {
 	if len(a.content) == 0 && a.StatusCode > http.StatusCreated {
 		return nil
 	}
+	// The gateway's own results have an error only beside an ID.
+	var fields struct{ Error, ID json.RawMessage }
+	if a.Header.Get("X-Request-Id") == "" && json.Unmarshal(a.content, &fields) == nil && fields.Error != nil && fields.ID == nil {
+		return &UnexpectedResponseError{Status: a.StatusCode, detail: "an error of another server"}
+	}
 	if err := Unmarshal(a.content, result); err != nil {
 		return &UnexpectedResponseError{Status: a.StatusCode, detail: "a body that is not the expected JSON: " + err.Error()}
 	}

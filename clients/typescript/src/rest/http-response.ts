@@ -49,8 +49,12 @@ function isForeignPage({ headers }: Response): boolean {
 
 async function readJsonObject(response: Response, parseJson: (text: string) => unknown): Promise<object> {
   const value = await readJson(response, parseJson);
-  if (typeof value === "object" && value !== null) return value;
-  throw new UnexpectedAnswerError(response.status, `Unexpected response: HTTP ${response.status} with a body that is not an object.`);
+  const { status, headers } = response;
+  const unexpected = (what: string) => new UnexpectedAnswerError(status, `Unexpected response: HTTP ${status} with ${what}.`);
+  if (typeof value !== "object" || value === null) throw unexpected("a body that is not an object");
+  // The gateway's own results have an `error` only beside an `id`.
+  if ("error" in value && !("id" in value) && !headers.has("x-request-id")) throw unexpected("an error of another server");
+  return value;
 }
 
 async function readJson(response: Response, parseJson: (text: string) => unknown = JSON.parse): Promise<unknown> {

@@ -77,12 +77,16 @@ def _is_temporary(status: int) -> bool:
 
 
 def body_of(response: httpx.Response) -> Any:
-    """Returns the parsed body of a response. Raises RestError if it is not JSON, for example because it is from a proxy."""
+    """Returns the parsed body of a response. Raises RestError if it is not JSON, or is the error of a proxy."""
+    unexpected = f"Unexpected response: HTTP {response.status_code}"
     try:
-        return json_of(response.status_code, response.content)
+        body = json_of(response.status_code, response.content)
     except ValueError as error:
-        detail = f"Unexpected response: HTTP {response.status_code} with a body that is not JSON."
-        raise UnexpectedAnswerError(response.status_code, detail) from error
+        raise UnexpectedAnswerError(response.status_code, f"{unexpected} with a body that is not JSON.") from error
+    # The gateway's own results have an `error` only beside an `id`.
+    if isinstance(body, dict) and "error" in body and "id" not in body and "x-request-id" not in response.headers:
+        raise UnexpectedAnswerError(response.status_code, f"{unexpected} with an error of another server.")
+    return body
 
 
 def connection_error(error: httpx.RequestError) -> ConnectionLostError:

@@ -37,6 +37,10 @@ record Response(int status, HttpHeaders headers, TimedBody body) {
     if (json.isMissingNode()) {
       throw new UnexpectedResponseException(status, " with a body that is not JSON.", Duration.ZERO);
     }
+    // The gateway's own results have an error only beside an ID.
+    if (json.has("error") && !json.has("id") && header("X-Request-Id").isEmpty()) {
+      throw new UnexpectedResponseException(status, " with an error of another server.", Duration.ZERO);
+    }
     return json;
   }
 
