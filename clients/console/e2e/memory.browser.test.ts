@@ -4,6 +4,7 @@ import type { TurnOutput } from "../../../server/agents/runtime/agent-runtime.ts
 import { Work } from "../../../server/files/workspace/testing/work.ts";
 import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
+import { startRelay } from "../../testing/tcp-relay.ts";
 
 const CALLS = 10;
 /** In MiB. */
@@ -53,4 +54,36 @@ test("a page that stays open while its session grows does not need more and more
   expect(first.memory).toBeGreaterThan(start.memory + TOLERANCE);
   expect(second.memory).toBeLessThan(first.memory + TOLERANCE);
   expect(second.nodes).toBeLessThan(first.nodes * 1.5);
+});
+
+test("going from page to page, and losing the connection, leaves no nodes or listeners behind", async () => {
+  const work = await Work.begin(useGateway);
+  const relay = await startRelay(work.gateway.url);
+  const measured = await MeasuredPage.open(await useBrowser());
+  const { page } = measured;
+  const session = `/s/${work.sessionId}`;
+  await measured.load(relay.url + session, ".composer");
+  const visit = async (path: string) => {
+    const title = await page.title();
+    await page.evaluate((address) => {
+      history.pushState(null, "", address);
+      dispatchEvent(new PopStateEvent("popstate"));
+    }, path);
+    await expect.poll(() => page.title()).not.toBe(title);
+  };
+  /** Returns the numbers of nodes and listeners after some rounds. */
+  const walk = async (rounds: number) => {
+    for (let round = 0; round < rounds; round++) {
+      const reconnected = page.waitForEvent("websocket");
+      relay.cut();
+      await (await reconnected).waitForEvent("framereceived");
+      for (const path of ["/settings", "/", "/operations", session]) await visit(path);
+    }
+    await page.locator(".composer").waitFor();
+    await measured.heapBytes();
+    return { nodes: await measured.nodes(), listeners: await measured.listeners() };
+  };
+  const [first, second] = [await walk(1), await walk(3)];
+  expect(second.nodes).toBeLessThan(first.nodes * 1.5);
+  expect(second.listeners).toBeLessThan(first.listeners * 1.5);
 });

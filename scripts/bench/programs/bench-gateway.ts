@@ -1,7 +1,7 @@
 import { setImmediate as nextTick } from "node:timers/promises";
 import { AgentCatalogue } from "../../../server/agents/catalogue.ts";
 import type { DrivenAgent } from "../../../server/agents/driven-agent.ts";
-import type { AgentContext, AgentInstance, AgentRuntime, TurnInput, TurnOutput } from "../../../server/agents/runtime/agent-runtime.ts";
+import type { AgentInstance, TurnInput, TurnOutput } from "../../../server/agents/runtime/agent-runtime.ts";
 import type { TurnOutcome } from "../../../server/agents/runtime/turn-outcome.ts";
 import { startApp } from "../../../server/app/app.ts";
 import { readConfig } from "../../../server/core/config/environment.ts";
@@ -9,11 +9,10 @@ import { createLogger } from "../../../server/core/observability/logger.ts";
 import { NO_TRACING } from "../../../server/core/observability/tracing.ts";
 import { devVerifier } from "../../../server/identity/people/auth/authenticator.ts";
 import { HttpListener } from "../../../server/transports/http/http-listener.ts";
-import { WritingAgent } from "./writing-agent.ts";
 
 /*
- * A gateway with an agent `fountain` that emits a given number of events, and an agent `writer` that writes as models do. The prompt of
- * the first is `{"events":1000,"perTick":50,"size":100}`, that of the second a `WritingOrder`. Argument: data folder. Prints the port.
+ * A gateway with an agent `fountain` that emits a given number of events. Its prompt is an `Order` as JSON. Argument: data folder. Prints
+ * the port.
  */
 
 interface Order {
@@ -50,19 +49,14 @@ class StreamingAgent implements AgentInstance {
   async kill(): Promise<void> {}
 }
 
-const AGENTS: Readonly<Record<string, () => AgentInstance>> = { fountain: () => new StreamingAgent(), writer: () => new WritingAgent() };
-
 class BenchCatalogue extends AgentCatalogue {
   constructor() {
-    super({ fountain: { runtime: "demo", script: "echo" }, writer: { runtime: "demo", script: "echo" } });
+    super({ fountain: { runtime: "demo", script: "echo" } });
   }
 
   override driven(agentType: string): DrivenAgent {
     const driven = super.driven(agentType);
-    const create = AGENTS[agentType];
-    if (create === undefined) return driven;
-    const runtime: AgentRuntime = { start: async (_context: AgentContext) => create() };
-    return { ...driven, runtime };
+    return agentType === "fountain" ? { ...driven, runtime: { start: async () => new StreamingAgent() } } : driven;
   }
 }
 
