@@ -20,7 +20,7 @@ import { followTutorial } from "./tutorial.ts";
 const IMAGES = fileURLToPath(new URL("../../docs/images", import.meta.url));
 const CLUSTER = fileURLToPath(new URL("../cluster/main.ts", import.meta.url));
 const PROGRAMS = fileURLToPath(new URL("../../node_modules/.bin", import.meta.url));
-const FONT = ":root { --sans: Inter, system-ui, sans-serif }";
+const ADD_FONT = 'addEventListener("DOMContentLoaded", () => document.documentElement.style.setProperty("--sans", "Inter, system-ui"))';
 const DESK: BrowserContextOptions = { viewport: { width: 1280, height: 760 } };
 const WIDE: BrowserContextOptions = { viewport: { width: 1520, height: 900 } };
 const TALL: BrowserContextOptions = { viewport: { width: 1280, height: 900 } };
@@ -32,7 +32,6 @@ const PHONE: BrowserContextOptions = {
 };
 
 async function save(name: string, page: Page): Promise<void> {
-  await page.addStyleTag({ content: FONT });
   await page.waitForLoadState("networkidle");
   await page.screenshot({ path: join(IMAGES, `${name}.png`), animations: "disabled" });
 }
@@ -116,18 +115,21 @@ await inTemporaryFolder(async (folder) => {
   });
   const browser = await startBrowser();
   const url = `http://127.0.0.1:${gateway.port}`;
+  const open = async (options: BrowserContextOptions) => {
+    const page = await browser.newPage(options);
+    await page.addInitScript(ADD_FONT);
+    return page;
+  };
   const take = async (name: string, address: string, options: BrowserContextOptions, isReady: (page: Page) => Promise<void>) => {
-    // The policy of the page forbids styles from elsewhere.
-    const page = await (await browser.newContext({ ...options, bypassCSP: true })).newPage();
+    const page = await open(options);
     await page.goto(address);
-    await page.addStyleTag({ content: FONT });
     await isReady(page);
     // The titles of agents arrive after the sessions.
     await page.getByText("Coding agent (demo)").first().waitFor({ state: "attached" });
     await save(name, page);
   };
   try {
-    await followTutorial(await (await browser.newContext({ ...DESK, bypassCSP: true })).newPage(), join(folder, "home"), save);
+    await followTutorial(await open(DESK), join(folder, "home"), save);
     const client = new DiminuendoClient({ url });
     await client.connect();
     await sessionUntil(client, "/hello Ada", "turn_complete");
