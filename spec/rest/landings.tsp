@@ -139,7 +139,7 @@ model NewLanding {
   /** Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit. */
   title?: GithubTitle;
 
-  /** Only for a pull request: its description in Markdown. */
+  /** Only for a pull request: its description in Markdown. Without `commitMessage`, a new one gets a drafted description by default. */
   body?: GithubText;
 
   ...SkippedSteps;

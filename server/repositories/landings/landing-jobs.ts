@@ -77,23 +77,25 @@ export function announceJob(parts: LandingParts, landings: Landings): JobDefinit
 
 /** Returns the handlers of a job that repeats its work until the landing has left the step. */
 function stepHandlers(parts: LandingParts, work: StepWork): Pick<JobDefinition<StepInput>, "run" | "givenUp"> {
-  const { store, now } = parts;
+  const { store, logger, now } = parts;
   return {
     async run(input, context) {
       const key = { ...input, tenantId: context.tenantId };
-      let retryAfterMs = 0;
+      let failure = undefined as GatewayError | undefined;
       const event = input.isGivenUp
         ? ({ type: "held", reason: "blocked", message: "A step has failed repeatedly. The gateway's log has the reason." } as const)
         : await work(key, context).catch(async (error: unknown) => {
-            if (error instanceof GatewayError) retryAfterMs = error.data.retryAfterMs ?? 0;
+            if (error instanceof GatewayError) failure = error;
             return (await store.isAt(key)) ? eventFor(error, context, parts) : null;
           });
       const landing = event && (await store.apply(key, event));
       // The landing may have been deleted with its session, while it had the lane.
       if (landing === null) return admitNext(input.queue);
+      const facts = { tenantId: key.tenantId, landingId: key.landingId, phase: landing.phase, reason: landing.reason, code: failure?.code };
+      if (landing.step !== input.step || failure !== undefined) logger.info(facts, "landing step ended");
       // The step of an ended landing archives its session or stops its repair, and may have to wait too.
       if (landing.step !== input.step || (hasEnded(landing.phase) && event?.type !== "waiting")) return [];
-      throw new LaterError(now() + Math.max(retryAfterMs, retryDelay(landing, now())), landing.message);
+      throw new LaterError(now() + Math.max(failure?.data.retryAfterMs ?? 0, retryDelay(landing, now())), landing.message);
     },
     givenUp: (input) => (input.isGivenUp ? [] : addJob({ type: STEP_JOB, input: { ...input, isGivenUp: true } })),
   };
@@ -102,7 +104,7 @@ function stepHandlers(parts: LandingParts, work: StepWork): Pick<JobDefinition<S
 /** The delay grows with the time for which nothing has changed. */
 function retryDelay({ phase, waiting, pushed, updatedAt }: StoredLanding, now: number): number {
   const least = phase === "watch" || pushed?.usesQueue ? SETTLE_MS : MIN_DELAY_MS;
-  return Math.round(Math.min(Math.max((now - (waiting?.since ?? updatedAt)) / 10, least), MAX_DELAY_MS));
+  return Math.round(Math.min(Math.max((now - (waiting?.since ?? updatedAt)) / 5, least), MAX_DELAY_MS));
 }
 
 /** @throws the error, if the job has to run again */

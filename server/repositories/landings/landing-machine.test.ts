@@ -152,3 +152,9 @@ test("a repair that is held before the agent's turn is not counted", () => {
   const repairsAfterHold = (landing: StoredLanding) => advance(landing, { type: "held", reason: "blocked", message: "Hook." }, 0).repairs;
   expect([repairing, advance(repairing, { type: "spent", usage: undefined }, 0)].map(repairsAfterHold)).toEqual([0, 1]);
 });
+
+test("a landing reports that its server is merging, and then names the commit", () => {
+  const sent = run(begin("pull_request"), "merge", { type: "sending" });
+  expect(sent.message).toBe("The server has been asked to merge the pull request.");
+  expect(run(sent, { type: "merged", commit: "0123456789abc" }).steps.at(-1)?.text).toBe("The work is in main, as commit 0123456789.");
+});

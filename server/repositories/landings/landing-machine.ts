@@ -160,8 +160,7 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
       restart(landing);
       break;
     case "sending":
-      if (maySend(landing)) landing.isSent = true;
-      else restart(landing);
+      send(landing);
       break;
     case "merged":
       landing.commit = event.commit;
@@ -200,9 +199,11 @@ function needsLane({ way, pushed, work }: StoredLanding): boolean {
 }
 
 /** Git itself rejects a write to a base that has moved, so repeating one needs no lane. */
-function maySend(landing: StoredLanding): boolean {
+function send(landing: StoredLanding): void {
   const { stop, hasLane, isSent, way } = landing;
-  return stop === undefined && (hasLane || !needsLane(landing) || (isSent && way !== "pull_request"));
+  landing.isSent = stop === undefined && (hasLane || !needsLane(landing) || (isSent && way !== "pull_request"));
+  if (!landing.isSent) restart(landing);
+  else if (way === "pull_request") landing.message ??= "The server has been asked to merge the pull request.";
 }
 
 /** Continues with the newest commit of the base. */
@@ -304,7 +305,8 @@ function enter(landing: StoredLanding, wanted: Phase, text?: string): void {
     repair: undefined,
   });
   landing.hasLane &&= needsLane(landing) && (phase === "prepare" || phase === "test" || phase === "merge");
-  const result = phase === "ready" ? "The pull request stays open." : `The work is in ${landing.base}.`;
+  const place = landing.commit === undefined ? landing.base : `${landing.base}, as commit ${landing.commit.slice(0, 10)}`;
+  const result = phase === "ready" ? "The pull request stays open." : `The work is in ${place}.`;
   if (phase === "held" || hasEnded(phase)) note(landing, { kind: phase === "held" ? "held" : "ended", text: message ?? result });
 }
 

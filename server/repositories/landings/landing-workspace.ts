@@ -74,9 +74,15 @@ export class LandingWorkspace {
   async commitApproved(call: SessionCall, tree: string | undefined, approved: string | undefined): Promise<Work> {
     const { work, unfinished, absent } = await this.read();
     expectReviewed(work.files, tree);
-    if (tree === undefined && absent.length > 0) throw needsReview(`These files cannot be committed: ${abbreviatedPaths(absent)}.`);
+    if (tree === undefined && absent.length > 0) {
+      const cause = `Nested repositories, worktrees and very large or unreadable files cannot be committed: ${abbreviatedPaths(absent)}.`;
+      throw needsReview(cause, "Have the agent merge, remove or ignore them. To land without them, approve the reviewed tree.");
+    }
     if (unfinished !== null && approved === undefined)
-      throw new GatewayError("INVALID_STATE", "An update of the branch is unfinished. Continue or abort it first.");
+      throw new GatewayError(
+        "INVALID_STATE",
+        "An update of the branch is unfinished. Run diminuendo sessions update with --continue or --abort first.",
+      );
     // After a failed repair, the next one begins with the same conflicts.
     if (unfinished !== null) await this.update(call, { action: unfinished.view.hasMarkers ? "abort" : "continue" });
     const reviewed = unfinished?.view.hasMarkers && tree !== undefined ? (await this.read()).work.files : tree;

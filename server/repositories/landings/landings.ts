@@ -49,8 +49,10 @@ export class Landings {
       if (latest !== null && !hasEnded(latest.phase))
         throw new GatewayError("INVALID_STATE", "The session is already landing. Stop that first.");
       const way = await this.#wayFor(call, request);
-      const base = way === "pull_request" && pullRequest?.state === "open" ? pullRequest.base : (source?.ref ?? "");
-      const options = { ...chosen, commitMessage: chosen.commitMessage ?? (await this.#draftMessage(call)) };
+      const open = way === "pull_request" && pullRequest?.state === "open" ? pullRequest : null;
+      const { commitMessage } = chosen;
+      const texts = commitMessage === undefined ? await this.#draft(call, way === "pull_request" && open === null) : { commitMessage };
+      const [base, options] = [open?.base ?? source?.ref ?? "", { ...texts, ...chosen }];
       const terms = { id: randomUUID(), repositoryId: source?.repositoryId ?? "", way, base, options };
       const landing = beginLanding({ ...terms, sessionId, approval: await this.#approvalOf(call, terms, tree) }, now());
       await store.insert(membership.tenantId, landing, { actor, ...(also && { also }) });
@@ -130,9 +132,9 @@ export class Landings {
   }
 
   /** A plain draft follows the conventions of the repository, and costs no turn. Only its title describes the whole work. */
-  async #draftMessage(call: SessionCall): Promise<string> {
-    const { body } = await this.#parts.drafts.create({ sessionId: call.session.record.id, body: { plain: true } }, call);
-    return body.source === "agent" ? body.message : body.title;
+  async #draft(call: SessionCall, needsBody: boolean): Promise<{ commitMessage: string; body?: string }> {
+    const { body: draft } = await this.#parts.drafts.create({ sessionId: call.session.record.id, body: { plain: true } }, call);
+    return { commitMessage: draft.source === "agent" ? draft.message : draft.title, ...(needsBody && { body: draft.body }) };
   }
 
   /** Checks that the caller may land on these terms, and commits the files. */

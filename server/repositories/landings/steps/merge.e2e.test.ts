@@ -161,7 +161,7 @@ test("a member or an API key needs the permission at the approval, and again at 
     () => bob.approve(id),
     () => api.call("DELETE", "/members/bob"),
   );
-  await expectHeld("a member");
+  await expectHeld("has lost access");
 
   const permissions = ["session:read", "session:write"];
   const key = await api.post<{ id: string; key: string }>("/api-keys", { name: "CI", permissions: [...permissions, "credential:manage"] });

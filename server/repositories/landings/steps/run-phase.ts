@@ -1,4 +1,4 @@
-import { memberCall } from "../../../sessions/api/background/member-call.ts";
+import { memberCall, nullIfDenied } from "../../../sessions/api/background/member-call.ts";
 import { reportingGitErrors } from "../../../sessions/changes/diffs.ts";
 import { expectNoShutdown } from "../../../sessions/directory/owner-calls.ts";
 import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
@@ -37,7 +37,11 @@ export async function runPhase(
     const landing = await parts.store.read(key);
     const run = landing && PHASES[landing.phase];
     if (!run) return null;
-    const call = () => memberCall(parts, session, landing.approval.requester, landing.id);
+    const call = async () => {
+      const allowed = await memberCall(parts, session, landing.approval.requester, landing.id).catch(nullIfDenied);
+      if (allowed !== null) return allowed;
+      throw new Hold("blocked", "The member or API key of the approval has lost access to the session. Approve it again to continue.");
+    };
     const workspace = new LandingWorkspace(parts, session, landing);
     return await reportingGitErrors(() => run({ parts, key, landing, session, workspace, call, signal }));
   } catch (error) {

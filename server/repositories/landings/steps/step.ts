@@ -13,7 +13,7 @@ export interface Step {
   readonly landing: StoredLanding;
   readonly session: SessionRuntime;
   readonly workspace: LandingWorkspace;
-  /** Returns a call of the member who has approved. @throws GatewayError if they have lost their access */
+  /** Returns a call of the member who has approved. @throws Hold if they have lost their access */
   readonly call: () => Promise<SessionCall>;
   readonly signal: AbortSignal;
 }
