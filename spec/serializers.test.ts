@@ -105,6 +105,12 @@ test("the head of a durable event is what the log fills in", () => {
   );
 });
 
+test("an event that a newer version has stored is passed on as it is", () => {
+  const sessionId = "3f2b8c1e-6d4a-4f0b-9a57-2c1d7e8f9a10";
+  const page = { sessionId, events: [{ type: "from.the.future", sessionId, seq: 1, ts: 2, more: [3] }], lastSeq: 1, hasMore: false };
+  expect(JSON.parse(serializers.serializeEvents(page as never))).toEqual({ type: "events", ...page });
+});
+
 test("a value that is held as JSON text is written as it is, and null where there is none", () => {
   const change = { namespace: "n", key: "k", op: "delete", version: 2, revision: 9, updatedBy: "api", updatedAt: 1 } as const;
   expect(storeSerializers.serializeChange({ ...change, value: '{ "a":1.0 }' })).toContain('"value":{ "a":1.0 },');

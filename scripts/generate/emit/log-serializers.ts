@@ -34,6 +34,9 @@ export type DurableEventBody = LogBody<DurableEvent>;`,
 export function serializeDurable(event: DurableEventBody, head: string): string {
   switch (event.type) {
 ${durable.map(({ model, type }) => `    case ${literal(type)}:\n      return log${model}(event, head);`).join("\n")}
+    default:
+      // A newer version has written it to the log, with the fields of the head.
+      return JSON.stringify(event);
   }
 }`,
     `/** Serializes the fields added by the log. */
