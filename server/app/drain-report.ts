@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parsedRecord } from "../core/util/json.ts";
 
@@ -24,14 +24,13 @@ export function writeDrainReport(dataDir: string, report: DrainReport): void {
   try {
     writeFileSync(join(dataDir, REPORT), JSON.stringify(report));
   } catch {
-    // The command takes the empty file for an incomplete drain.
+    // The command takes a missing or empty file for an incomplete drain.
   }
 }
 
-/** Returns null if the gateway has not reported yet, or is of a version that does not. */
+/** Returns null if the gateway has not reported yet, or its report is incomplete. */
 export function readDrainReport(dataDir: string): DrainReport | null {
-  if (!existsSync(join(dataDir, REPORT))) return null;
-  return (parsedRecord(read(join(dataDir, REPORT))) as DrainReport | null) ?? { state: "draining", sessionIds: [] };
+  return parsedRecord(read(join(dataDir, REPORT))) as DrainReport | null;
 }
 
 /** Removes the report of an earlier drain. @param acceptedFor see `readProcess`; null unless the loss of files is accepted */
