@@ -18,6 +18,8 @@ import { ProcessesService } from "../../sessions/processes/processes-service.ts"
 import { createRepository } from "../../test/fixtures/git-repository.ts";
 import { startTestGateway, type TestGatewayOptions } from "../../test/fixtures/test-gateway.ts";
 import { RawClient } from "../../transports/acp/testing/raw-client.ts";
+import { answerTo, HttpClient } from "../../transports/acp/transport/testing/http-client.ts";
+import { OperationPipeline } from "../../transports/rest/operation-pipeline.ts";
 import { TestPushService } from "../notifications/testing/push-service.ts";
 import { startTunnel, stubPrograms } from "./testing/test-tunnel.ts";
 
@@ -137,6 +139,34 @@ testWith("Linux")("the sockets of a device know it, also after it has authentica
   socket.close();
 });
 
+testWith("Linux")("ACP over HTTP and the tools of MCP know the device too", async () => {
+  const { gateway, route, pair, send, list } = await start();
+  const cookie = await pair();
+  const write = { scope: "user", key: "notifications", value: { webhookUrl: "https://hooks.example" } };
+  const open = async (url: string, headers = {}) => {
+    const client = await HttpClient.open({ url }, undefined, headers);
+    const stream = await client.stream();
+    let id = 0;
+    return async (method: string, params: object) => {
+      await client.send({ id: ++id, method, params });
+      return JSON.stringify(await answerTo(stream, id));
+    };
+  };
+  const device = await open(`http://127.0.0.1:${route.port}`, { cookie });
+  expect(await device("config/set", write)).toContain("cannot give out access");
+  expect(await device("authenticate", { methodId: "token", _meta: { token: "any" } })).toContain('"result"');
+  expect(await device("config/set", write)).toContain("cannot give out access");
+  expect(await (await open(gateway.url))("config/set", write)).toContain('"result"');
+
+  // No tool has an endpoint that is closed to devices, so only the pipeline, which checks that, shows the difference.
+  const deviceId = (await list())[0]?.id;
+  const handle = vi.spyOn(OperationPipeline.prototype, "handle");
+  onTestFinished(() => handle.mockRestore());
+  const call = { jsonrpc: "2.0", id: 1, method: "tools/call", params: { name: "list_sessions" } };
+  expect(await send("POST", "/api/v1/mcp", { cookie }, call)).toMatch(/^200 .*"isError":false/);
+  expect(handle.mock.lastCall).toMatchObject([{ operation: "Sessions.list" }, {}, { pairedDeviceId: deviceId }, expect.anything()]);
+});
+
 testWith("Linux")("revoking closes the connections and ends the push messages of that device only", async () => {
   const { gateway, url, route, pair, send, list, revokeFirst } = await start({ config: { webhookNetworks: ["127.0.0.1"] } });
   const sessionId = await (await gateway.connect()).createSession();
@@ -169,6 +199,11 @@ testWith("Linux")("devices, revocations and the port survive a restart, and Tail
   const { host, port } = new URL(url);
   const serve = { TCP: { [port]: { HTTPS: true } }, Web: { [host]: { Handlers: { "/": { Proxy: `http://127.0.0.1:${route.port}` } } } } };
   await writeFile(join(bin, "state.json"), JSON.stringify({ status: { BackendState: "Running", CertDomains: ["localhost"] }, serve }));
+  // Tailscale reports a route that leads elsewhere.
+  const devicePort = route.port;
+  route.port = gateway.app.address.port;
+  expect((await create({})).detail).toContain("does not lead to the port for paired devices");
+  route.port = devicePort;
   expect((await create({})).link).toContain(`${url}/pair/`);
   const cookies = [await pair(), await pair()];
   const statuses = () => Promise.all(cookies.map(async (cookie) => (await send("GET", "/api/v1/me", { cookie })).slice(0, 3)));

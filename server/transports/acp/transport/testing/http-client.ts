@@ -13,14 +13,14 @@ export class HttpClient {
   /** ID of the connection that was opened last. */
   connectionId = "";
 
-  constructor(gateway: Pick<TestGateway, "url">, token?: string) {
+  constructor(gateway: Pick<TestGateway, "url">, token?: string, headers: Record<string, string> = {}) {
     this.#gateway = gateway;
-    this.#headers = token === undefined ? {} : { authorization: `Bearer ${token}` };
+    this.#headers = token === undefined ? headers : { ...headers, authorization: `Bearer ${token}` };
   }
 
   /** Opens a connection. */
-  static async open(gateway: Pick<TestGateway, "url">, token?: string): Promise<HttpClient> {
-    const client = new HttpClient(gateway, token);
+  static async open(gateway: Pick<TestGateway, "url">, token?: string, headers: Record<string, string> = {}): Promise<HttpClient> {
+    const client = new HttpClient(gateway, token, headers);
     const response = await client.fetch("POST", { body: rpc(INITIALIZE), headers: {} });
     client.connectionId = response.headers.get("acp-connection-id") ?? "";
     await response.text();
