@@ -57,7 +57,7 @@ export async function openPeople(hasAccounts = false) {
     companiesChanged: vi.fn(),
   };
   const builtinIdentity = hasAccounts ? { providerNetworks: ["127.0.0.1"] } : null;
-  const config = { builtinIdentity, autoJoinRole: "member", operators: ["olga"], sendEmail: null };
+  const config = { builtinIdentity, autoJoinRole: "member", operators: ["olga"], email: null };
   const people = peopleModule(
     stub({ storage, platform, gate, gateways: ALONE, config, secrets: TEST_SECRETS, modules, logger: testLog(), now: () => clock.now }),
     {
