@@ -142,7 +142,7 @@ export const COMMANDS = [
 /**
  * Waits until a gateway has ended. Returns the sessions with changes that are only on its disk.
  *
- * @throws CommandError if it keeps running because of them, or no other gateway can report its end
+ * @throws CommandError if it keeps running because of them, it was lost, or no other gateway can report its end
  */
 async function whenEnded(
   gateways: Gateways,
@@ -170,9 +170,14 @@ async function whenEnded(
   throw new CommandError("The drain continues, but no gateway at this URL reports its progress. Use the URL of the load balancer.");
 }
 
+/** @throws CommandError if the gateway did not leave by itself */
 async function leftUnstored(gateways: Gateways, gatewayId: string): Promise<string[]> {
-  for await (const { gateway, unstoredSessions = [] } of gateways.listTakeovers(PAGE))
-    if (gateway.id === gatewayId) return unstoredSessions;
+  for await (const { gateway, cause, unstoredSessions = [] } of gateways.listTakeovers(PAGE)) {
+    if (gateway.id !== gatewayId) continue;
+    if (cause === "left") return unstoredSessions;
+    const loss = unstoredSessions.length > 0 ? ` ${drainLossText(unstoredSessions, true)}` : "";
+    throw new CommandError(`The gateway was killed, or lost the database, before it was drained.${loss}`);
+  }
   return [];
 }
 
