@@ -80,7 +80,7 @@ async function registerClone(activeAccount: "home" | "work") {
   await git(folder, "remote", "set-url", "origin", host.location);
   const gateway = await startTestGateway({ catalogue: shellAgents() });
   const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: folder });
-  return { host, gateway, repositoryId };
+  return { host, folder, gateway, repositoryId };
 }
 
 test("another account of gh is offered after a denial, and used once it is chosen", async () => {
@@ -106,7 +106,8 @@ test("another account of gh is offered after a denial, and used once it is chose
 });
 
 test("several sessions land by pull request once the person has agreed to the use of their login", async () => {
-  const { host, gateway, repositoryId } = await registerClone("work");
+  const { host, folder, gateway, repositoryId } = await registerClone("work");
+  await git(folder, "config", "credential.helper", `!echo username=work; echo password=${host.token} #`);
   await gateway.request("PATCH", `/api/v1/repositories/${repositoryId}`, { body: { testCommand: "true" } });
   const client = await gateway.connect();
   for (const name of ["login", "logout"]) {
@@ -120,6 +121,8 @@ test("several sessions land by pull request once the person has agreed to the us
   await page.getByRole("button", { name: "Land several sessions" }).click();
   for (const name of ["login", "logout"]) await dialog.getByRole("checkbox", { name }).check();
   await dialog.getByRole("button", { name: "Agree, approve and land" }).click();
-  await dialog.waitFor({ state: "detached" });
+  await expect.poll(() => dialog.allInnerTexts()).toEqual([]);
   await expect.poll(() => host.repository.pulls.length).toBeGreaterThan(0);
+  // A token of git does not name the kind of its server, so the gateway has also tried Gitea's and GitLab's API.
+  expect(host.github.violations.splice(0).filter((text) => !/^GET \/api\/v[14]\//.test(text))).toEqual([]);
 });
