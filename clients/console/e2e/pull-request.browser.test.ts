@@ -1,6 +1,6 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, test, vi } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import type { Session } from "#sdk";
 import { startGithub } from "../../../server/repositories/hosts/github/testing/mock-github-host.ts";
 import { git, registerRepository, runShell, shellAgents } from "../../../server/test/fixtures/git-repository.ts";
@@ -67,6 +67,8 @@ test("a pull request is created from the review, shows its feedback, is replaced
 /** Registers a folder whose origin is at GitHub, where the account `work` of `gh` has access. */
 async function registerClone(activeAccount: "home" | "work") {
   const host = await startGithub();
+  // A token of git does not name the kind of its server, so the gateway also tries Gitea's and GitLab's API.
+  onTestFinished(() => expect(host.github.violations.splice(0).filter((text) => !/^GET \/api\/v[14]\//.test(text))).toEqual([]));
   const [folder, programs] = [await temporaryFolder(), await temporaryFolder()];
   const gh = `#!/bin/sh
     case "$2 $6" in
@@ -123,6 +125,4 @@ test("several sessions land by pull request once the person has agreed to the us
   await dialog.getByRole("button", { name: "Agree, approve and land" }).click();
   await expect.poll(() => dialog.allInnerTexts()).toEqual([]);
   await expect.poll(() => host.repository.pulls.length).toBeGreaterThan(0);
-  // A token of git does not name the kind of its server, so the gateway has also tried Gitea's and GitLab's API.
-  expect(host.github.violations.splice(0).filter((text) => !/^GET \/api\/v[14]\//.test(text))).toEqual([]);
 });

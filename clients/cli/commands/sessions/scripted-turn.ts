@@ -111,7 +111,7 @@ export class ScriptedTurn {
       if (event.type === "permission_requested") this.#answer(event.requestId, this.#decide(event));
       else if (event.type === "question_requested") this.#answer(event.requestId, { dismissed: true });
       // A script's log has to explain a delay of minutes, missing tools, killed programs and rejected hosts, too.
-      const lacksWorker = event.type === "agent.starting" && event.workerLabels !== undefined && !hasLackedWorker;
+      const lacksWorker: boolean = event.type === "agent.starting" && event.workerLabels !== undefined && !hasLackedWorker;
       hasLackedWorker ||= lacksWorker;
       const isImportant =
         lacksWorker ||
