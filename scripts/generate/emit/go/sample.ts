@@ -1,7 +1,7 @@
 import type { OperationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { type SampleInput, sampleMethod, sdkModel } from "../typed/model.ts";
 import { type Field, hasThreeStates, type Type, type TypeTable } from "../typed/types.ts";
-import { aligned, block, goName, goType, importsOf, needsPointer } from "./source.ts";
+import { aligned, block, goName, goType, importsOf, methodName, needsPointer } from "./source.ts";
 
 const CHECK = "if err != nil {\n\tlog.Fatal(err)\n}\n";
 /** Longer literals get a line for each member. */
@@ -17,7 +17,8 @@ export function goProgram(statements: string, url: string): string {
 /** Returns the statements that call an operation and print its result. */
 export function goSample(protocol: ProtocolModel, operation: OperationModel, input: SampleInput): string {
   const model = sdkModel(protocol);
-  const { name, path, params, body, result } = sampleMethod(model, operation, input);
+  const method = sampleMethod(model, operation, input);
+  const { path, params, body, result } = method;
   const args = [
     "ctx",
     ...path.map((field) => literal(field.type, input.parameters[field.name], model.types)),
@@ -27,7 +28,7 @@ export function goSample(protocol: ProtocolModel, operation: OperationModel, inp
     body && literal(body, input.body ?? {}, model.types),
     params && literal({ kind: "object", name: params.name }, input.parameters, model.types),
   ];
-  const call = `client.${goName(operation.resource)}.${goName(name)}(${args.filter(Boolean).join(", ")})`;
+  const call = `client.${goName(operation.resource)}.${methodName(method)}(${args.filter(Boolean).join(", ")})`;
   const loop = (item: string) => `${block(`for ${item}, err := range ${call} `, `${CHECK}fmt.Printf("%+v\\n", ${item})\n`)}\n`;
   return {
     none: `err = ${call}\n${CHECK}`,

@@ -3,7 +3,7 @@ import { lowerFirst } from "../../../../spec/protocol/src/emit/source-code.ts";
 import { indented } from "../typed/docs.ts";
 import { type Method, type SdkModel, sdkModel } from "../typed/model.ts";
 import { constantsOf, type EnumType, elementOf, type Field, type ObjectType, type UnionType, upperFirst } from "../typed/types.ts";
-import { aligned, argumentName, block, comment, fieldType, goName, goType, importsOf } from "./source.ts";
+import { aligned, argumentName, block, comment, fieldType, goName, goType, importsOf, methodName } from "./source.ts";
 
 const GETTERS = { type: "GetType() string", seq: "GetSeq() int64" };
 
@@ -105,12 +105,15 @@ function services(model: SdkModel): string[] {
     block("func (c *Client) addServices() ", names.map((name) => `c.${name} = &${name}Service{c}\n`).join("")),
     ...[...model.services].flatMap(([resource, methods]) => [
       `// ${goName(resource)}Service has the endpoints of Client.${goName(resource)}.\ntype ${goName(resource)}Service struct{ client *Client }`,
-      ...methods.map(serviceMethod),
+      ...methods.flatMap((method) => [
+        ...(methodName(method) === goName(method.name) ? [] : [serviceMethod({ ...method, params: null }, goName(method.name))]),
+        serviceMethod(method, methodName(method)),
+      ]),
     ]),
   ];
 }
 
-function serviceMethod({ operation, name, doc, path, params, body, result, statuses, mode }: Method): string {
+function serviceMethod({ operation, doc, path, params, body, result, statuses, mode }: Method, name: string): string {
   const { takesFiles, takesBytes } = operation;
   const bodyType = takesFiles ? "[]FileUpload" : takesBytes ? "[]byte" : body && goType(body);
   const declared = [
@@ -138,7 +141,7 @@ function serviceMethod({ operation, name, doc, path, params, body, result, statu
     items: [`iter.Seq2[${type}, error]`, `items[${type}]`],
     events: [`iter.Seq2[${type}, error]`, `events[${type}]`],
   }[result.kind];
-  const head = `func (s *${goName(operation.resource)}Service) ${goName(name)}(${declared.filter(Boolean).join(", ")}) ${returned} `;
+  const head = `func (s *${goName(operation.resource)}Service) ${name}(${declared.filter(Boolean).join(", ")}) ${returned} `;
   const call = `return ${callee}(ctx, s.client, &call{${members.filter(Boolean).join(", ")}})\n`;
-  return titled(goName(name), doc, lowerFirst) + block(head, call);
+  return titled(name, doc, lowerFirst) + block(head, call);
 }

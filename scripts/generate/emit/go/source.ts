@@ -1,4 +1,5 @@
 import { blocksOf, indented } from "../typed/docs.ts";
+import type { Method } from "../typed/model.ts";
 import { type Field, hasThreeStates, type Primitive, type Type, upperFirst, wordsOf } from "../typed/types.ts";
 
 /* Names, types and layout of Go. The output is as `gofmt` leaves it, because the generator runs without Go. */
@@ -25,6 +26,14 @@ const RESERVED =
 export function goName(name: string): string {
   const words = wordsOf(name).map((word) => word.replace(INITIALISMS, (_, letters: string, plural) => letters.toUpperCase() + plural));
   return words.map(upperFirst).join("").replace(/^\d/, "X$&");
+}
+
+/** Operations that were released without parameters. Go has no overloads, so their methods keep that signature. */
+const RELEASED_WITHOUT_PARAMS = ["Gateways.drain"];
+
+/** Returns the name of the method that takes all arguments of an operation. */
+export function methodName({ operation, name }: Method): string {
+  return goName(name) + (RELEASED_WITHOUT_PARAMS.includes(`${operation.resource}.${operation.name}`) ? "With" : "");
 }
 
 /** Returns the name of an argument: `sessionId` → `sessionID`. */
