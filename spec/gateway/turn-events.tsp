@@ -91,8 +91,6 @@ model TextDelta {
  *
  * With an `emptyReason`, `diminuendo run` exits with 1, and automations, reviews, comparisons and calls of a turn fail with
  * `OUTPUT_INVALID`.
- *
- * A slash command needs no answer, so its turn has no `emptyReason`.
  */
 @event
 @durable

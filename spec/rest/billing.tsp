@@ -326,7 +326,7 @@ interface Billing {
   @permission(Permission.billingRead)
   usage(...PageRequest, ...UsageFilter): UsagePage | Problem;
 
-  /** Sums up the usage of the turns that the caller has started, like `GET /api/v1/billing/usage`. An API key gets that of its owner. */
+  /** Returns the total usage of the caller's turns, like `GET /api/v1/billing/usage`. An API key gets that of its owner. */
   @summary("Returns the caller's total usage")
   @get
   @route("/usage/own")

@@ -10,8 +10,9 @@ scalar PairedDeviceId extends Uuid;
 /**
  * A browser that may use the gateway's port for tunnels, with the rights of the gateway's user.
  *
- * It cannot pair other devices, or create API keys, invitations, integrations or webhooks. No key or token replaces its cookie. The gateway
- * stores only a hash of that cookie, and backups omit it. Devices and the port stay the same after a restart.
+ * It cannot pair other devices, open previews, or use an agent that is open in a terminal. Neither can it create or change API keys, room
+ * tokens, invitations, tenants, single sign-on, integrations or webhooks. No key or token replaces its cookie. The gateway stores only a
+ * hash of that cookie, and backups omit it. Devices and the port stay the same after a restart.
  */
 model PairedDevice {
   id: PairedDeviceId;

@@ -25,7 +25,7 @@ model DeliveryWays {
 @route("/api/v1/sessions/{sessionId}/delivery-ways")
 @tag("Changes")
 interface SessionDeliveryWays {
-  /** Returns the ways to deliver the work the work of a session. Clients keep the user's choice in the preference `delivery.REPOSITORY_ID`. */
+  /** Returns the ways to deliver the work of a session. Clients keep the user's choice in the preference `delivery.REPOSITORY_ID`. */
   @summary("Returns the ways to deliver the work")
   @get
   @permission(Permission.sessionRead)

@@ -31,7 +31,7 @@ model NewSessionProcess {
    * After a rewind, a fork or an import, the agent receives the end of the conversation as text, and does not show it. Trusting the
    * folder in the agent does not bring back files that lack consent. The session gets only the names of pasted images. In an editor's
    * folder, it does not get a conversation that was started with `/clear` or `/new`. If the gateway is stopped or killed, the session gets
-   * the turns after the next start. A paired device cannot open this process, but can type into one that is open.
+   * the turns after the next start. A paired device can neither open nor use this process.
    *
    * If a log of the agent cannot be read, the session also gets a failed turn, whose `turnId` is the ID of the process.
    */

@@ -311,8 +311,8 @@ interface SessionPullRequests {
    * Fails with `CONFLICT` and a detail for `/body/commit` if the pull request has another commit, and with `INVALID_STATE` if it is closed or
    * the server does not allow the merge; `merge.blocker` of the session's pull request then has the reason, if the server's API shows it.
    *
-   * The gateway reads the result back. If the server does not show it within about 15 seconds, the request fails with `INVALID_STATE`. The
-   * server may still merge, which `pull_request.updated` then reports.
+   * The gateway reads the result back. If the server does not show it within about 15 seconds of its response, the request fails with
+   * `INVALID_STATE`. The server may still merge, which `pull_request.updated` then reports.
    */
   @summary("Merges the pull request")
   @post
