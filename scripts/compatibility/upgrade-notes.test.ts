@@ -10,7 +10,7 @@ import { clockOffset, recordedValues, unpackFolder } from "./releases.ts";
 const DAY = 24 * 3_600_000;
 const BACK_UP = expect.stringContaining("will migrate");
 
-async function installationOf(version) {
+async function installationOf(version: string) {
   const dataDir = await temporaryFolder();
   unpackFolder(version, "folder", dataDir);
   const recordedAt = Date.now() + clockOffset(await recordedValues(version));
@@ -20,7 +20,7 @@ async function installationOf(version) {
 }
 
 test("the latest release has at most ten upgrade notes, among them those of the doctor, and no other release has any", () => {
-  const [, notes, ...others] = readFileSync(new URL("../../CHANGELOG.md", import.meta.url), "utf8").split("### Upgrade notes");
+  const [, notes = "", ...others] = readFileSync(new URL("../../CHANGELOG.md", import.meta.url), "utf8").split("### Upgrade notes");
   const titles = [...(notes.split("\n#")[0] ?? "").matchAll(/^\d+\. \*\*(.+?)\*\*/gm)].map(([, title]) => title);
   expect(titles.length).toBeLessThanOrEqual(10);
   expect(titles.slice(1, 1 + UPGRADE_NOTES.length)).toEqual(UPGRADE_NOTES.map(({ title }) => title));

@@ -101,3 +101,12 @@ test("commands of operators change the shared data, and after a restore clients 
   expect((await apiOf(after.url, "dev")("GET", "billing/ledger")).body.items).toMatchObject([{ amount: "250" }]);
   expect((await run("journal")).text).toContain("cluster.restored");
 });
+
+test("the doctor warns while only fronts run", async () => {
+  const cluster = await startTestCluster();
+  const gateway = await cluster.start();
+  const checks = async () => (await checkCluster(gateway.cluster.config)).map(({ check }) => check);
+  expect(await checks()).not.toContain("workers");
+  await cluster.query("UPDATE gateways SET role = 'front'");
+  expect(await checks()).toContain("workers");
+});

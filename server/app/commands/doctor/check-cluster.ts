@@ -12,6 +12,14 @@ import { checkDisk } from "./check-disk.ts";
 
 const HAS_TABLES = "SELECT FROM pg_tables WHERE schemaname = current_schema() AND tablename = 'gateways'";
 const USED = "SELECT id FROM cluster WHERE EXISTS (SELECT FROM gateways) OR EXISTS (SELECT FROM log)";
+/** Reads the role as JSON, because the tables of 0.2.0 lack its column. */
+const ONLY_FRONTS = "SELECT FROM gateways WHERE NOT gone HAVING bool_and(coalesce(to_jsonb(gateways) ->> 'role', 'all') = 'front')";
+const NO_WORKER: Finding = {
+  check: "workers",
+  status: "warning",
+  message: "No worker runs, so turns wait.",
+  remedy: "Start a gateway with GATEWAY_ROLE=worker.",
+};
 const ONE_WAY_UPGRADE: Finding = {
   check: "upgrade",
   status: "warning",
@@ -34,6 +42,7 @@ async function runChecks(database: Database, config: ClusterConfig, hasAccounts:
   const [used] = (await database.once(HAS_TABLES)).length > 0 ? await database.once<{ id: string }>(USED) : [];
   const query: Query = (sql, params) => database.once<never>(sql, params);
   if ((await pendingMigrations(query)) > 1) findings.push(ONE_WAY_UPGRADE);
+  if (used !== undefined && (await query(ONLY_FRONTS)).length > 0) findings.push(NO_WORKER);
   if (config.filesBucket !== null) return used === undefined ? findings : [...findings, await checkOwnBucket(query, config.filesBucket)];
   if (used !== undefined && (await readStore(query)).hasBucket)
     return [...findings, { check: "files", status: "failed", message: IN_BUCKET }];

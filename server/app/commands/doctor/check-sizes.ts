@@ -63,7 +63,11 @@ function measure(layout: Layout, sessionIds: SessionIds, deadline: number): Find
 }
 
 function largest(noun: string, all: readonly Sized[]): Finding[] {
-  const listed = all.toSorted((left, right) => right.bytes - left.bytes).slice(0, LISTED);
+  // With a bucket, most sessions have nothing on this disk.
+  const listed = all
+    .filter(({ bytes }) => bytes > 0)
+    .toSorted((left, right) => right.bytes - left.bytes)
+    .slice(0, LISTED);
   const lines = listed.map(({ bytes, label }) => `\n  ${sizeText(bytes).padStart(10)}  ${label}`);
-  return lines.length === 0 ? [] : [{ check: "sizes", status: "ok", message: `Largest ${noun}:${lines.join("")}` }];
+  return lines.length === 0 ? [] : [{ check: "sizes", status: "ok", message: `Largest ${noun} on this disk:${lines.join("")}` }];
 }

@@ -43,7 +43,7 @@ test("a port is free, used by a gateway, or used by something else", async () =>
 
 test("the public address counts as reached only if the gateway responds there", async () => {
   const { url } = await useGateway();
-  const atAddress = async (publicUrl) => (await checkPort({ host, port: Number(new URL(url).port) }, publicUrl)).at(-1);
+  const atAddress = async (publicUrl: string) => (await checkPort({ host, port: Number(new URL(url).port) }, publicUrl)).at(-1);
   expect(await atAddress(url)).toMatchObject({ status: "ok", message: expect.stringContaining("can be reached") });
   expect(await atAddress(`http://${host}:${await otherProgram()}`)).toMatchObject({
     status: "warning",
@@ -127,15 +127,18 @@ test("sizes count each file once, and list the largest session first, without it
   const gateway = await startTestGateway();
   const client = await gateway.connect();
   const [small, large] = [await client.createSession(), await client.createSession("echo", { name: "Layoffs" })];
+  const empty = await client.createSession();
   await gateway.close();
   for (const id of [small, large]) await mkdir(gateway.workspaceOf(id), { recursive: true });
   const file = join(gateway.workspaceOf(large), "data");
   await writeFile(file, randomBytes(2 * MIB));
+  await writeFile(join(gateway.workspaceOf(small), "data"), "small");
   await link(file, `${file}2`);
   await symlink(gateway.workspaceOf(large), join(gateway.workspaceOf(small), "link"));
   const config = { dataDir: gateway.dataDir, cluster: null };
   const [tenants, sessions] = await checkSizes(config);
   expect(tenants?.message).toMatch(/dev: sessions 2(\.\d)? MiB, package caches 0 bytes/);
   expect(sessions?.message).toMatch(new RegExp(`MiB  ${large} of dev\n.*  ${small} of dev$`));
+  expect(sessions?.message).not.toContain(empty);
   expect((await checkSizes(config, 0)).at(-1)).toMatchObject({ status: "warning", message: expect.stringContaining("incomplete") });
 });
