@@ -1216,7 +1216,7 @@ func (s *SessionDiscardsService) Undo(ctx context.Context, sessionID string, dis
 // SessionDeliveryWaysService has the endpoints of Client.SessionDeliveryWays.
 type SessionDeliveryWaysService struct{ client *Client }
 
-// Read returns the ways to deliver the work the work of a session. Clients keep the user's choice in the preference `delivery.REPOSITORY_ID`.
+// Read returns the ways to deliver the work of a session. Clients keep the user's choice in the preference `delivery.REPOSITORY_ID`.
 //
 // `GET /api/v1/sessions/{sessionId}/delivery-ways`. Requires `session:read`.
 func (s *SessionDeliveryWaysService) Read(ctx context.Context, sessionID string, options ...CallOption) (*DeliveryWays, error) {
@@ -1295,8 +1295,8 @@ func (s *SessionPullRequestsService) SendFeedback(ctx context.Context, sessionID
 // Fails with `CONFLICT` and a detail for `/body/commit` if the pull request has another commit, and with `INVALID_STATE` if it is closed or
 // the server does not allow the merge; `merge.blocker` of the session's pull request then has the reason, if the server's API shows it.
 //
-// The gateway reads the result back. If the server does not show it within about 15 seconds, the request fails with `INVALID_STATE`. The
-// server may still merge, which `pull_request.updated` then reports.
+// The gateway reads the result back. If the server does not show it within about 15 seconds of its response, the request fails with
+// `INVALID_STATE`. The server may still merge, which `pull_request.updated` then reports.
 //
 // `POST /api/v1/sessions/{sessionId}/pull-request/merge`. Requires `session:write` and `credential:manage`.
 func (s *SessionPullRequestsService) Merge(ctx context.Context, sessionID string, body PullRequestMerge, options ...CallOption) (*SessionPullRequest, error) {
@@ -2149,6 +2149,7 @@ func (s *MembersService) ListHoldingsAll(ctx context.Context, userID string, par
 // The same happens when the company's directory removes a member:
 //
 //   - Their turns, runs of automations and terminals are stopped, also in the sessions of others.
+//   - Landings that they have approved are held until somebody else approves them. A merge that was sent already can still succeed.
 //   - Their automations are paused and their webhooks are disabled. The successor gets both, and needs `automation:write`, `session:create` and `session:write`. Resumed automations act in the successor's name.
 //   - Their API keys, personal credentials, sign-ins of agents and "always allow" rules are deleted. So are open invitations by them, or for their confirmed address.
 //   - Their connections to MCP servers are deleted and revoked at the provider, and the applications that they have allowed are revoked.
@@ -3341,7 +3342,17 @@ func (s *GatewaysService) Read(ctx context.Context, gatewayID string, options ..
 // `CONFLICT` if the gateway does not answer.
 //
 // `POST /api/v1/gateways/{gatewayId}/drain`.
-func (s *GatewaysService) Drain(ctx context.Context, gatewayID string, params GatewaysDrainParams, options ...CallOption) (*GatewayStatus, error) {
+func (s *GatewaysService) Drain(ctx context.Context, gatewayID string, options ...CallOption) (*GatewayStatus, error) {
+	return fetch[*GatewayStatus](ctx, s.client, &call{route: "POST /api/v1/gateways/{gatewayId}/drain", path: []any{gatewayID}, statuses: []int{202}, mode: modeKeyed, options: options})
+}
+
+// DrainWith shuts a gateway down after its running turns have ended. Its `/ready` fails at once, and it starts no further turn. Its clients receive
+// `server_shutdown` and resume at other gateways; without others they stay connected until the end. Turns that still run after
+// `DRAIN_TIME` end as in a shutdown. A gateway keeps running while it has `unstoredSessions`. A drain cannot be cancelled. Fails with
+// `CONFLICT` if the gateway does not answer.
+//
+// `POST /api/v1/gateways/{gatewayId}/drain`.
+func (s *GatewaysService) DrainWith(ctx context.Context, gatewayID string, params GatewaysDrainParams, options ...CallOption) (*GatewayStatus, error) {
 	return fetch[*GatewayStatus](ctx, s.client, &call{route: "POST /api/v1/gateways/{gatewayId}/drain", path: []any{gatewayID}, params: params, statuses: []int{202}, mode: modeKeyed, options: options})
 }
 
@@ -3448,7 +3459,7 @@ func (s *BillingService) UsageAll(ctx context.Context, params BillingUsageParams
 	return items[*UsageItem](ctx, s.client, &call{route: "GET /api/v1/billing/usage", params: params, statuses: []int{200}, options: options})
 }
 
-// OwnUsage sums up the usage of the turns that the caller has started, like `GET /api/v1/billing/usage`. An API key gets that of its owner.
+// OwnUsage returns the total usage of the caller's turns, like `GET /api/v1/billing/usage`. An API key gets that of its owner.
 //
 // `GET /api/v1/billing/usage/own`. Requires `billing:read_own`.
 func (s *BillingService) OwnUsage(ctx context.Context, params BillingOwnUsageParams, options ...CallOption) (*UsagePage, error) {
@@ -3644,7 +3655,7 @@ func (s *ExportsService) ListAll(ctx context.Context, params ExportsListParams, 
 // Downloading the archive requires `file:read`, and that of a tenant also the permissions to export it. The export fails if it would
 // exceed a limit. A gateway runs one export at a time, and retries it later if less than 256 MiB are free on the disk.
 //
-//   - A workspace keeps its symlinks, executable bits and private permissions, but not permissions such as `0444` or `0666`.
+//   - A workspace keeps its symlinks, executable bits, private permissions and read-only files. Other permissions, such as `0666`, are reset.
 //   - The export warns of sockets, pipes, unreadable files, names with a backslash, and names or targets of symlinks that are not UTF-8. It leaves them out unless the checkpoint has them.
 //   - A repository is exported as a checkpoint with HEAD, branch, index and files. Of a submodule, the archive has only the files, and of git's settings only the author and the remotes. A checkpoint with more than 500,000 files or 2 GiB is left out and reported.
 //   - Folders that the set-up command or a build creates again are left out. Without a set-up command, nothing could rebuild dependencies such as `node_modules`, so the archive has them.

@@ -745,6 +745,7 @@ const (
 	HoldingKindIntegration   = "integration"
 	HoldingKindStrangers     = "strangers"
 	HoldingKindRoomAgents    = "roomAgents"
+	HoldingKindLanding       = "landing"
 )
 
 // NotificationChannel: Way to reach a person.
@@ -2616,8 +2617,6 @@ func (v *TextDelta) GetSeq() int64 { return v.Seq }
 //
 // With an `emptyReason`, `diminuendo run` exits with 1, and automations, reviews, comparisons and calls of a turn fail with
 // `OUTPUT_INVALID`.
-//
-// A slash command needs no answer, so its turn has no `emptyReason`.
 type TurnComplete struct {
 	// Always `turn_complete`.
 	Type string `json:"type" zero:"turn_complete"`
@@ -5703,10 +5702,12 @@ type NewSessionProcess struct {
 	// `TURN_IN_PROGRESS` if a turn is running or queued. Fails with `INVALID_STATE` during a landing, with prices or restrictions, and for
 	// agents other than Claude Code and Codex.
 	//
-	// After a rewind, a fork or an import, the screen starts empty, and the agent receives the end of the conversation as text. Trusting the
+	// After a rewind, a fork or an import, the agent receives the end of the conversation as text, and does not show it. Trusting the
 	// folder in the agent does not bring back files that lack consent. The session gets only the names of pasted images. In an editor's
 	// folder, it does not get a conversation that was started with `/clear` or `/new`. If the gateway is stopped or killed, the session gets
-	// the turns after the next start. A paired device cannot open this process, but can type into one that is open.
+	// the turns after the next start. A paired device can neither open nor use this process.
+	//
+	// If a log of the agent cannot be read, the session also gets a failed turn, whose `turnId` is the ID of the process.
 	IsAgent *bool `json:"isAgent,omitzero"`
 	// Width of a terminal, in characters. Default: `80`.
 	Columns *int64 `json:"columns,omitzero"`
@@ -6680,6 +6681,7 @@ type PullRequestMerge struct {
 	Method *MergeMethod `json:"method,omitzero"`
 	// If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`. The next push of
 	// the session to the branch turns it off. So does a rewind that undoes a pushed commit, which fails with `CONFLICT` if it stays on.
+	// Removing the member does not: their approval of the commit stands, as in a merge queue.
 	//
 	// Default: `false`.
 	Auto *bool `json:"auto,omitzero"`
@@ -7245,7 +7247,7 @@ type NewLanding struct {
 	CommitMessage *string `json:"commitMessage,omitzero"`
 	// Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit.
 	Title *string `json:"title,omitzero"`
-	// Only for a pull request: its description in Markdown.
+	// Only for a pull request: its description in Markdown. Without `commitMessage`, a new one gets a drafted description by default.
 	Body *string `json:"body,omitzero"`
 	// If true, no hook runs.
 	SkipHooks *bool `json:"skipHooks,omitzero"`
@@ -8422,7 +8424,7 @@ type Holding struct {
 	ID string `json:"id"`
 	// Name for people. Absent if it has none besides its ID.
 	Name *string `json:"name,omitzero"`
-	// Session of a turn or terminal.
+	// Session of a turn, terminal or landing.
 	SessionID *string `json:"sessionId,omitzero"`
 	// Effect of the removal of the member. Something that is `transferred` stays switched off until somebody switches it on. Values: `stopped`, `deleted`, `transferred`, `kept`.
 	Outcome string `json:"outcome"`
@@ -8441,8 +8443,9 @@ type MembersDeleteParams struct {
 // the request. `turnFailed` is sent after the same delay as a request. The sessions of an automation send it only for pauses, because a
 // failed run has its own notification.
 //
-// `landingHeld` goes to the member who approved the landing last, and is closed when somebody continues or stops the landing. The turns of
-// repairs notify only of requests and pauses.
+// `landingHeld` goes to the member who approved the landing last, and is closed when somebody continues or stops the landing. If that member
+// can no longer continue it, it goes to the creator of the session, or else to the owners who can see the session. The turns of repairs
+// notify only of requests and pauses.
 //
 // Emails show HTML in the reports and questions of automations as text, and images as links. Like webhooks, push services must be public or
 // in a network of `WEBHOOK_ALLOW`.
@@ -12011,8 +12014,9 @@ type PairedDevicePage struct {
 
 // PairedDevice: A browser that may use the gateway's port for tunnels, with the rights of the gateway's user.
 //
-// It cannot pair other devices, or create API keys, invitations, integrations or webhooks. No key or token replaces its cookie. The gateway
-// stores only a hash of that cookie, and backups omit it. Devices and the port stay the same after a restart.
+// It cannot pair other devices, open previews, or use an agent that is open in a terminal. Neither can it create or change API keys, room
+// tokens, invitations, tenants, single sign-on, integrations or webhooks. No key or token replaces its cookie. The gateway stores only a
+// hash of that cookie, and backups omit it. Devices and the port stay the same after a restart.
 type PairedDevice struct {
 	// ID of a paired device.
 	ID string `json:"id"`

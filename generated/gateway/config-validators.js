@@ -95,8 +95,6 @@ const schema_8a67a9fc4e37 = {"type":"string","enum":["tenant","sessions","sessio
 
 const schema_8fa8a6399e2a = {"type":"object","required":["type"],"properties":{"type":{"enum":["hello","input","call","abort","result","warn","health","processes","screen","process_result"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/HostHello"},{"$ref":"spec://protocol/#/$defs/HostInput"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostAbort"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostWarning"},{"$ref":"spec://protocol/#/$defs/HostHealth"},{"$ref":"spec://protocol/#/$defs/HostedProcesses"},{"$ref":"spec://protocol/#/$defs/HostedScreen"},{"$ref":"spec://protocol/#/$defs/HostProcessResult"}]};
 
-const schema_9594380821d3 = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.conversation_started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.changes_discarded":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.changes_restored":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.files_lost":{"type":"object","properties":{"afterSeq":{"$ref":"spec://protocol/#/$defs/Count"},"lostEvents":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterSeq"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"isEmpty":{"type":"boolean"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"},"continues":{"type":"boolean"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"},"pause":{"type":"string","enum":["timed","held"]}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"host_grant.created":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"host_grant.deleted":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"pull_request.merged":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"},"isQueued":{"type":"boolean"}},"required":["number","commit","base","method","isQueued"]},"pull_request.auto_merge_enabled":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"}},"required":["number","commit","base","method"]},"pull_request.auto_merge_cancelled":{"type":"object","properties":{"number":{"type":"integer","minimum":1}},"required":["number"]},"pull_request.found":{"type":"object","properties":{"number":{"type":"integer","minimum":1}},"required":["number"]},"pull_request.replied":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"threadId":{"$ref":"spec://protocol/#/$defs/FeedbackId"}},"required":["number","threadId"]},"pull_request.thread_resolved":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"threadId":{"$ref":"spec://protocol/#/$defs/FeedbackId"}},"required":["number","threadId"]},"pull_request.review_requested":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"reviewers":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ReviewerName"},"maxItems":15}},"required":["number","reviewers"]},"pull_request.checks_restarted":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"checks":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["number","commit","checks"]},"pull_request.branch_deleted":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["number","commit","head"]},"branch.renamed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["name"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"review.created":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.ready":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.failed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.changed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.sent":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.retested":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.stopped":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"session.tests_started":{"type":"object","properties":{"tree":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["tree"]},"landing.created":{"$ref":"spec://protocol/#/$defs/LandingEntry"},"landing.held":{"$ref":"spec://protocol/#/$defs/LandingEntry"},"landing.approved":{"$ref":"spec://protocol/#/$defs/LandingEntry"},"landing.landed":{"$ref":"spec://protocol/#/$defs/LandingEntry"},"landing.ready":{"$ref":"spec://protocol/#/$defs/LandingEntry"},"landing.stopped":{"$ref":"spec://protocol/#/$defs/LandingEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.started":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.created":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"visitor.revoked":{"$ref":"spec://protocol/#/$defs/RoomTokenRevocation"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"storage.freed":{"type":"object","properties":{"freedBytes":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["freedBytes"]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.conversation_started","session.file_restored","session.file_saved","session.changes_discarded","session.changes_restored","session.files_lost","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","host_grant.created","host_grant.deleted","pull_request.proposed","pull_request.merged","pull_request.auto_merge_enabled","pull_request.auto_merge_cancelled","pull_request.found","pull_request.replied","pull_request.thread_resolved","pull_request.review_requested","pull_request.checks_restarted","pull_request.branch_deleted","branch.renamed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","review.created","review.ready","review.failed","review.changed","review.sent","review.retested","review.stopped","session.tests_started","landing.created","landing.held","landing.approved","landing.landed","landing.ready","landing.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","mcp_connection.started","mcp_connection.created","mcp_connection.deleted","member.erased","room.changed","room.deleted","visitor.revoked","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","storage.freed","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
-
 const schema_a1c15f938a10 = {"type":"string","enum":["merge","squash","rebase","fastForward"]};
 
 const schema_b56c8e2457bd = {"type":"object","properties":{"runtime":{"type":"string","const":"demo"},"title":{"$ref":"spec://protocol/#/$defs/AgentTitle"},"description":{"type":"string","maxLength":1000},"startMs":{"type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"},"default":{"type":"boolean","default":false},"sandbox":{"anyOf":[{"$ref":"spec://protocol/#/$defs/AgentSandboxSettings"},{"type":"boolean"}]},"script":{"type":"string","enum":["echo","coding-agent"]}},"required":["runtime","script"]};
@@ -116,6 +114,8 @@ const schema_f310077e0c3e = {"type":"string","enum":["session","repository"]};
 const schema_f6ee9c5be26c = {"type":"string","enum":["read","edit","delete","move","search","execute","think","fetch","switch_mode","other"]};
 
 const schema_fe340a616086 = {"type":"string","enum":["tenant","private"]};
+
+const schema_ffc4ed357382 = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.conversation_started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.changes_discarded":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.changes_restored":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.files_lost":{"type":"object","properties":{"afterSeq":{"$ref":"spec://protocol/#/$defs/Count"},"lostEvents":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterSeq"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"isEmpty":{"type":"boolean"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"},"continues":{"type":"boolean"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"},"pause":{"type":"string","enum":["timed","held"]}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"host_grant.created":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"host_grant.deleted":{"$ref":"spec://protocol/#/$defs/HostGrantEntry"},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"pull_request.merge_requested":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["number","commit"]},"pull_request.merged":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"},"isQueued":{"type":"boolean"}},"required":["number","commit","base","method","isQueued"]},"pull_request.auto_merge_enabled":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"}},"required":["number","commit","base","method"]},"pull_request.auto_merge_cancelled":{"type":"object","properties":{"number":{"type":"integer","minimum":1}},"required":["number"]},"pull_request.found":{"type":"object","properties":{"number":{"type":"integer","minimum":1}},"required":["number"]},"pull_request.replied":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"threadId":{"$ref":"spec://protocol/#/$defs/FeedbackId"}},"required":["number","threadId"]},"pull_request.thread_resolved":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"threadId":{"$ref":"spec://protocol/#/$defs/FeedbackId"}},"required":["number","threadId"]},"pull_request.review_requested":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"reviewers":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ReviewerName"},"maxItems":15}},"required":["number","reviewers"]},"pull_request.checks_restarted":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"checks":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["number","commit","checks"]},"pull_request.branch_deleted":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["number","commit","head"]},"branch.renamed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["name"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"review.created":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.ready":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.failed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.changed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.sent":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.retested":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.stopped":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"session.tests_started":{"type":"object","properties":{"tree":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["tree"]},"landing.created":{"$ref":"spec://protocol/#/$defs/LandingEntry"},"landing.held":{"$ref":"spec://protocol/#/$defs/LandingEntry"},"landing.approved":{"$ref":"spec://protocol/#/$defs/LandingEntry"},"landing.landed":{"$ref":"spec://protocol/#/$defs/LandingEntry"},"landing.ready":{"$ref":"spec://protocol/#/$defs/LandingEntry"},"landing.stopped":{"$ref":"spec://protocol/#/$defs/LandingEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.started":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.created":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_connection.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"visitor.revoked":{"$ref":"spec://protocol/#/$defs/RoomTokenRevocation"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"storage.freed":{"type":"object","properties":{"freedBytes":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["freedBytes"]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.conversation_started","session.file_restored","session.file_saved","session.changes_discarded","session.changes_restored","session.files_lost","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","host_grant.created","host_grant.deleted","pull_request.proposed","pull_request.merge_requested","pull_request.merged","pull_request.auto_merge_enabled","pull_request.auto_merge_cancelled","pull_request.found","pull_request.replied","pull_request.thread_resolved","pull_request.review_requested","pull_request.checks_restarted","pull_request.branch_deleted","branch.renamed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","review.created","review.ready","review.failed","review.changed","review.sent","review.retested","review.stopped","session.tests_started","landing.created","landing.held","landing.approved","landing.landed","landing.ready","landing.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","mcp_connection.started","mcp_connection.created","mcp_connection.deleted","member.erased","room.changed","room.deleted","visitor.revoked","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","storage.freed","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
 
 function validate_type_AcpAgent(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -10210,7 +10210,7 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.access_changed"] === undefined) && (missing0 = "session.access_changed"))) || ((data["session.opened"] === undefined) && (missing0 = "session.opened"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.conversation_started"] === undefined) && (missing0 = "session.conversation_started"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.file_saved"] === undefined) && (missing0 = "session.file_saved"))) || ((data["session.changes_discarded"] === undefined) && (missing0 = "session.changes_discarded"))) || ((data["session.changes_restored"] === undefined) && (missing0 = "session.changes_restored"))) || ((data["session.files_lost"] === undefined) && (missing0 = "session.files_lost"))) || ((data["session.committed"] === undefined) && (missing0 = "session.committed"))) || ((data["session.branch_updated"] === undefined) && (missing0 = "session.branch_updated"))) || ((data["session.delivered"] === undefined) && (missing0 = "session.delivered"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["session.process_started"] === undefined) && (missing0 = "session.process_started"))) || ((data["session.process_removed"] === undefined) && (missing0 = "session.process_removed"))) || ((data["repository.created"] === undefined) && (missing0 = "repository.created"))) || ((data["repository.changed"] === undefined) && (missing0 = "repository.changed"))) || ((data["repository.deleted"] === undefined) && (missing0 = "repository.deleted"))) || ((data["permission_rule.created"] === undefined) && (missing0 = "permission_rule.created"))) || ((data["permission_rule.applied"] === undefined) && (missing0 = "permission_rule.applied"))) || ((data["permission_rule.deleted"] === undefined) && (missing0 = "permission_rule.deleted"))) || ((data["host_grant.created"] === undefined) && (missing0 = "host_grant.created"))) || ((data["host_grant.deleted"] === undefined) && (missing0 = "host_grant.deleted"))) || ((data["pull_request.proposed"] === undefined) && (missing0 = "pull_request.proposed"))) || ((data["pull_request.merged"] === undefined) && (missing0 = "pull_request.merged"))) || ((data["pull_request.auto_merge_enabled"] === undefined) && (missing0 = "pull_request.auto_merge_enabled"))) || ((data["pull_request.auto_merge_cancelled"] === undefined) && (missing0 = "pull_request.auto_merge_cancelled"))) || ((data["pull_request.found"] === undefined) && (missing0 = "pull_request.found"))) || ((data["pull_request.replied"] === undefined) && (missing0 = "pull_request.replied"))) || ((data["pull_request.thread_resolved"] === undefined) && (missing0 = "pull_request.thread_resolved"))) || ((data["pull_request.review_requested"] === undefined) && (missing0 = "pull_request.review_requested"))) || ((data["pull_request.checks_restarted"] === undefined) && (missing0 = "pull_request.checks_restarted"))) || ((data["pull_request.branch_deleted"] === undefined) && (missing0 = "pull_request.branch_deleted"))) || ((data["branch.renamed"] === undefined) && (missing0 = "branch.renamed"))) || ((data["comparison.created"] === undefined) && (missing0 = "comparison.created"))) || ((data["comparison.ready"] === undefined) && (missing0 = "comparison.ready"))) || ((data["comparison.feedback_sent"] === undefined) && (missing0 = "comparison.feedback_sent"))) || ((data["comparison.retested"] === undefined) && (missing0 = "comparison.retested"))) || ((data["comparison.kept"] === undefined) && (missing0 = "comparison.kept"))) || ((data["comparison.stopped"] === undefined) && (missing0 = "comparison.stopped"))) || ((data["review.created"] === undefined) && (missing0 = "review.created"))) || ((data["review.ready"] === undefined) && (missing0 = "review.ready"))) || ((data["review.failed"] === undefined) && (missing0 = "review.failed"))) || ((data["review.changed"] === undefined) && (missing0 = "review.changed"))) || ((data["review.sent"] === undefined) && (missing0 = "review.sent"))) || ((data["review.retested"] === undefined) && (missing0 = "review.retested"))) || ((data["review.stopped"] === undefined) && (missing0 = "review.stopped"))) || ((data["session.tests_started"] === undefined) && (missing0 = "session.tests_started"))) || ((data["landing.created"] === undefined) && (missing0 = "landing.created"))) || ((data["landing.held"] === undefined) && (missing0 = "landing.held"))) || ((data["landing.approved"] === undefined) && (missing0 = "landing.approved"))) || ((data["landing.landed"] === undefined) && (missing0 = "landing.landed"))) || ((data["landing.ready"] === undefined) && (missing0 = "landing.ready"))) || ((data["landing.stopped"] === undefined) && (missing0 = "landing.stopped"))) || ((data["agent.changed"] === undefined) && (missing0 = "agent.changed"))) || ((data["agent.deleted"] === undefined) && (missing0 = "agent.deleted"))) || ((data["mcp_server.changed"] === undefined) && (missing0 = "mcp_server.changed"))) || ((data["mcp_server.deleted"] === undefined) && (missing0 = "mcp_server.deleted"))) || ((data["mcp_connection.started"] === undefined) && (missing0 = "mcp_connection.started"))) || ((data["mcp_connection.created"] === undefined) && (missing0 = "mcp_connection.created"))) || ((data["mcp_connection.deleted"] === undefined) && (missing0 = "mcp_connection.deleted"))) || ((data["member.erased"] === undefined) && (missing0 = "member.erased"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["visitor.revoked"] === undefined) && (missing0 = "visitor.revoked"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["directory_user.created"] === undefined) && (missing0 = "directory_user.created"))) || ((data["directory_user.changed"] === undefined) && (missing0 = "directory_user.changed"))) || ((data["directory_user.deleted"] === undefined) && (missing0 = "directory_user.deleted"))) || ((data["directory_group.created"] === undefined) && (missing0 = "directory_group.created"))) || ((data["directory_group.changed"] === undefined) && (missing0 = "directory_group.changed"))) || ((data["directory_group.deleted"] === undefined) && (missing0 = "directory_group.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["personal_credential.changed"] === undefined) && (missing0 = "personal_credential.changed"))) || ((data["personal_credential.deleted"] === undefined) && (missing0 = "personal_credential.deleted"))) || ((data["personal_sign_in.started"] === undefined) && (missing0 = "personal_sign_in.started"))) || ((data["personal_sign_in.created"] === undefined) && (missing0 = "personal_sign_in.created"))) || ((data["personal_sign_in.deleted"] === undefined) && (missing0 = "personal_sign_in.deleted"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["storage.freed"] === undefined) && (missing0 = "storage.freed"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.held"] === undefined) && (missing0 = "automation_run.held"))) || ((data["automation_run.released"] === undefined) && (missing0 = "automation_run.released"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.posted"] === undefined) && (missing0 = "automation_run.posted"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
+if((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.access_changed"] === undefined) && (missing0 = "session.access_changed"))) || ((data["session.opened"] === undefined) && (missing0 = "session.opened"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.conversation_started"] === undefined) && (missing0 = "session.conversation_started"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.file_saved"] === undefined) && (missing0 = "session.file_saved"))) || ((data["session.changes_discarded"] === undefined) && (missing0 = "session.changes_discarded"))) || ((data["session.changes_restored"] === undefined) && (missing0 = "session.changes_restored"))) || ((data["session.files_lost"] === undefined) && (missing0 = "session.files_lost"))) || ((data["session.committed"] === undefined) && (missing0 = "session.committed"))) || ((data["session.branch_updated"] === undefined) && (missing0 = "session.branch_updated"))) || ((data["session.delivered"] === undefined) && (missing0 = "session.delivered"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["session.process_started"] === undefined) && (missing0 = "session.process_started"))) || ((data["session.process_removed"] === undefined) && (missing0 = "session.process_removed"))) || ((data["repository.created"] === undefined) && (missing0 = "repository.created"))) || ((data["repository.changed"] === undefined) && (missing0 = "repository.changed"))) || ((data["repository.deleted"] === undefined) && (missing0 = "repository.deleted"))) || ((data["permission_rule.created"] === undefined) && (missing0 = "permission_rule.created"))) || ((data["permission_rule.applied"] === undefined) && (missing0 = "permission_rule.applied"))) || ((data["permission_rule.deleted"] === undefined) && (missing0 = "permission_rule.deleted"))) || ((data["host_grant.created"] === undefined) && (missing0 = "host_grant.created"))) || ((data["host_grant.deleted"] === undefined) && (missing0 = "host_grant.deleted"))) || ((data["pull_request.proposed"] === undefined) && (missing0 = "pull_request.proposed"))) || ((data["pull_request.merge_requested"] === undefined) && (missing0 = "pull_request.merge_requested"))) || ((data["pull_request.merged"] === undefined) && (missing0 = "pull_request.merged"))) || ((data["pull_request.auto_merge_enabled"] === undefined) && (missing0 = "pull_request.auto_merge_enabled"))) || ((data["pull_request.auto_merge_cancelled"] === undefined) && (missing0 = "pull_request.auto_merge_cancelled"))) || ((data["pull_request.found"] === undefined) && (missing0 = "pull_request.found"))) || ((data["pull_request.replied"] === undefined) && (missing0 = "pull_request.replied"))) || ((data["pull_request.thread_resolved"] === undefined) && (missing0 = "pull_request.thread_resolved"))) || ((data["pull_request.review_requested"] === undefined) && (missing0 = "pull_request.review_requested"))) || ((data["pull_request.checks_restarted"] === undefined) && (missing0 = "pull_request.checks_restarted"))) || ((data["pull_request.branch_deleted"] === undefined) && (missing0 = "pull_request.branch_deleted"))) || ((data["branch.renamed"] === undefined) && (missing0 = "branch.renamed"))) || ((data["comparison.created"] === undefined) && (missing0 = "comparison.created"))) || ((data["comparison.ready"] === undefined) && (missing0 = "comparison.ready"))) || ((data["comparison.feedback_sent"] === undefined) && (missing0 = "comparison.feedback_sent"))) || ((data["comparison.retested"] === undefined) && (missing0 = "comparison.retested"))) || ((data["comparison.kept"] === undefined) && (missing0 = "comparison.kept"))) || ((data["comparison.stopped"] === undefined) && (missing0 = "comparison.stopped"))) || ((data["review.created"] === undefined) && (missing0 = "review.created"))) || ((data["review.ready"] === undefined) && (missing0 = "review.ready"))) || ((data["review.failed"] === undefined) && (missing0 = "review.failed"))) || ((data["review.changed"] === undefined) && (missing0 = "review.changed"))) || ((data["review.sent"] === undefined) && (missing0 = "review.sent"))) || ((data["review.retested"] === undefined) && (missing0 = "review.retested"))) || ((data["review.stopped"] === undefined) && (missing0 = "review.stopped"))) || ((data["session.tests_started"] === undefined) && (missing0 = "session.tests_started"))) || ((data["landing.created"] === undefined) && (missing0 = "landing.created"))) || ((data["landing.held"] === undefined) && (missing0 = "landing.held"))) || ((data["landing.approved"] === undefined) && (missing0 = "landing.approved"))) || ((data["landing.landed"] === undefined) && (missing0 = "landing.landed"))) || ((data["landing.ready"] === undefined) && (missing0 = "landing.ready"))) || ((data["landing.stopped"] === undefined) && (missing0 = "landing.stopped"))) || ((data["agent.changed"] === undefined) && (missing0 = "agent.changed"))) || ((data["agent.deleted"] === undefined) && (missing0 = "agent.deleted"))) || ((data["mcp_server.changed"] === undefined) && (missing0 = "mcp_server.changed"))) || ((data["mcp_server.deleted"] === undefined) && (missing0 = "mcp_server.deleted"))) || ((data["mcp_connection.started"] === undefined) && (missing0 = "mcp_connection.started"))) || ((data["mcp_connection.created"] === undefined) && (missing0 = "mcp_connection.created"))) || ((data["mcp_connection.deleted"] === undefined) && (missing0 = "mcp_connection.deleted"))) || ((data["member.erased"] === undefined) && (missing0 = "member.erased"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["visitor.revoked"] === undefined) && (missing0 = "visitor.revoked"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["directory_user.created"] === undefined) && (missing0 = "directory_user.created"))) || ((data["directory_user.changed"] === undefined) && (missing0 = "directory_user.changed"))) || ((data["directory_user.deleted"] === undefined) && (missing0 = "directory_user.deleted"))) || ((data["directory_group.created"] === undefined) && (missing0 = "directory_group.created"))) || ((data["directory_group.changed"] === undefined) && (missing0 = "directory_group.changed"))) || ((data["directory_group.deleted"] === undefined) && (missing0 = "directory_group.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["personal_credential.changed"] === undefined) && (missing0 = "personal_credential.changed"))) || ((data["personal_credential.deleted"] === undefined) && (missing0 = "personal_credential.deleted"))) || ((data["personal_sign_in.started"] === undefined) && (missing0 = "personal_sign_in.started"))) || ((data["personal_sign_in.created"] === undefined) && (missing0 = "personal_sign_in.created"))) || ((data["personal_sign_in.deleted"] === undefined) && (missing0 = "personal_sign_in.deleted"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["storage.freed"] === undefined) && (missing0 = "storage.freed"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.held"] === undefined) && (missing0 = "automation_run.held"))) || ((data["automation_run.released"] === undefined) && (missing0 = "automation_run.released"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.posted"] === undefined) && (missing0 = "automation_run.posted"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
 validate_whole_JournalData.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -10972,7 +10972,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delive
 return false;
 }
 if(!((((data35 === "branch") || (data35 === "merge")) || (data35 === "apply")) || (data35 === "push"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_9594380821d3.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_ffc4ed357382.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid30 = _errs88 === errors;
@@ -11259,7 +11259,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed
 return false;
 }
 if(!((((data48 === "end_turn") || (data48 === "max_tokens")) || (data48 === "max_turn_requests")) || (data48 === "refusal"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_9594380821d3.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_ffc4ed357382.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid41 = _errs121 === errors;
@@ -11485,7 +11485,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/pa
 return false;
 }
 if(!((data60 === "timed") || (data60 === "held"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/pause",schemaPath:"#/properties/turn.failed/properties/pause/enum",keyword:"enum",params:{allowedValues: schema_9594380821d3.properties["turn.failed"].properties.pause.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/pause",schemaPath:"#/properties/turn.failed/properties/pause/enum",keyword:"enum",params:{allowedValues: schema_ffc4ed357382.properties["turn.failed"].properties.pause.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid47 = _errs147 === errors;
@@ -13185,14 +13185,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["pull_request.merged"] !== undefined){
-let data151 = data["pull_request.merged"];
+if(data["pull_request.merge_requested"] !== undefined){
+let data151 = data["pull_request.merge_requested"];
 const _errs335 = errors;
 if(errors === _errs335){
 if(data151 && typeof data151 == "object" && !Array.isArray(data151)){
 let missing39;
-if((((((data151.number === undefined) && (missing39 = "number")) || ((data151.commit === undefined) && (missing39 = "commit"))) || ((data151.base === undefined) && (missing39 = "base"))) || ((data151.method === undefined) && (missing39 = "method"))) || ((data151.isQueued === undefined) && (missing39 = "isQueued"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged",schemaPath:"#/properties/pull_request.merged/required",keyword:"required",params:{missingProperty: missing39},message:"must have required property '"+missing39+"'"}];
+if(((data151.number === undefined) && (missing39 = "number")) || ((data151.commit === undefined) && (missing39 = "commit"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merge_requested",schemaPath:"#/properties/pull_request.merge_requested/required",keyword:"required",params:{missingProperty: missing39},message:"must have required property '"+missing39+"'"}];
 return false;
 }
 else {
@@ -13200,13 +13200,13 @@ if(data151.number !== undefined){
 let data152 = data151.number;
 const _errs337 = errors;
 if(!(((typeof data152 == "number") && (!(data152 % 1) && !isNaN(data152))) && (isFinite(data152)))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/number",schemaPath:"#/properties/pull_request.merged/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merge_requested/number",schemaPath:"#/properties/pull_request.merge_requested/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs337){
 if((typeof data152 == "number") && (isFinite(data152))){
 if(data152 < 1 || isNaN(data152)){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/number",schemaPath:"#/properties/pull_request.merged/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merge_requested/number",schemaPath:"#/properties/pull_request.merge_requested/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -13224,6 +13224,73 @@ const _errs340 = errors;
 if(errors === _errs340){
 if(typeof data153 === "string"){
 if(!pattern_1401a3e7c43e.test(data153)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merge_requested/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
+return false;
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merge_requested/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid94 = _errs339 === errors;
+}
+else {
+var valid94 = true;
+}
+}
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merge_requested",schemaPath:"#/properties/pull_request.merge_requested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs335 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["pull_request.merged"] !== undefined){
+let data154 = data["pull_request.merged"];
+const _errs342 = errors;
+if(errors === _errs342){
+if(data154 && typeof data154 == "object" && !Array.isArray(data154)){
+let missing40;
+if((((((data154.number === undefined) && (missing40 = "number")) || ((data154.commit === undefined) && (missing40 = "commit"))) || ((data154.base === undefined) && (missing40 = "base"))) || ((data154.method === undefined) && (missing40 = "method"))) || ((data154.isQueued === undefined) && (missing40 = "isQueued"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged",schemaPath:"#/properties/pull_request.merged/required",keyword:"required",params:{missingProperty: missing40},message:"must have required property '"+missing40+"'"}];
+return false;
+}
+else {
+if(data154.number !== undefined){
+let data155 = data154.number;
+const _errs344 = errors;
+if(!(((typeof data155 == "number") && (!(data155 % 1) && !isNaN(data155))) && (isFinite(data155)))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/number",schemaPath:"#/properties/pull_request.merged/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs344){
+if((typeof data155 == "number") && (isFinite(data155))){
+if(data155 < 1 || isNaN(data155)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/number",schemaPath:"#/properties/pull_request.merged/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+var valid96 = _errs344 === errors;
+}
+else {
+var valid96 = true;
+}
+if(valid96){
+if(data154.commit !== undefined){
+let data156 = data154.commit;
+const _errs346 = errors;
+const _errs347 = errors;
+if(errors === _errs347){
+if(typeof data156 === "string"){
+if(!pattern_1401a3e7c43e.test(data156)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -13233,29 +13300,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.m
 return false;
 }
 }
-var valid94 = _errs339 === errors;
+var valid96 = _errs346 === errors;
 }
 else {
-var valid94 = true;
+var valid96 = true;
 }
-if(valid94){
-if(data151.base !== undefined){
-let data154 = data151.base;
-const _errs342 = errors;
-const _errs343 = errors;
-if(errors === _errs343){
-if(typeof data154 === "string"){
-if(data154.length > 250 && func_0044e423799d(data154) > 250){
+if(valid96){
+if(data154.base !== undefined){
+let data157 = data154.base;
+const _errs349 = errors;
+const _errs350 = errors;
+if(errors === _errs350){
+if(typeof data157 === "string"){
+if(data157.length > 250 && func_0044e423799d(data157) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data154.length < 1){
+if(data157.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data154)){
+if(!pattern_4ba7c4dde302.test(data157)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -13267,39 +13334,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.m
 return false;
 }
 }
-var valid94 = _errs342 === errors;
+var valid96 = _errs349 === errors;
 }
 else {
-var valid94 = true;
+var valid96 = true;
 }
-if(valid94){
-if(data151.method !== undefined){
-let data155 = data151.method;
-const _errs345 = errors;
-if(typeof data155 !== "string"){
+if(valid96){
+if(data154.method !== undefined){
+let data158 = data154.method;
+const _errs352 = errors;
+if(typeof data158 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/method",schemaPath:"spec://protocol/#/$defs/MergeMethod/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((data155 === "merge") || (data155 === "squash")) || (data155 === "rebase")) || (data155 === "fastForward"))){
+if(!((((data158 === "merge") || (data158 === "squash")) || (data158 === "rebase")) || (data158 === "fastForward"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/method",schemaPath:"spec://protocol/#/$defs/MergeMethod/enum",keyword:"enum",params:{allowedValues: schema_a1c15f938a10.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid94 = _errs345 === errors;
+var valid96 = _errs352 === errors;
 }
 else {
-var valid94 = true;
+var valid96 = true;
 }
-if(valid94){
-if(data151.isQueued !== undefined){
-const _errs348 = errors;
-if(typeof data151.isQueued !== "boolean"){
+if(valid96){
+if(data154.isQueued !== undefined){
+const _errs355 = errors;
+if(typeof data154.isQueued !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/isQueued",schemaPath:"#/properties/pull_request.merged/properties/isQueued/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid94 = _errs348 === errors;
+var valid96 = _errs355 === errors;
 }
 else {
-var valid94 = true;
+var valid96 = true;
 }
 }
 }
@@ -13312,51 +13379,51 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.m
 return false;
 }
 }
-var valid0 = _errs335 === errors;
+var valid0 = _errs342 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["pull_request.auto_merge_enabled"] !== undefined){
-let data157 = data["pull_request.auto_merge_enabled"];
-const _errs350 = errors;
-if(errors === _errs350){
-if(data157 && typeof data157 == "object" && !Array.isArray(data157)){
-let missing40;
-if(((((data157.number === undefined) && (missing40 = "number")) || ((data157.commit === undefined) && (missing40 = "commit"))) || ((data157.base === undefined) && (missing40 = "base"))) || ((data157.method === undefined) && (missing40 = "method"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.auto_merge_enabled",schemaPath:"#/properties/pull_request.auto_merge_enabled/required",keyword:"required",params:{missingProperty: missing40},message:"must have required property '"+missing40+"'"}];
+let data160 = data["pull_request.auto_merge_enabled"];
+const _errs357 = errors;
+if(errors === _errs357){
+if(data160 && typeof data160 == "object" && !Array.isArray(data160)){
+let missing41;
+if(((((data160.number === undefined) && (missing41 = "number")) || ((data160.commit === undefined) && (missing41 = "commit"))) || ((data160.base === undefined) && (missing41 = "base"))) || ((data160.method === undefined) && (missing41 = "method"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.auto_merge_enabled",schemaPath:"#/properties/pull_request.auto_merge_enabled/required",keyword:"required",params:{missingProperty: missing41},message:"must have required property '"+missing41+"'"}];
 return false;
 }
 else {
-if(data157.number !== undefined){
-let data158 = data157.number;
-const _errs352 = errors;
-if(!(((typeof data158 == "number") && (!(data158 % 1) && !isNaN(data158))) && (isFinite(data158)))){
+if(data160.number !== undefined){
+let data161 = data160.number;
+const _errs359 = errors;
+if(!(((typeof data161 == "number") && (!(data161 % 1) && !isNaN(data161))) && (isFinite(data161)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.auto_merge_enabled/number",schemaPath:"#/properties/pull_request.auto_merge_enabled/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs352){
-if((typeof data158 == "number") && (isFinite(data158))){
-if(data158 < 1 || isNaN(data158)){
+if(errors === _errs359){
+if((typeof data161 == "number") && (isFinite(data161))){
+if(data161 < 1 || isNaN(data161)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.auto_merge_enabled/number",schemaPath:"#/properties/pull_request.auto_merge_enabled/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-var valid98 = _errs352 === errors;
+var valid100 = _errs359 === errors;
 }
 else {
-var valid98 = true;
+var valid100 = true;
 }
-if(valid98){
-if(data157.commit !== undefined){
-let data159 = data157.commit;
-const _errs354 = errors;
-const _errs355 = errors;
-if(errors === _errs355){
-if(typeof data159 === "string"){
-if(!pattern_1401a3e7c43e.test(data159)){
+if(valid100){
+if(data160.commit !== undefined){
+let data162 = data160.commit;
+const _errs361 = errors;
+const _errs362 = errors;
+if(errors === _errs362){
+if(typeof data162 === "string"){
+if(!pattern_1401a3e7c43e.test(data162)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.auto_merge_enabled/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -13366,29 +13433,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.a
 return false;
 }
 }
-var valid98 = _errs354 === errors;
+var valid100 = _errs361 === errors;
 }
 else {
-var valid98 = true;
+var valid100 = true;
 }
-if(valid98){
-if(data157.base !== undefined){
-let data160 = data157.base;
-const _errs357 = errors;
-const _errs358 = errors;
-if(errors === _errs358){
-if(typeof data160 === "string"){
-if(data160.length > 250 && func_0044e423799d(data160) > 250){
+if(valid100){
+if(data160.base !== undefined){
+let data163 = data160.base;
+const _errs364 = errors;
+const _errs365 = errors;
+if(errors === _errs365){
+if(typeof data163 === "string"){
+if(data163.length > 250 && func_0044e423799d(data163) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.auto_merge_enabled/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data160.length < 1){
+if(data163.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.auto_merge_enabled/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data160)){
+if(!pattern_4ba7c4dde302.test(data163)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.auto_merge_enabled/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -13400,27 +13467,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.a
 return false;
 }
 }
-var valid98 = _errs357 === errors;
+var valid100 = _errs364 === errors;
 }
 else {
-var valid98 = true;
+var valid100 = true;
 }
-if(valid98){
-if(data157.method !== undefined){
-let data161 = data157.method;
-const _errs360 = errors;
-if(typeof data161 !== "string"){
+if(valid100){
+if(data160.method !== undefined){
+let data164 = data160.method;
+const _errs367 = errors;
+if(typeof data164 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.auto_merge_enabled/method",schemaPath:"spec://protocol/#/$defs/MergeMethod/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((data161 === "merge") || (data161 === "squash")) || (data161 === "rebase")) || (data161 === "fastForward"))){
+if(!((((data164 === "merge") || (data164 === "squash")) || (data164 === "rebase")) || (data164 === "fastForward"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.auto_merge_enabled/method",schemaPath:"spec://protocol/#/$defs/MergeMethod/enum",keyword:"enum",params:{allowedValues: schema_a1c15f938a10.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid98 = _errs360 === errors;
+var valid100 = _errs367 === errors;
 }
 else {
-var valid98 = true;
+var valid100 = true;
 }
 }
 }
@@ -13432,33 +13499,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.a
 return false;
 }
 }
-var valid0 = _errs350 === errors;
+var valid0 = _errs357 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["pull_request.auto_merge_cancelled"] !== undefined){
-let data162 = data["pull_request.auto_merge_cancelled"];
-const _errs363 = errors;
-if(errors === _errs363){
-if(data162 && typeof data162 == "object" && !Array.isArray(data162)){
-let missing41;
-if((data162.number === undefined) && (missing41 = "number")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.auto_merge_cancelled",schemaPath:"#/properties/pull_request.auto_merge_cancelled/required",keyword:"required",params:{missingProperty: missing41},message:"must have required property '"+missing41+"'"}];
+let data165 = data["pull_request.auto_merge_cancelled"];
+const _errs370 = errors;
+if(errors === _errs370){
+if(data165 && typeof data165 == "object" && !Array.isArray(data165)){
+let missing42;
+if((data165.number === undefined) && (missing42 = "number")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.auto_merge_cancelled",schemaPath:"#/properties/pull_request.auto_merge_cancelled/required",keyword:"required",params:{missingProperty: missing42},message:"must have required property '"+missing42+"'"}];
 return false;
 }
 else {
-if(data162.number !== undefined){
-let data163 = data162.number;
-const _errs365 = errors;
-if(!(((typeof data163 == "number") && (!(data163 % 1) && !isNaN(data163))) && (isFinite(data163)))){
+if(data165.number !== undefined){
+let data166 = data165.number;
+const _errs372 = errors;
+if(!(((typeof data166 == "number") && (!(data166 % 1) && !isNaN(data166))) && (isFinite(data166)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.auto_merge_cancelled/number",schemaPath:"#/properties/pull_request.auto_merge_cancelled/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs365){
-if((typeof data163 == "number") && (isFinite(data163))){
-if(data163 < 1 || isNaN(data163)){
+if(errors === _errs372){
+if((typeof data166 == "number") && (isFinite(data166))){
+if(data166 < 1 || isNaN(data166)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.auto_merge_cancelled/number",schemaPath:"#/properties/pull_request.auto_merge_cancelled/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
@@ -13472,33 +13539,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.a
 return false;
 }
 }
-var valid0 = _errs363 === errors;
+var valid0 = _errs370 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["pull_request.found"] !== undefined){
-let data164 = data["pull_request.found"];
-const _errs367 = errors;
-if(errors === _errs367){
-if(data164 && typeof data164 == "object" && !Array.isArray(data164)){
-let missing42;
-if((data164.number === undefined) && (missing42 = "number")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.found",schemaPath:"#/properties/pull_request.found/required",keyword:"required",params:{missingProperty: missing42},message:"must have required property '"+missing42+"'"}];
+let data167 = data["pull_request.found"];
+const _errs374 = errors;
+if(errors === _errs374){
+if(data167 && typeof data167 == "object" && !Array.isArray(data167)){
+let missing43;
+if((data167.number === undefined) && (missing43 = "number")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.found",schemaPath:"#/properties/pull_request.found/required",keyword:"required",params:{missingProperty: missing43},message:"must have required property '"+missing43+"'"}];
 return false;
 }
 else {
-if(data164.number !== undefined){
-let data165 = data164.number;
-const _errs369 = errors;
-if(!(((typeof data165 == "number") && (!(data165 % 1) && !isNaN(data165))) && (isFinite(data165)))){
+if(data167.number !== undefined){
+let data168 = data167.number;
+const _errs376 = errors;
+if(!(((typeof data168 == "number") && (!(data168 % 1) && !isNaN(data168))) && (isFinite(data168)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.found/number",schemaPath:"#/properties/pull_request.found/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs369){
-if((typeof data165 == "number") && (isFinite(data165))){
-if(data165 < 1 || isNaN(data165)){
+if(errors === _errs376){
+if((typeof data168 == "number") && (isFinite(data168))){
+if(data168 < 1 || isNaN(data168)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.found/number",schemaPath:"#/properties/pull_request.found/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
@@ -13512,87 +13579,20 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.f
 return false;
 }
 }
-var valid0 = _errs367 === errors;
+var valid0 = _errs374 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["pull_request.replied"] !== undefined){
-let data166 = data["pull_request.replied"];
-const _errs371 = errors;
-if(errors === _errs371){
-if(data166 && typeof data166 == "object" && !Array.isArray(data166)){
-let missing43;
-if(((data166.number === undefined) && (missing43 = "number")) || ((data166.threadId === undefined) && (missing43 = "threadId"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.replied",schemaPath:"#/properties/pull_request.replied/required",keyword:"required",params:{missingProperty: missing43},message:"must have required property '"+missing43+"'"}];
-return false;
-}
-else {
-if(data166.number !== undefined){
-let data167 = data166.number;
-const _errs373 = errors;
-if(!(((typeof data167 == "number") && (!(data167 % 1) && !isNaN(data167))) && (isFinite(data167)))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.replied/number",schemaPath:"#/properties/pull_request.replied/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-if(errors === _errs373){
-if((typeof data167 == "number") && (isFinite(data167))){
-if(data167 < 1 || isNaN(data167)){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.replied/number",schemaPath:"#/properties/pull_request.replied/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
-return false;
-}
-}
-}
-var valid104 = _errs373 === errors;
-}
-else {
-var valid104 = true;
-}
-if(valid104){
-if(data166.threadId !== undefined){
-let data168 = data166.threadId;
-const _errs375 = errors;
-const _errs376 = errors;
-if(errors === _errs376){
-if(typeof data168 === "string"){
-if(!pattern_33e7e49a4ba8.test(data168)){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.replied/threadId",schemaPath:"spec://protocol/#/$defs/FeedbackId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{12}$\""}];
-return false;
-}
-}
-else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.replied/threadId",schemaPath:"spec://protocol/#/$defs/FeedbackId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid104 = _errs375 === errors;
-}
-else {
-var valid104 = true;
-}
-}
-}
-}
-else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.replied",schemaPath:"#/properties/pull_request.replied/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs371 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["pull_request.thread_resolved"] !== undefined){
-let data169 = data["pull_request.thread_resolved"];
+let data169 = data["pull_request.replied"];
 const _errs378 = errors;
 if(errors === _errs378){
 if(data169 && typeof data169 == "object" && !Array.isArray(data169)){
 let missing44;
 if(((data169.number === undefined) && (missing44 = "number")) || ((data169.threadId === undefined) && (missing44 = "threadId"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.thread_resolved",schemaPath:"#/properties/pull_request.thread_resolved/required",keyword:"required",params:{missingProperty: missing44},message:"must have required property '"+missing44+"'"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.replied",schemaPath:"#/properties/pull_request.replied/required",keyword:"required",params:{missingProperty: missing44},message:"must have required property '"+missing44+"'"}];
 return false;
 }
 else {
@@ -13600,13 +13600,13 @@ if(data169.number !== undefined){
 let data170 = data169.number;
 const _errs380 = errors;
 if(!(((typeof data170 == "number") && (!(data170 % 1) && !isNaN(data170))) && (isFinite(data170)))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.thread_resolved/number",schemaPath:"#/properties/pull_request.thread_resolved/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.replied/number",schemaPath:"#/properties/pull_request.replied/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs380){
 if((typeof data170 == "number") && (isFinite(data170))){
 if(data170 < 1 || isNaN(data170)){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.thread_resolved/number",schemaPath:"#/properties/pull_request.thread_resolved/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.replied/number",schemaPath:"#/properties/pull_request.replied/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -13624,12 +13624,12 @@ const _errs383 = errors;
 if(errors === _errs383){
 if(typeof data171 === "string"){
 if(!pattern_33e7e49a4ba8.test(data171)){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.thread_resolved/threadId",schemaPath:"spec://protocol/#/$defs/FeedbackId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{12}$\""}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.replied/threadId",schemaPath:"spec://protocol/#/$defs/FeedbackId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{12}$\""}];
 return false;
 }
 }
 else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.thread_resolved/threadId",schemaPath:"spec://protocol/#/$defs/FeedbackId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.replied/threadId",schemaPath:"spec://protocol/#/$defs/FeedbackId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -13642,7 +13642,7 @@ var valid106 = true;
 }
 }
 else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.thread_resolved",schemaPath:"#/properties/pull_request.thread_resolved/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.replied",schemaPath:"#/properties/pull_request.replied/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13652,14 +13652,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["pull_request.review_requested"] !== undefined){
-let data172 = data["pull_request.review_requested"];
+if(data["pull_request.thread_resolved"] !== undefined){
+let data172 = data["pull_request.thread_resolved"];
 const _errs385 = errors;
 if(errors === _errs385){
 if(data172 && typeof data172 == "object" && !Array.isArray(data172)){
 let missing45;
-if(((data172.number === undefined) && (missing45 = "number")) || ((data172.reviewers === undefined) && (missing45 = "reviewers"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.review_requested",schemaPath:"#/properties/pull_request.review_requested/required",keyword:"required",params:{missingProperty: missing45},message:"must have required property '"+missing45+"'"}];
+if(((data172.number === undefined) && (missing45 = "number")) || ((data172.threadId === undefined) && (missing45 = "threadId"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.thread_resolved",schemaPath:"#/properties/pull_request.thread_resolved/required",keyword:"required",params:{missingProperty: missing45},message:"must have required property '"+missing45+"'"}];
 return false;
 }
 else {
@@ -13667,13 +13667,13 @@ if(data172.number !== undefined){
 let data173 = data172.number;
 const _errs387 = errors;
 if(!(((typeof data173 == "number") && (!(data173 % 1) && !isNaN(data173))) && (isFinite(data173)))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.review_requested/number",schemaPath:"#/properties/pull_request.review_requested/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.thread_resolved/number",schemaPath:"#/properties/pull_request.thread_resolved/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs387){
 if((typeof data173 == "number") && (isFinite(data173))){
 if(data173 < 1 || isNaN(data173)){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.review_requested/number",schemaPath:"#/properties/pull_request.review_requested/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.thread_resolved/number",schemaPath:"#/properties/pull_request.thread_resolved/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -13684,49 +13684,19 @@ else {
 var valid108 = true;
 }
 if(valid108){
-if(data172.reviewers !== undefined){
-let data174 = data172.reviewers;
+if(data172.threadId !== undefined){
+let data174 = data172.threadId;
 const _errs389 = errors;
-if(errors === _errs389){
-if(Array.isArray(data174)){
-if(data174.length > 15){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.review_requested/reviewers",schemaPath:"#/properties/pull_request.review_requested/properties/reviewers/maxItems",keyword:"maxItems",params:{limit: 15},message:"must NOT have more than 15 items"}];
-return false;
-}
-else {
-var valid109 = true;
-const len0 = data174.length;
-for(let i0=0; i0<len0; i0++){
-let data175 = data174[i0];
-const _errs391 = errors;
-const _errs392 = errors;
-if(errors === _errs392){
-if(typeof data175 === "string"){
-if(data175.length > 255 && func_0044e423799d(data175) > 255){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.review_requested/reviewers/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
-return false;
-}
-else {
-if(!pattern_687decad65c9.test(data175)){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.review_requested/reviewers/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[^\\s/]+(/[^\\s/]+)?$\""}];
+const _errs390 = errors;
+if(errors === _errs390){
+if(typeof data174 === "string"){
+if(!pattern_33e7e49a4ba8.test(data174)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.thread_resolved/threadId",schemaPath:"spec://protocol/#/$defs/FeedbackId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{12}$\""}];
 return false;
 }
 }
-}
 else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.review_requested/reviewers/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid109 = _errs391 === errors;
-if(!valid109){
-break;
-}
-}
-}
-}
-else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.review_requested/reviewers",schemaPath:"#/properties/pull_request.review_requested/properties/reviewers/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.thread_resolved/threadId",schemaPath:"spec://protocol/#/$defs/FeedbackId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -13739,7 +13709,7 @@ var valid108 = true;
 }
 }
 else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.review_requested",schemaPath:"#/properties/pull_request.review_requested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.thread_resolved",schemaPath:"#/properties/pull_request.thread_resolved/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13749,45 +13719,142 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["pull_request.checks_restarted"] !== undefined){
-let data176 = data["pull_request.checks_restarted"];
-const _errs394 = errors;
-if(errors === _errs394){
-if(data176 && typeof data176 == "object" && !Array.isArray(data176)){
+if(data["pull_request.review_requested"] !== undefined){
+let data175 = data["pull_request.review_requested"];
+const _errs392 = errors;
+if(errors === _errs392){
+if(data175 && typeof data175 == "object" && !Array.isArray(data175)){
 let missing46;
-if((((data176.number === undefined) && (missing46 = "number")) || ((data176.commit === undefined) && (missing46 = "commit"))) || ((data176.checks === undefined) && (missing46 = "checks"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.checks_restarted",schemaPath:"#/properties/pull_request.checks_restarted/required",keyword:"required",params:{missingProperty: missing46},message:"must have required property '"+missing46+"'"}];
+if(((data175.number === undefined) && (missing46 = "number")) || ((data175.reviewers === undefined) && (missing46 = "reviewers"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.review_requested",schemaPath:"#/properties/pull_request.review_requested/required",keyword:"required",params:{missingProperty: missing46},message:"must have required property '"+missing46+"'"}];
 return false;
 }
 else {
-if(data176.number !== undefined){
-let data177 = data176.number;
+if(data175.number !== undefined){
+let data176 = data175.number;
+const _errs394 = errors;
+if(!(((typeof data176 == "number") && (!(data176 % 1) && !isNaN(data176))) && (isFinite(data176)))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.review_requested/number",schemaPath:"#/properties/pull_request.review_requested/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs394){
+if((typeof data176 == "number") && (isFinite(data176))){
+if(data176 < 1 || isNaN(data176)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.review_requested/number",schemaPath:"#/properties/pull_request.review_requested/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+var valid110 = _errs394 === errors;
+}
+else {
+var valid110 = true;
+}
+if(valid110){
+if(data175.reviewers !== undefined){
+let data177 = data175.reviewers;
 const _errs396 = errors;
-if(!(((typeof data177 == "number") && (!(data177 % 1) && !isNaN(data177))) && (isFinite(data177)))){
+if(errors === _errs396){
+if(Array.isArray(data177)){
+if(data177.length > 15){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.review_requested/reviewers",schemaPath:"#/properties/pull_request.review_requested/properties/reviewers/maxItems",keyword:"maxItems",params:{limit: 15},message:"must NOT have more than 15 items"}];
+return false;
+}
+else {
+var valid111 = true;
+const len0 = data177.length;
+for(let i0=0; i0<len0; i0++){
+let data178 = data177[i0];
+const _errs398 = errors;
+const _errs399 = errors;
+if(errors === _errs399){
+if(typeof data178 === "string"){
+if(data178.length > 255 && func_0044e423799d(data178) > 255){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.review_requested/reviewers/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+else {
+if(!pattern_687decad65c9.test(data178)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.review_requested/reviewers/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[^\\s/]+(/[^\\s/]+)?$\""}];
+return false;
+}
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.review_requested/reviewers/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid111 = _errs398 === errors;
+if(!valid111){
+break;
+}
+}
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.review_requested/reviewers",schemaPath:"#/properties/pull_request.review_requested/properties/reviewers/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid110 = _errs396 === errors;
+}
+else {
+var valid110 = true;
+}
+}
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.review_requested",schemaPath:"#/properties/pull_request.review_requested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs392 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["pull_request.checks_restarted"] !== undefined){
+let data179 = data["pull_request.checks_restarted"];
+const _errs401 = errors;
+if(errors === _errs401){
+if(data179 && typeof data179 == "object" && !Array.isArray(data179)){
+let missing47;
+if((((data179.number === undefined) && (missing47 = "number")) || ((data179.commit === undefined) && (missing47 = "commit"))) || ((data179.checks === undefined) && (missing47 = "checks"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.checks_restarted",schemaPath:"#/properties/pull_request.checks_restarted/required",keyword:"required",params:{missingProperty: missing47},message:"must have required property '"+missing47+"'"}];
+return false;
+}
+else {
+if(data179.number !== undefined){
+let data180 = data179.number;
+const _errs403 = errors;
+if(!(((typeof data180 == "number") && (!(data180 % 1) && !isNaN(data180))) && (isFinite(data180)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.checks_restarted/number",schemaPath:"#/properties/pull_request.checks_restarted/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs396){
-if((typeof data177 == "number") && (isFinite(data177))){
-if(data177 < 1 || isNaN(data177)){
+if(errors === _errs403){
+if((typeof data180 == "number") && (isFinite(data180))){
+if(data180 < 1 || isNaN(data180)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.checks_restarted/number",schemaPath:"#/properties/pull_request.checks_restarted/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-var valid111 = _errs396 === errors;
+var valid113 = _errs403 === errors;
 }
 else {
-var valid111 = true;
+var valid113 = true;
 }
-if(valid111){
-if(data176.commit !== undefined){
-let data178 = data176.commit;
-const _errs398 = errors;
-const _errs399 = errors;
-if(errors === _errs399){
-if(typeof data178 === "string"){
-if(!pattern_1401a3e7c43e.test(data178)){
+if(valid113){
+if(data179.commit !== undefined){
+let data181 = data179.commit;
+const _errs405 = errors;
+const _errs406 = errors;
+if(errors === _errs406){
+if(typeof data181 === "string"){
+if(!pattern_1401a3e7c43e.test(data181)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.checks_restarted/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -13797,32 +13864,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.c
 return false;
 }
 }
-var valid111 = _errs398 === errors;
+var valid113 = _errs405 === errors;
 }
 else {
-var valid111 = true;
+var valid113 = true;
 }
-if(valid111){
-if(data176.checks !== undefined){
-let data179 = data176.checks;
-const _errs401 = errors;
-const _errs402 = errors;
-if(!(((typeof data179 == "number") && (!(data179 % 1) && !isNaN(data179))) && (isFinite(data179)))){
+if(valid113){
+if(data179.checks !== undefined){
+let data182 = data179.checks;
+const _errs408 = errors;
+const _errs409 = errors;
+if(!(((typeof data182 == "number") && (!(data182 % 1) && !isNaN(data182))) && (isFinite(data182)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.checks_restarted/checks",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs402){
-if((typeof data179 == "number") && (isFinite(data179))){
-if(data179 < 0 || isNaN(data179)){
+if(errors === _errs409){
+if((typeof data182 == "number") && (isFinite(data182))){
+if(data182 < 0 || isNaN(data182)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.checks_restarted/checks",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid111 = _errs401 === errors;
+var valid113 = _errs408 === errors;
 }
 else {
-var valid111 = true;
+var valid113 = true;
 }
 }
 }
@@ -13833,51 +13900,51 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.c
 return false;
 }
 }
-var valid0 = _errs394 === errors;
+var valid0 = _errs401 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["pull_request.branch_deleted"] !== undefined){
-let data180 = data["pull_request.branch_deleted"];
-const _errs404 = errors;
-if(errors === _errs404){
-if(data180 && typeof data180 == "object" && !Array.isArray(data180)){
-let missing47;
-if((((data180.number === undefined) && (missing47 = "number")) || ((data180.commit === undefined) && (missing47 = "commit"))) || ((data180.head === undefined) && (missing47 = "head"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.branch_deleted",schemaPath:"#/properties/pull_request.branch_deleted/required",keyword:"required",params:{missingProperty: missing47},message:"must have required property '"+missing47+"'"}];
+let data183 = data["pull_request.branch_deleted"];
+const _errs411 = errors;
+if(errors === _errs411){
+if(data183 && typeof data183 == "object" && !Array.isArray(data183)){
+let missing48;
+if((((data183.number === undefined) && (missing48 = "number")) || ((data183.commit === undefined) && (missing48 = "commit"))) || ((data183.head === undefined) && (missing48 = "head"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.branch_deleted",schemaPath:"#/properties/pull_request.branch_deleted/required",keyword:"required",params:{missingProperty: missing48},message:"must have required property '"+missing48+"'"}];
 return false;
 }
 else {
-if(data180.number !== undefined){
-let data181 = data180.number;
-const _errs406 = errors;
-if(!(((typeof data181 == "number") && (!(data181 % 1) && !isNaN(data181))) && (isFinite(data181)))){
+if(data183.number !== undefined){
+let data184 = data183.number;
+const _errs413 = errors;
+if(!(((typeof data184 == "number") && (!(data184 % 1) && !isNaN(data184))) && (isFinite(data184)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.branch_deleted/number",schemaPath:"#/properties/pull_request.branch_deleted/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs406){
-if((typeof data181 == "number") && (isFinite(data181))){
-if(data181 < 1 || isNaN(data181)){
+if(errors === _errs413){
+if((typeof data184 == "number") && (isFinite(data184))){
+if(data184 < 1 || isNaN(data184)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.branch_deleted/number",schemaPath:"#/properties/pull_request.branch_deleted/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-var valid114 = _errs406 === errors;
+var valid116 = _errs413 === errors;
 }
 else {
-var valid114 = true;
+var valid116 = true;
 }
-if(valid114){
-if(data180.commit !== undefined){
-let data182 = data180.commit;
-const _errs408 = errors;
-const _errs409 = errors;
-if(errors === _errs409){
-if(typeof data182 === "string"){
-if(!pattern_1401a3e7c43e.test(data182)){
+if(valid116){
+if(data183.commit !== undefined){
+let data185 = data183.commit;
+const _errs415 = errors;
+const _errs416 = errors;
+if(errors === _errs416){
+if(typeof data185 === "string"){
+if(!pattern_1401a3e7c43e.test(data185)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.branch_deleted/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -13887,29 +13954,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.b
 return false;
 }
 }
-var valid114 = _errs408 === errors;
+var valid116 = _errs415 === errors;
 }
 else {
-var valid114 = true;
+var valid116 = true;
 }
-if(valid114){
-if(data180.head !== undefined){
-let data183 = data180.head;
-const _errs411 = errors;
-const _errs412 = errors;
-if(errors === _errs412){
-if(typeof data183 === "string"){
-if(data183.length > 250 && func_0044e423799d(data183) > 250){
+if(valid116){
+if(data183.head !== undefined){
+let data186 = data183.head;
+const _errs418 = errors;
+const _errs419 = errors;
+if(errors === _errs419){
+if(typeof data186 === "string"){
+if(data186.length > 250 && func_0044e423799d(data186) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.branch_deleted/head",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data183.length < 1){
+if(data186.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.branch_deleted/head",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data183)){
+if(!pattern_4ba7c4dde302.test(data186)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.branch_deleted/head",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -13921,10 +13988,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.b
 return false;
 }
 }
-var valid114 = _errs411 === errors;
+var valid116 = _errs418 === errors;
 }
 else {
-var valid114 = true;
+var valid116 = true;
 }
 }
 }
@@ -13935,39 +14002,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.b
 return false;
 }
 }
-var valid0 = _errs404 === errors;
+var valid0 = _errs411 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["branch.renamed"] !== undefined){
-let data184 = data["branch.renamed"];
-const _errs414 = errors;
-if(errors === _errs414){
-if(data184 && typeof data184 == "object" && !Array.isArray(data184)){
-let missing48;
-if((data184.name === undefined) && (missing48 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed",schemaPath:"#/properties/branch.renamed/required",keyword:"required",params:{missingProperty: missing48},message:"must have required property '"+missing48+"'"}];
+let data187 = data["branch.renamed"];
+const _errs421 = errors;
+if(errors === _errs421){
+if(data187 && typeof data187 == "object" && !Array.isArray(data187)){
+let missing49;
+if((data187.name === undefined) && (missing49 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed",schemaPath:"#/properties/branch.renamed/required",keyword:"required",params:{missingProperty: missing49},message:"must have required property '"+missing49+"'"}];
 return false;
 }
 else {
-if(data184.name !== undefined){
-let data185 = data184.name;
-const _errs417 = errors;
-if(errors === _errs417){
-if(typeof data185 === "string"){
-if(data185.length > 250 && func_0044e423799d(data185) > 250){
+if(data187.name !== undefined){
+let data188 = data187.name;
+const _errs424 = errors;
+if(errors === _errs424){
+if(typeof data188 === "string"){
+if(data188.length > 250 && func_0044e423799d(data188) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data185.length < 1){
+if(data188.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data185)){
+if(!pattern_4ba7c4dde302.test(data188)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -13987,100 +14054,16 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed
 return false;
 }
 }
-var valid0 = _errs414 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.created"] !== undefined){
-const _errs419 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.created"], {instancePath:instancePath+"/comparison.created",parentData:data,parentDataProperty:"comparison.created",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs419 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.ready"] !== undefined){
-const _errs420 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.ready"], {instancePath:instancePath+"/comparison.ready",parentData:data,parentDataProperty:"comparison.ready",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs420 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.feedback_sent"] !== undefined){
-const _errs421 = errors;
-if(!(validate_type_AttemptEntry(data["comparison.feedback_sent"], {instancePath:instancePath+"/comparison.feedback_sent",parentData:data,parentDataProperty:"comparison.feedback_sent",rootData}))){
-vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs421 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comparison.retested"] !== undefined){
-const _errs422 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.retested"], {instancePath:instancePath+"/comparison.retested",parentData:data,parentDataProperty:"comparison.retested",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs422 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.kept"] !== undefined){
-const _errs423 = errors;
-if(!(validate_type_AttemptEntry(data["comparison.kept"], {instancePath:instancePath+"/comparison.kept",parentData:data,parentDataProperty:"comparison.kept",rootData}))){
-vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs423 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.stopped"] !== undefined){
-const _errs424 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.stopped"], {instancePath:instancePath+"/comparison.stopped",parentData:data,parentDataProperty:"comparison.stopped",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs424 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["review.created"] !== undefined){
-const _errs425 = errors;
-if(!(validate_type_ReviewEntry(data["review.created"], {instancePath:instancePath+"/review.created",parentData:data,parentDataProperty:"review.created",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs425 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["review.ready"] !== undefined){
+if(data["comparison.created"] !== undefined){
 const _errs426 = errors;
-if(!(validate_type_ReviewEntry(data["review.ready"], {instancePath:instancePath+"/review.ready",parentData:data,parentDataProperty:"review.ready",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_ComparisonEntry(data["comparison.created"], {instancePath:instancePath+"/comparison.created",parentData:data,parentDataProperty:"comparison.created",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs426 === errors;
@@ -14089,10 +14072,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.failed"] !== undefined){
+if(data["comparison.ready"] !== undefined){
 const _errs427 = errors;
-if(!(validate_type_ReviewEntry(data["review.failed"], {instancePath:instancePath+"/review.failed",parentData:data,parentDataProperty:"review.failed",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_ComparisonEntry(data["comparison.ready"], {instancePath:instancePath+"/comparison.ready",parentData:data,parentDataProperty:"comparison.ready",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs427 === errors;
@@ -14101,10 +14084,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.changed"] !== undefined){
+if(data["comparison.feedback_sent"] !== undefined){
 const _errs428 = errors;
-if(!(validate_type_ReviewEntry(data["review.changed"], {instancePath:instancePath+"/review.changed",parentData:data,parentDataProperty:"review.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_AttemptEntry(data["comparison.feedback_sent"], {instancePath:instancePath+"/comparison.feedback_sent",parentData:data,parentDataProperty:"comparison.feedback_sent",rootData}))){
+vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs428 === errors;
@@ -14113,10 +14096,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.sent"] !== undefined){
+if(data["comparison.retested"] !== undefined){
 const _errs429 = errors;
-if(!(validate_type_ReviewEntry(data["review.sent"], {instancePath:instancePath+"/review.sent",parentData:data,parentDataProperty:"review.sent",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_ComparisonEntry(data["comparison.retested"], {instancePath:instancePath+"/comparison.retested",parentData:data,parentDataProperty:"comparison.retested",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs429 === errors;
@@ -14125,10 +14108,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.retested"] !== undefined){
+if(data["comparison.kept"] !== undefined){
 const _errs430 = errors;
-if(!(validate_type_ReviewEntry(data["review.retested"], {instancePath:instancePath+"/review.retested",parentData:data,parentDataProperty:"review.retested",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_AttemptEntry(data["comparison.kept"], {instancePath:instancePath+"/comparison.kept",parentData:data,parentDataProperty:"comparison.kept",rootData}))){
+vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs430 === errors;
@@ -14137,10 +14120,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["review.stopped"] !== undefined){
+if(data["comparison.stopped"] !== undefined){
 const _errs431 = errors;
-if(!(validate_type_ReviewEntry(data["review.stopped"], {instancePath:instancePath+"/review.stopped",parentData:data,parentDataProperty:"review.stopped",rootData}))){
-vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+if(!(validate_type_ComparisonEntry(data["comparison.stopped"], {instancePath:instancePath+"/comparison.stopped",parentData:data,parentDataProperty:"comparison.stopped",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs431 === errors;
@@ -14149,23 +14132,107 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["session.tests_started"] !== undefined){
-let data199 = data["session.tests_started"];
+if(data["review.created"] !== undefined){
 const _errs432 = errors;
-if(errors === _errs432){
-if(data199 && typeof data199 == "object" && !Array.isArray(data199)){
-let missing49;
-if((data199.tree === undefined) && (missing49 = "tree")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.tests_started",schemaPath:"#/properties/session.tests_started/required",keyword:"required",params:{missingProperty: missing49},message:"must have required property '"+missing49+"'"}];
+if(!(validate_type_ReviewEntry(data["review.created"], {instancePath:instancePath+"/review.created",parentData:data,parentDataProperty:"review.created",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs432 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.ready"] !== undefined){
+const _errs433 = errors;
+if(!(validate_type_ReviewEntry(data["review.ready"], {instancePath:instancePath+"/review.ready",parentData:data,parentDataProperty:"review.ready",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs433 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.failed"] !== undefined){
+const _errs434 = errors;
+if(!(validate_type_ReviewEntry(data["review.failed"], {instancePath:instancePath+"/review.failed",parentData:data,parentDataProperty:"review.failed",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs434 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.changed"] !== undefined){
+const _errs435 = errors;
+if(!(validate_type_ReviewEntry(data["review.changed"], {instancePath:instancePath+"/review.changed",parentData:data,parentDataProperty:"review.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs435 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.sent"] !== undefined){
+const _errs436 = errors;
+if(!(validate_type_ReviewEntry(data["review.sent"], {instancePath:instancePath+"/review.sent",parentData:data,parentDataProperty:"review.sent",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs436 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.retested"] !== undefined){
+const _errs437 = errors;
+if(!(validate_type_ReviewEntry(data["review.retested"], {instancePath:instancePath+"/review.retested",parentData:data,parentDataProperty:"review.retested",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs437 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.stopped"] !== undefined){
+const _errs438 = errors;
+if(!(validate_type_ReviewEntry(data["review.stopped"], {instancePath:instancePath+"/review.stopped",parentData:data,parentDataProperty:"review.stopped",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs438 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["session.tests_started"] !== undefined){
+let data202 = data["session.tests_started"];
+const _errs439 = errors;
+if(errors === _errs439){
+if(data202 && typeof data202 == "object" && !Array.isArray(data202)){
+let missing50;
+if((data202.tree === undefined) && (missing50 = "tree")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.tests_started",schemaPath:"#/properties/session.tests_started/required",keyword:"required",params:{missingProperty: missing50},message:"must have required property '"+missing50+"'"}];
 return false;
 }
 else {
-if(data199.tree !== undefined){
-let data200 = data199.tree;
-const _errs435 = errors;
-if(errors === _errs435){
-if(typeof data200 === "string"){
-if(!pattern_1401a3e7c43e.test(data200)){
+if(data202.tree !== undefined){
+let data203 = data202.tree;
+const _errs442 = errors;
+if(errors === _errs442){
+if(typeof data203 === "string"){
+if(!pattern_1401a3e7c43e.test(data203)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.tests_started/tree",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -14183,111 +14250,111 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.tests_
 return false;
 }
 }
-var valid0 = _errs432 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["landing.created"] !== undefined){
-const _errs437 = errors;
-if(!(validate_type_LandingEntry(data["landing.created"], {instancePath:instancePath+"/landing.created",parentData:data,parentDataProperty:"landing.created",rootData}))){
-vErrors = vErrors === null ? validate_type_LandingEntry.errors : vErrors.concat(validate_type_LandingEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs437 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["landing.held"] !== undefined){
-const _errs438 = errors;
-if(!(validate_type_LandingEntry(data["landing.held"], {instancePath:instancePath+"/landing.held",parentData:data,parentDataProperty:"landing.held",rootData}))){
-vErrors = vErrors === null ? validate_type_LandingEntry.errors : vErrors.concat(validate_type_LandingEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs438 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["landing.approved"] !== undefined){
-const _errs439 = errors;
-if(!(validate_type_LandingEntry(data["landing.approved"], {instancePath:instancePath+"/landing.approved",parentData:data,parentDataProperty:"landing.approved",rootData}))){
-vErrors = vErrors === null ? validate_type_LandingEntry.errors : vErrors.concat(validate_type_LandingEntry.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs439 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data["landing.created"] !== undefined){
+const _errs444 = errors;
+if(!(validate_type_LandingEntry(data["landing.created"], {instancePath:instancePath+"/landing.created",parentData:data,parentDataProperty:"landing.created",rootData}))){
+vErrors = vErrors === null ? validate_type_LandingEntry.errors : vErrors.concat(validate_type_LandingEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs444 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["landing.held"] !== undefined){
+const _errs445 = errors;
+if(!(validate_type_LandingEntry(data["landing.held"], {instancePath:instancePath+"/landing.held",parentData:data,parentDataProperty:"landing.held",rootData}))){
+vErrors = vErrors === null ? validate_type_LandingEntry.errors : vErrors.concat(validate_type_LandingEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs445 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["landing.approved"] !== undefined){
+const _errs446 = errors;
+if(!(validate_type_LandingEntry(data["landing.approved"], {instancePath:instancePath+"/landing.approved",parentData:data,parentDataProperty:"landing.approved",rootData}))){
+vErrors = vErrors === null ? validate_type_LandingEntry.errors : vErrors.concat(validate_type_LandingEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs446 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["landing.landed"] !== undefined){
-const _errs440 = errors;
+const _errs447 = errors;
 if(!(validate_type_LandingEntry(data["landing.landed"], {instancePath:instancePath+"/landing.landed",parentData:data,parentDataProperty:"landing.landed",rootData}))){
 vErrors = vErrors === null ? validate_type_LandingEntry.errors : vErrors.concat(validate_type_LandingEntry.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs440 === errors;
+var valid0 = _errs447 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["landing.ready"] !== undefined){
-const _errs441 = errors;
+const _errs448 = errors;
 if(!(validate_type_LandingEntry(data["landing.ready"], {instancePath:instancePath+"/landing.ready",parentData:data,parentDataProperty:"landing.ready",rootData}))){
 vErrors = vErrors === null ? validate_type_LandingEntry.errors : vErrors.concat(validate_type_LandingEntry.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs441 === errors;
+var valid0 = _errs448 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["landing.stopped"] !== undefined){
-const _errs442 = errors;
+const _errs449 = errors;
 if(!(validate_type_LandingEntry(data["landing.stopped"], {instancePath:instancePath+"/landing.stopped",parentData:data,parentDataProperty:"landing.stopped",rootData}))){
 vErrors = vErrors === null ? validate_type_LandingEntry.errors : vErrors.concat(validate_type_LandingEntry.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs442 === errors;
+var valid0 = _errs449 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["agent.changed"] !== undefined){
-let data207 = data["agent.changed"];
-const _errs443 = errors;
-if(errors === _errs443){
-if(data207 && typeof data207 == "object" && !Array.isArray(data207)){
-let missing50;
-if((data207.agentType === undefined) && (missing50 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed",schemaPath:"#/properties/agent.changed/required",keyword:"required",params:{missingProperty: missing50},message:"must have required property '"+missing50+"'"}];
+let data210 = data["agent.changed"];
+const _errs450 = errors;
+if(errors === _errs450){
+if(data210 && typeof data210 == "object" && !Array.isArray(data210)){
+let missing51;
+if((data210.agentType === undefined) && (missing51 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed",schemaPath:"#/properties/agent.changed/required",keyword:"required",params:{missingProperty: missing51},message:"must have required property '"+missing51+"'"}];
 return false;
 }
 else {
-if(data207.agentType !== undefined){
-let data208 = data207.agentType;
-const _errs446 = errors;
-if(errors === _errs446){
-if(typeof data208 === "string"){
-if(data208.length > 64 && func_0044e423799d(data208) > 64){
+if(data210.agentType !== undefined){
+let data211 = data210.agentType;
+const _errs453 = errors;
+if(errors === _errs453){
+if(typeof data211 === "string"){
+if(data211.length > 64 && func_0044e423799d(data211) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data208.length < 1){
+if(data211.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data208)){
+if(!pattern_2cc762e757a6.test(data211)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -14307,39 +14374,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed"
 return false;
 }
 }
-var valid0 = _errs443 === errors;
+var valid0 = _errs450 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["agent.deleted"] !== undefined){
-let data209 = data["agent.deleted"];
-const _errs448 = errors;
-if(errors === _errs448){
-if(data209 && typeof data209 == "object" && !Array.isArray(data209)){
-let missing51;
-if((data209.agentType === undefined) && (missing51 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted",schemaPath:"#/properties/agent.deleted/required",keyword:"required",params:{missingProperty: missing51},message:"must have required property '"+missing51+"'"}];
+let data212 = data["agent.deleted"];
+const _errs455 = errors;
+if(errors === _errs455){
+if(data212 && typeof data212 == "object" && !Array.isArray(data212)){
+let missing52;
+if((data212.agentType === undefined) && (missing52 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted",schemaPath:"#/properties/agent.deleted/required",keyword:"required",params:{missingProperty: missing52},message:"must have required property '"+missing52+"'"}];
 return false;
 }
 else {
-if(data209.agentType !== undefined){
-let data210 = data209.agentType;
-const _errs451 = errors;
-if(errors === _errs451){
-if(typeof data210 === "string"){
-if(data210.length > 64 && func_0044e423799d(data210) > 64){
+if(data212.agentType !== undefined){
+let data213 = data212.agentType;
+const _errs458 = errors;
+if(errors === _errs458){
+if(typeof data213 === "string"){
+if(data213.length > 64 && func_0044e423799d(data213) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data210.length < 1){
+if(data213.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data210)){
+if(!pattern_2cc762e757a6.test(data213)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -14359,39 +14426,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted"
 return false;
 }
 }
-var valid0 = _errs448 === errors;
+var valid0 = _errs455 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.changed"] !== undefined){
-let data211 = data["mcp_server.changed"];
-const _errs453 = errors;
-if(errors === _errs453){
-if(data211 && typeof data211 == "object" && !Array.isArray(data211)){
-let missing52;
-if((data211.name === undefined) && (missing52 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing52},message:"must have required property '"+missing52+"'"}];
+let data214 = data["mcp_server.changed"];
+const _errs460 = errors;
+if(errors === _errs460){
+if(data214 && typeof data214 == "object" && !Array.isArray(data214)){
+let missing53;
+if((data214.name === undefined) && (missing53 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing53},message:"must have required property '"+missing53+"'"}];
 return false;
 }
 else {
-if(data211.name !== undefined){
-let data212 = data211.name;
-const _errs456 = errors;
-if(errors === _errs456){
-if(typeof data212 === "string"){
-if(data212.length > 64 && func_0044e423799d(data212) > 64){
+if(data214.name !== undefined){
+let data215 = data214.name;
+const _errs463 = errors;
+if(errors === _errs463){
+if(typeof data215 === "string"){
+if(data215.length > 64 && func_0044e423799d(data215) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data212.length < 1){
+if(data215.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data212)){
+if(!pattern_4557c6f7301c.test(data215)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -14411,39 +14478,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.cha
 return false;
 }
 }
-var valid0 = _errs453 === errors;
+var valid0 = _errs460 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.deleted"] !== undefined){
-let data213 = data["mcp_server.deleted"];
-const _errs458 = errors;
-if(errors === _errs458){
-if(data213 && typeof data213 == "object" && !Array.isArray(data213)){
-let missing53;
-if((data213.name === undefined) && (missing53 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing53},message:"must have required property '"+missing53+"'"}];
+let data216 = data["mcp_server.deleted"];
+const _errs465 = errors;
+if(errors === _errs465){
+if(data216 && typeof data216 == "object" && !Array.isArray(data216)){
+let missing54;
+if((data216.name === undefined) && (missing54 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing54},message:"must have required property '"+missing54+"'"}];
 return false;
 }
 else {
-if(data213.name !== undefined){
-let data214 = data213.name;
-const _errs461 = errors;
-if(errors === _errs461){
-if(typeof data214 === "string"){
-if(data214.length > 64 && func_0044e423799d(data214) > 64){
+if(data216.name !== undefined){
+let data217 = data216.name;
+const _errs468 = errors;
+if(errors === _errs468){
+if(typeof data217 === "string"){
+if(data217.length > 64 && func_0044e423799d(data217) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data214.length < 1){
+if(data217.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data214)){
+if(!pattern_4557c6f7301c.test(data217)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -14463,39 +14530,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.del
 return false;
 }
 }
-var valid0 = _errs458 === errors;
+var valid0 = _errs465 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_connection.started"] !== undefined){
-let data215 = data["mcp_connection.started"];
-const _errs463 = errors;
-if(errors === _errs463){
-if(data215 && typeof data215 == "object" && !Array.isArray(data215)){
-let missing54;
-if((data215.name === undefined) && (missing54 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started",schemaPath:"#/properties/mcp_connection.started/required",keyword:"required",params:{missingProperty: missing54},message:"must have required property '"+missing54+"'"}];
+let data218 = data["mcp_connection.started"];
+const _errs470 = errors;
+if(errors === _errs470){
+if(data218 && typeof data218 == "object" && !Array.isArray(data218)){
+let missing55;
+if((data218.name === undefined) && (missing55 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started",schemaPath:"#/properties/mcp_connection.started/required",keyword:"required",params:{missingProperty: missing55},message:"must have required property '"+missing55+"'"}];
 return false;
 }
 else {
-if(data215.name !== undefined){
-let data216 = data215.name;
-const _errs466 = errors;
-if(errors === _errs466){
-if(typeof data216 === "string"){
-if(data216.length > 64 && func_0044e423799d(data216) > 64){
+if(data218.name !== undefined){
+let data219 = data218.name;
+const _errs473 = errors;
+if(errors === _errs473){
+if(typeof data219 === "string"){
+if(data219.length > 64 && func_0044e423799d(data219) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data216.length < 1){
+if(data219.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data216)){
+if(!pattern_4557c6f7301c.test(data219)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.started/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -14515,39 +14582,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection
 return false;
 }
 }
-var valid0 = _errs463 === errors;
+var valid0 = _errs470 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_connection.created"] !== undefined){
-let data217 = data["mcp_connection.created"];
-const _errs468 = errors;
-if(errors === _errs468){
-if(data217 && typeof data217 == "object" && !Array.isArray(data217)){
-let missing55;
-if((data217.name === undefined) && (missing55 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created",schemaPath:"#/properties/mcp_connection.created/required",keyword:"required",params:{missingProperty: missing55},message:"must have required property '"+missing55+"'"}];
+let data220 = data["mcp_connection.created"];
+const _errs475 = errors;
+if(errors === _errs475){
+if(data220 && typeof data220 == "object" && !Array.isArray(data220)){
+let missing56;
+if((data220.name === undefined) && (missing56 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created",schemaPath:"#/properties/mcp_connection.created/required",keyword:"required",params:{missingProperty: missing56},message:"must have required property '"+missing56+"'"}];
 return false;
 }
 else {
-if(data217.name !== undefined){
-let data218 = data217.name;
-const _errs471 = errors;
-if(errors === _errs471){
-if(typeof data218 === "string"){
-if(data218.length > 64 && func_0044e423799d(data218) > 64){
+if(data220.name !== undefined){
+let data221 = data220.name;
+const _errs478 = errors;
+if(errors === _errs478){
+if(typeof data221 === "string"){
+if(data221.length > 64 && func_0044e423799d(data221) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data218.length < 1){
+if(data221.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data218)){
+if(!pattern_4557c6f7301c.test(data221)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.created/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -14567,39 +14634,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection
 return false;
 }
 }
-var valid0 = _errs468 === errors;
+var valid0 = _errs475 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_connection.deleted"] !== undefined){
-let data219 = data["mcp_connection.deleted"];
-const _errs473 = errors;
-if(errors === _errs473){
-if(data219 && typeof data219 == "object" && !Array.isArray(data219)){
-let missing56;
-if((data219.name === undefined) && (missing56 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted",schemaPath:"#/properties/mcp_connection.deleted/required",keyword:"required",params:{missingProperty: missing56},message:"must have required property '"+missing56+"'"}];
+let data222 = data["mcp_connection.deleted"];
+const _errs480 = errors;
+if(errors === _errs480){
+if(data222 && typeof data222 == "object" && !Array.isArray(data222)){
+let missing57;
+if((data222.name === undefined) && (missing57 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted",schemaPath:"#/properties/mcp_connection.deleted/required",keyword:"required",params:{missingProperty: missing57},message:"must have required property '"+missing57+"'"}];
 return false;
 }
 else {
-if(data219.name !== undefined){
-let data220 = data219.name;
-const _errs476 = errors;
-if(errors === _errs476){
-if(typeof data220 === "string"){
-if(data220.length > 64 && func_0044e423799d(data220) > 64){
+if(data222.name !== undefined){
+let data223 = data222.name;
+const _errs483 = errors;
+if(errors === _errs483){
+if(typeof data223 === "string"){
+if(data223.length > 64 && func_0044e423799d(data223) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data220.length < 1){
+if(data223.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data220)){
+if(!pattern_4557c6f7301c.test(data223)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -14619,84 +14686,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_connection
 return false;
 }
 }
-var valid0 = _errs473 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.erased"] !== undefined){
-let data221 = data["member.erased"];
-const _errs478 = errors;
-if(errors === _errs478){
-if(!(data221 && typeof data221 == "object" && !Array.isArray(data221))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.erased",schemaPath:"#/properties/member.erased/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs478 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["room.changed"] !== undefined){
-const _errs480 = errors;
-if(!(validate_type_ConfigurationData(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs480 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["room.deleted"] !== undefined){
-const _errs481 = errors;
-if(!(validate_type_ConfigurationData(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs481 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["visitor.revoked"] !== undefined){
-const _errs482 = errors;
-if(!(validate_type_RoomTokenRevocation(data["visitor.revoked"], {instancePath:instancePath+"/visitor.revoked",parentData:data,parentDataProperty:"visitor.revoked",rootData}))){
-vErrors = vErrors === null ? validate_type_RoomTokenRevocation.errors : vErrors.concat(validate_type_RoomTokenRevocation.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs482 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.created"] !== undefined){
-let data225 = data["api_key.created"];
-const _errs483 = errors;
-if(errors === _errs483){
-if(!(data225 && typeof data225 == "object" && !Array.isArray(data225))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs483 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.changed"] !== undefined){
-let data226 = data["api_key.changed"];
+if(data["member.erased"] !== undefined){
+let data224 = data["member.erased"];
 const _errs485 = errors;
 if(errors === _errs485){
-if(!(data226 && typeof data226 == "object" && !Array.isArray(data226))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data224 && typeof data224 == "object" && !Array.isArray(data224))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.erased",schemaPath:"#/properties/member.erased/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14706,14 +14707,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.rotated"] !== undefined){
-let data227 = data["api_key.rotated"];
+if(data["room.changed"] !== undefined){
 const _errs487 = errors;
-if(errors === _errs487){
-if(!(data227 && typeof data227 == "object" && !Array.isArray(data227))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_ConfigurationData(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs487 === errors;
 }
@@ -14721,14 +14719,23 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.deleted"] !== undefined){
-let data228 = data["api_key.deleted"];
-const _errs489 = errors;
-if(errors === _errs489){
-if(!(data228 && typeof data228 == "object" && !Array.isArray(data228))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
+if(data["room.deleted"] !== undefined){
+const _errs488 = errors;
+if(!(validate_type_ConfigurationData(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
 }
+var valid0 = _errs488 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["visitor.revoked"] !== undefined){
+const _errs489 = errors;
+if(!(validate_type_RoomTokenRevocation(data["visitor.revoked"], {instancePath:instancePath+"/visitor.revoked",parentData:data,parentDataProperty:"visitor.revoked",rootData}))){
+vErrors = vErrors === null ? validate_type_RoomTokenRevocation.errors : vErrors.concat(validate_type_RoomTokenRevocation.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs489 === errors;
 }
@@ -14736,68 +14743,74 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.created"] !== undefined){
-let data229 = data["role.created"];
-const _errs491 = errors;
-if(errors === _errs491){
+if(data["api_key.created"] !== undefined){
+let data228 = data["api_key.created"];
+const _errs490 = errors;
+if(errors === _errs490){
+if(!(data228 && typeof data228 == "object" && !Array.isArray(data228))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs490 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.changed"] !== undefined){
+let data229 = data["api_key.changed"];
+const _errs492 = errors;
+if(errors === _errs492){
 if(!(data229 && typeof data229 == "object" && !Array.isArray(data229))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs492 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.rotated"] !== undefined){
+let data230 = data["api_key.rotated"];
+const _errs494 = errors;
+if(errors === _errs494){
+if(!(data230 && typeof data230 == "object" && !Array.isArray(data230))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs494 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.deleted"] !== undefined){
+let data231 = data["api_key.deleted"];
+const _errs496 = errors;
+if(errors === _errs496){
+if(!(data231 && typeof data231 == "object" && !Array.isArray(data231))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs496 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["role.created"] !== undefined){
+let data232 = data["role.created"];
+const _errs498 = errors;
+if(errors === _errs498){
+if(!(data232 && typeof data232 == "object" && !Array.isArray(data232))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs491 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["role.changed"] !== undefined){
-let data230 = data["role.changed"];
-const _errs493 = errors;
-if(errors === _errs493){
-if(!(data230 && typeof data230 == "object" && !Array.isArray(data230))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs493 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["role.deleted"] !== undefined){
-let data231 = data["role.deleted"];
-const _errs495 = errors;
-if(errors === _errs495){
-if(!(data231 && typeof data231 == "object" && !Array.isArray(data231))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs495 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["job.dead"] !== undefined){
-const _errs497 = errors;
-if(!(validate_type_JobEntryData(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs497 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["job.cancelled"] !== undefined){
-const _errs498 = errors;
-if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs498 === errors;
 }
@@ -14805,24 +14818,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.retried"] !== undefined){
-const _errs499 = errors;
-if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs499 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["sign_in_provider.created"] !== undefined){
-let data235 = data["sign_in_provider.created"];
+if(data["role.changed"] !== undefined){
+let data233 = data["role.changed"];
 const _errs500 = errors;
 if(errors === _errs500){
-if(!(data235 && typeof data235 == "object" && !Array.isArray(data235))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data233 && typeof data233 == "object" && !Array.isArray(data233))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14832,12 +14833,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.changed"] !== undefined){
-let data236 = data["sign_in_provider.changed"];
+if(data["role.deleted"] !== undefined){
+let data234 = data["role.deleted"];
 const _errs502 = errors;
 if(errors === _errs502){
-if(!(data236 && typeof data236 == "object" && !Array.isArray(data236))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data234 && typeof data234 == "object" && !Array.isArray(data234))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14847,14 +14848,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.deleted"] !== undefined){
-let data237 = data["sign_in_provider.deleted"];
+if(data["job.dead"] !== undefined){
 const _errs504 = errors;
-if(errors === _errs504){
-if(!(data237 && typeof data237 == "object" && !Array.isArray(data237))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_JobEntryData(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs504 === errors;
 }
@@ -14862,14 +14860,23 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_user.created"] !== undefined){
-let data238 = data["directory_user.created"];
-const _errs506 = errors;
-if(errors === _errs506){
-if(!(data238 && typeof data238 == "object" && !Array.isArray(data238))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.created",schemaPath:"#/properties/directory_user.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
+if(data["job.cancelled"] !== undefined){
+const _errs505 = errors;
+if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
+var valid0 = _errs505 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["job.retried"] !== undefined){
+const _errs506 = errors;
+if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs506 === errors;
 }
@@ -14877,98 +14884,104 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_user.changed"] !== undefined){
-let data239 = data["directory_user.changed"];
-const _errs508 = errors;
-if(errors === _errs508){
+if(data["sign_in_provider.created"] !== undefined){
+let data238 = data["sign_in_provider.created"];
+const _errs507 = errors;
+if(errors === _errs507){
+if(!(data238 && typeof data238 == "object" && !Array.isArray(data238))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs507 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.changed"] !== undefined){
+let data239 = data["sign_in_provider.changed"];
+const _errs509 = errors;
+if(errors === _errs509){
 if(!(data239 && typeof data239 == "object" && !Array.isArray(data239))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs509 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.deleted"] !== undefined){
+let data240 = data["sign_in_provider.deleted"];
+const _errs511 = errors;
+if(errors === _errs511){
+if(!(data240 && typeof data240 == "object" && !Array.isArray(data240))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs511 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["directory_user.created"] !== undefined){
+let data241 = data["directory_user.created"];
+const _errs513 = errors;
+if(errors === _errs513){
+if(!(data241 && typeof data241 == "object" && !Array.isArray(data241))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.created",schemaPath:"#/properties/directory_user.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs513 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["directory_user.changed"] !== undefined){
+let data242 = data["directory_user.changed"];
+const _errs515 = errors;
+if(errors === _errs515){
+if(!(data242 && typeof data242 == "object" && !Array.isArray(data242))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.changed",schemaPath:"#/properties/directory_user.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs508 === errors;
+var valid0 = _errs515 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_user.deleted"] !== undefined){
-let data240 = data["directory_user.deleted"];
-const _errs510 = errors;
-if(errors === _errs510){
-if(!(data240 && typeof data240 == "object" && !Array.isArray(data240))){
+let data243 = data["directory_user.deleted"];
+const _errs517 = errors;
+if(errors === _errs517){
+if(!(data243 && typeof data243 == "object" && !Array.isArray(data243))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.deleted",schemaPath:"#/properties/directory_user.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs510 === errors;
+var valid0 = _errs517 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_group.created"] !== undefined){
-let data241 = data["directory_group.created"];
-const _errs512 = errors;
-if(errors === _errs512){
-if(!(data241 && typeof data241 == "object" && !Array.isArray(data241))){
+let data244 = data["directory_group.created"];
+const _errs519 = errors;
+if(errors === _errs519){
+if(!(data244 && typeof data244 == "object" && !Array.isArray(data244))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.created",schemaPath:"#/properties/directory_group.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs512 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["directory_group.changed"] !== undefined){
-let data242 = data["directory_group.changed"];
-const _errs514 = errors;
-if(errors === _errs514){
-if(!(data242 && typeof data242 == "object" && !Array.isArray(data242))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.changed",schemaPath:"#/properties/directory_group.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs514 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["directory_group.deleted"] !== undefined){
-let data243 = data["directory_group.deleted"];
-const _errs516 = errors;
-if(errors === _errs516){
-if(!(data243 && typeof data243 == "object" && !Array.isArray(data243))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.deleted",schemaPath:"#/properties/directory_group.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs516 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["credential.changed"] !== undefined){
-const _errs518 = errors;
-if(!(validate_type_ConfigurationData(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs518 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["credential.deleted"] !== undefined){
-const _errs519 = errors;
-if(!(validate_type_ConfigurationData(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs519 === errors;
 }
@@ -14976,29 +14989,83 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["directory_group.changed"] !== undefined){
+let data245 = data["directory_group.changed"];
+const _errs521 = errors;
+if(errors === _errs521){
+if(!(data245 && typeof data245 == "object" && !Array.isArray(data245))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.changed",schemaPath:"#/properties/directory_group.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs521 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["directory_group.deleted"] !== undefined){
+let data246 = data["directory_group.deleted"];
+const _errs523 = errors;
+if(errors === _errs523){
+if(!(data246 && typeof data246 == "object" && !Array.isArray(data246))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.deleted",schemaPath:"#/properties/directory_group.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs523 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["credential.changed"] !== undefined){
+const _errs525 = errors;
+if(!(validate_type_ConfigurationData(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs525 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["credential.deleted"] !== undefined){
+const _errs526 = errors;
+if(!(validate_type_ConfigurationData(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs526 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["credential.key_rotated"] !== undefined){
-let data246 = data["credential.key_rotated"];
-const _errs520 = errors;
-if(errors === _errs520){
-if(data246 && typeof data246 == "object" && !Array.isArray(data246)){
-let missing57;
-if(((data246.keyId === undefined) && (missing57 = "keyId")) || ((data246.count === undefined) && (missing57 = "count"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing57},message:"must have required property '"+missing57+"'"}];
+let data249 = data["credential.key_rotated"];
+const _errs527 = errors;
+if(errors === _errs527){
+if(data249 && typeof data249 == "object" && !Array.isArray(data249)){
+let missing58;
+if(((data249.keyId === undefined) && (missing58 = "keyId")) || ((data249.count === undefined) && (missing58 = "count"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing58},message:"must have required property '"+missing58+"'"}];
 return false;
 }
 else {
-if(data246.keyId !== undefined){
-let data247 = data246.keyId;
-const _errs522 = errors;
-const _errs523 = errors;
-if(errors === _errs523){
-if(typeof data247 === "string"){
-if(data247.length > 64 && func_0044e423799d(data247) > 64){
+if(data249.keyId !== undefined){
+let data250 = data249.keyId;
+const _errs529 = errors;
+const _errs530 = errors;
+if(errors === _errs530){
+if(typeof data250 === "string"){
+if(data250.length > 64 && func_0044e423799d(data250) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data247.length < 1){
+if(data250.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -15009,32 +15076,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid135 = _errs522 === errors;
+var valid137 = _errs529 === errors;
 }
 else {
-var valid135 = true;
+var valid137 = true;
 }
-if(valid135){
-if(data246.count !== undefined){
-let data248 = data246.count;
-const _errs525 = errors;
-const _errs526 = errors;
-if(!(((typeof data248 == "number") && (!(data248 % 1) && !isNaN(data248))) && (isFinite(data248)))){
+if(valid137){
+if(data249.count !== undefined){
+let data251 = data249.count;
+const _errs532 = errors;
+const _errs533 = errors;
+if(!(((typeof data251 == "number") && (!(data251 % 1) && !isNaN(data251))) && (isFinite(data251)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs526){
-if((typeof data248 == "number") && (isFinite(data248))){
-if(data248 < 0 || isNaN(data248)){
+if(errors === _errs533){
+if((typeof data251 == "number") && (isFinite(data251))){
+if(data251 < 0 || isNaN(data251)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid135 = _errs525 === errors;
+var valid137 = _errs532 === errors;
 }
 else {
-var valid135 = true;
+var valid137 = true;
 }
 }
 }
@@ -15044,39 +15111,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid0 = _errs520 === errors;
+var valid0 = _errs527 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.changed"] !== undefined){
-let data249 = data["personal_credential.changed"];
-const _errs528 = errors;
-if(errors === _errs528){
-if(data249 && typeof data249 == "object" && !Array.isArray(data249)){
-let missing58;
-if((data249.name === undefined) && (missing58 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed",schemaPath:"#/properties/personal_credential.changed/required",keyword:"required",params:{missingProperty: missing58},message:"must have required property '"+missing58+"'"}];
+let data252 = data["personal_credential.changed"];
+const _errs535 = errors;
+if(errors === _errs535){
+if(data252 && typeof data252 == "object" && !Array.isArray(data252)){
+let missing59;
+if((data252.name === undefined) && (missing59 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed",schemaPath:"#/properties/personal_credential.changed/required",keyword:"required",params:{missingProperty: missing59},message:"must have required property '"+missing59+"'"}];
 return false;
 }
 else {
-if(data249.name !== undefined){
-let data250 = data249.name;
-const _errs531 = errors;
-if(errors === _errs531){
-if(typeof data250 === "string"){
-if(data250.length > 100 && func_0044e423799d(data250) > 100){
+if(data252.name !== undefined){
+let data253 = data252.name;
+const _errs538 = errors;
+if(errors === _errs538){
+if(typeof data253 === "string"){
+if(data253.length > 100 && func_0044e423799d(data253) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data250.length < 1){
+if(data253.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data250)){
+if(!pattern_f950d5ebe423.test(data253)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -15096,39 +15163,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs528 === errors;
+var valid0 = _errs535 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.deleted"] !== undefined){
-let data251 = data["personal_credential.deleted"];
-const _errs533 = errors;
-if(errors === _errs533){
-if(data251 && typeof data251 == "object" && !Array.isArray(data251)){
-let missing59;
-if((data251.name === undefined) && (missing59 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted",schemaPath:"#/properties/personal_credential.deleted/required",keyword:"required",params:{missingProperty: missing59},message:"must have required property '"+missing59+"'"}];
+let data254 = data["personal_credential.deleted"];
+const _errs540 = errors;
+if(errors === _errs540){
+if(data254 && typeof data254 == "object" && !Array.isArray(data254)){
+let missing60;
+if((data254.name === undefined) && (missing60 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted",schemaPath:"#/properties/personal_credential.deleted/required",keyword:"required",params:{missingProperty: missing60},message:"must have required property '"+missing60+"'"}];
 return false;
 }
 else {
-if(data251.name !== undefined){
-let data252 = data251.name;
-const _errs536 = errors;
-if(errors === _errs536){
-if(typeof data252 === "string"){
-if(data252.length > 100 && func_0044e423799d(data252) > 100){
+if(data254.name !== undefined){
+let data255 = data254.name;
+const _errs543 = errors;
+if(errors === _errs543){
+if(typeof data255 === "string"){
+if(data255.length > 100 && func_0044e423799d(data255) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data252.length < 1){
+if(data255.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data252)){
+if(!pattern_f950d5ebe423.test(data255)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -15148,39 +15215,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs533 === errors;
+var valid0 = _errs540 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.started"] !== undefined){
-let data253 = data["personal_sign_in.started"];
-const _errs538 = errors;
-if(errors === _errs538){
-if(data253 && typeof data253 == "object" && !Array.isArray(data253)){
-let missing60;
-if((data253.agentType === undefined) && (missing60 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started",schemaPath:"#/properties/personal_sign_in.started/required",keyword:"required",params:{missingProperty: missing60},message:"must have required property '"+missing60+"'"}];
+let data256 = data["personal_sign_in.started"];
+const _errs545 = errors;
+if(errors === _errs545){
+if(data256 && typeof data256 == "object" && !Array.isArray(data256)){
+let missing61;
+if((data256.agentType === undefined) && (missing61 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started",schemaPath:"#/properties/personal_sign_in.started/required",keyword:"required",params:{missingProperty: missing61},message:"must have required property '"+missing61+"'"}];
 return false;
 }
 else {
-if(data253.agentType !== undefined){
-let data254 = data253.agentType;
-const _errs541 = errors;
-if(errors === _errs541){
-if(typeof data254 === "string"){
-if(data254.length > 64 && func_0044e423799d(data254) > 64){
+if(data256.agentType !== undefined){
+let data257 = data256.agentType;
+const _errs548 = errors;
+if(errors === _errs548){
+if(typeof data257 === "string"){
+if(data257.length > 64 && func_0044e423799d(data257) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data254.length < 1){
+if(data257.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data254)){
+if(!pattern_2cc762e757a6.test(data257)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -15200,39 +15267,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs538 === errors;
+var valid0 = _errs545 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.created"] !== undefined){
-let data255 = data["personal_sign_in.created"];
-const _errs543 = errors;
-if(errors === _errs543){
-if(data255 && typeof data255 == "object" && !Array.isArray(data255)){
-let missing61;
-if((data255.agentType === undefined) && (missing61 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created",schemaPath:"#/properties/personal_sign_in.created/required",keyword:"required",params:{missingProperty: missing61},message:"must have required property '"+missing61+"'"}];
+let data258 = data["personal_sign_in.created"];
+const _errs550 = errors;
+if(errors === _errs550){
+if(data258 && typeof data258 == "object" && !Array.isArray(data258)){
+let missing62;
+if((data258.agentType === undefined) && (missing62 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created",schemaPath:"#/properties/personal_sign_in.created/required",keyword:"required",params:{missingProperty: missing62},message:"must have required property '"+missing62+"'"}];
 return false;
 }
 else {
-if(data255.agentType !== undefined){
-let data256 = data255.agentType;
-const _errs546 = errors;
-if(errors === _errs546){
-if(typeof data256 === "string"){
-if(data256.length > 64 && func_0044e423799d(data256) > 64){
+if(data258.agentType !== undefined){
+let data259 = data258.agentType;
+const _errs553 = errors;
+if(errors === _errs553){
+if(typeof data259 === "string"){
+if(data259.length > 64 && func_0044e423799d(data259) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data256.length < 1){
+if(data259.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data256)){
+if(!pattern_2cc762e757a6.test(data259)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -15252,39 +15319,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs543 === errors;
+var valid0 = _errs550 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.deleted"] !== undefined){
-let data257 = data["personal_sign_in.deleted"];
-const _errs548 = errors;
-if(errors === _errs548){
-if(data257 && typeof data257 == "object" && !Array.isArray(data257)){
-let missing62;
-if((data257.agentType === undefined) && (missing62 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",schemaPath:"#/properties/personal_sign_in.deleted/required",keyword:"required",params:{missingProperty: missing62},message:"must have required property '"+missing62+"'"}];
+let data260 = data["personal_sign_in.deleted"];
+const _errs555 = errors;
+if(errors === _errs555){
+if(data260 && typeof data260 == "object" && !Array.isArray(data260)){
+let missing63;
+if((data260.agentType === undefined) && (missing63 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",schemaPath:"#/properties/personal_sign_in.deleted/required",keyword:"required",params:{missingProperty: missing63},message:"must have required property '"+missing63+"'"}];
 return false;
 }
 else {
-if(data257.agentType !== undefined){
-let data258 = data257.agentType;
-const _errs551 = errors;
-if(errors === _errs551){
-if(typeof data258 === "string"){
-if(data258.length > 64 && func_0044e423799d(data258) > 64){
+if(data260.agentType !== undefined){
+let data261 = data260.agentType;
+const _errs558 = errors;
+if(errors === _errs558){
+if(typeof data261 === "string"){
+if(data261.length > 64 && func_0044e423799d(data261) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data258.length < 1){
+if(data261.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data258)){
+if(!pattern_2cc762e757a6.test(data261)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -15304,74 +15371,20 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs548 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["integration.connected"] !== undefined){
-let data259 = data["integration.connected"];
-const _errs553 = errors;
-if(errors === _errs553){
-if(!(data259 && typeof data259 == "object" && !Array.isArray(data259))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs553 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["integration.changed"] !== undefined){
-let data260 = data["integration.changed"];
-const _errs555 = errors;
-if(errors === _errs555){
-if(!(data260 && typeof data260 == "object" && !Array.isArray(data260))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs555 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["integration.disconnected"] !== undefined){
-let data261 = data["integration.disconnected"];
-const _errs557 = errors;
-if(errors === _errs557){
-if(!(data261 && typeof data261 == "object" && !Array.isArray(data261))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(data["integration.connected"] !== undefined){
+let data262 = data["integration.connected"];
+const _errs560 = errors;
+if(errors === _errs560){
+if(!(data262 && typeof data262 == "object" && !Array.isArray(data262))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs557 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["issue.created"] !== undefined){
-const _errs559 = errors;
-if(!(validate_type_GithubItemData(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs559 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comment.created"] !== undefined){
-const _errs560 = errors;
-if(!(validate_type_GithubItemData(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs560 === errors;
 }
@@ -15379,24 +15392,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["pull_request.created"] !== undefined){
-const _errs561 = errors;
-if(!(validate_type_GithubItemData(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs561 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["webhook.created"] !== undefined){
-let data265 = data["webhook.created"];
+if(data["integration.changed"] !== undefined){
+let data263 = data["integration.changed"];
 const _errs562 = errors;
 if(errors === _errs562){
-if(!(data265 && typeof data265 == "object" && !Array.isArray(data265))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data263 && typeof data263 == "object" && !Array.isArray(data263))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -15406,12 +15407,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.changed"] !== undefined){
-let data266 = data["webhook.changed"];
+if(data["integration.disconnected"] !== undefined){
+let data264 = data["integration.disconnected"];
 const _errs564 = errors;
 if(errors === _errs564){
-if(!(data266 && typeof data266 == "object" && !Array.isArray(data266))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data264 && typeof data264 == "object" && !Array.isArray(data264))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -15421,14 +15422,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.rotated"] !== undefined){
-let data267 = data["webhook.rotated"];
+if(data["issue.created"] !== undefined){
 const _errs566 = errors;
-if(errors === _errs566){
-if(!(data267 && typeof data267 == "object" && !Array.isArray(data267))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_GithubItemData(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs566 === errors;
 }
@@ -15436,46 +15434,115 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.disabled"] !== undefined){
-let data268 = data["webhook.disabled"];
+if(data["comment.created"] !== undefined){
+const _errs567 = errors;
+if(!(validate_type_GithubItemData(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs567 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["pull_request.created"] !== undefined){
 const _errs568 = errors;
-if(errors === _errs568){
-if(data268 && typeof data268 == "object" && !Array.isArray(data268)){
-let missing63;
-if(((data268.reason === undefined) && (missing63 = "reason")) || ((data268.owner === undefined) && (missing63 = "owner"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing63},message:"must have required property '"+missing63+"'"}];
+if(!(validate_type_GithubItemData(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs568 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.created"] !== undefined){
+let data268 = data["webhook.created"];
+const _errs569 = errors;
+if(errors === _errs569){
+if(!(data268 && typeof data268 == "object" && !Array.isArray(data268))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs569 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.changed"] !== undefined){
+let data269 = data["webhook.changed"];
+const _errs571 = errors;
+if(errors === _errs571){
+if(!(data269 && typeof data269 == "object" && !Array.isArray(data269))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs571 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.rotated"] !== undefined){
+let data270 = data["webhook.rotated"];
+const _errs573 = errors;
+if(errors === _errs573){
+if(!(data270 && typeof data270 == "object" && !Array.isArray(data270))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs573 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.disabled"] !== undefined){
+let data271 = data["webhook.disabled"];
+const _errs575 = errors;
+if(errors === _errs575){
+if(data271 && typeof data271 == "object" && !Array.isArray(data271)){
+let missing64;
+if(((data271.reason === undefined) && (missing64 = "reason")) || ((data271.owner === undefined) && (missing64 = "owner"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing64},message:"must have required property '"+missing64+"'"}];
 return false;
 }
 else {
-if(data268.reason !== undefined){
-let data269 = data268.reason;
-const _errs570 = errors;
-if(typeof data269 !== "string"){
+if(data271.reason !== undefined){
+let data272 = data271.reason;
+const _errs577 = errors;
+if(typeof data272 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data269 === "gone") || (data269 === "failing"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_9594380821d3.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
+if(!((data272 === "gone") || (data272 === "failing"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_ffc4ed357382.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid148 = _errs570 === errors;
+var valid150 = _errs577 === errors;
 }
 else {
-var valid148 = true;
+var valid150 = true;
 }
-if(valid148){
-if(data268.owner !== undefined){
-let data270 = data268.owner;
-const _errs572 = errors;
-const _errs573 = errors;
-if(errors === _errs573){
-if(typeof data270 === "string"){
-if(data270.length > 255 && func_0044e423799d(data270) > 255){
+if(valid150){
+if(data271.owner !== undefined){
+let data273 = data271.owner;
+const _errs579 = errors;
+const _errs580 = errors;
+if(errors === _errs580){
+if(typeof data273 === "string"){
+if(data273.length > 255 && func_0044e423799d(data273) > 255){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data270.length < 1){
+if(data273.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -15486,10 +15553,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid148 = _errs572 === errors;
+var valid150 = _errs579 === errors;
 }
 else {
-var valid148 = true;
+var valid150 = true;
 }
 }
 }
@@ -15499,63 +15566,63 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid0 = _errs568 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["webhook.tested"] !== undefined){
-let data271 = data["webhook.tested"];
-const _errs575 = errors;
-if(errors === _errs575){
-if(!(data271 && typeof data271 == "object" && !Array.isArray(data271))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.tested",schemaPath:"#/properties/webhook.tested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs575 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data["webhook.tested"] !== undefined){
+let data274 = data["webhook.tested"];
+const _errs582 = errors;
+if(errors === _errs582){
+if(!(data274 && typeof data274 == "object" && !Array.isArray(data274))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.tested",schemaPath:"#/properties/webhook.tested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs582 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["webhook.deleted"] !== undefined){
-let data272 = data["webhook.deleted"];
-const _errs577 = errors;
-if(errors === _errs577){
-if(!(data272 && typeof data272 == "object" && !Array.isArray(data272))){
+let data275 = data["webhook.deleted"];
+const _errs584 = errors;
+if(errors === _errs584){
+if(!(data275 && typeof data275 == "object" && !Array.isArray(data275))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.deleted",schemaPath:"#/properties/webhook.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs577 === errors;
+var valid0 = _errs584 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["storage.freed"] !== undefined){
-let data273 = data["storage.freed"];
-const _errs579 = errors;
-if(errors === _errs579){
-if(data273 && typeof data273 == "object" && !Array.isArray(data273)){
-let missing64;
-if((data273.freedBytes === undefined) && (missing64 = "freedBytes")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed",schemaPath:"#/properties/storage.freed/required",keyword:"required",params:{missingProperty: missing64},message:"must have required property '"+missing64+"'"}];
+let data276 = data["storage.freed"];
+const _errs586 = errors;
+if(errors === _errs586){
+if(data276 && typeof data276 == "object" && !Array.isArray(data276)){
+let missing65;
+if((data276.freedBytes === undefined) && (missing65 = "freedBytes")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed",schemaPath:"#/properties/storage.freed/required",keyword:"required",params:{missingProperty: missing65},message:"must have required property '"+missing65+"'"}];
 return false;
 }
 else {
-if(data273.freedBytes !== undefined){
-let data274 = data273.freedBytes;
-const _errs582 = errors;
-if(!(((typeof data274 == "number") && (!(data274 % 1) && !isNaN(data274))) && (isFinite(data274)))){
+if(data276.freedBytes !== undefined){
+let data277 = data276.freedBytes;
+const _errs589 = errors;
+if(!(((typeof data277 == "number") && (!(data277 % 1) && !isNaN(data277))) && (isFinite(data277)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed/freedBytes",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs582){
-if((typeof data274 == "number") && (isFinite(data274))){
-if(data274 < 0 || isNaN(data274)){
+if(errors === _errs589){
+if((typeof data277 == "number") && (isFinite(data277))){
+if(data277 < 0 || isNaN(data277)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed/freedBytes",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
@@ -15569,29 +15636,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/storage.freed"
 return false;
 }
 }
-var valid0 = _errs579 === errors;
+var valid0 = _errs586 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.granted"] !== undefined){
-let data275 = data["credits.granted"];
-const _errs584 = errors;
-if(errors === _errs584){
-if(data275 && typeof data275 == "object" && !Array.isArray(data275)){
-let missing65;
-if((data275.amount === undefined) && (missing65 = "amount")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing65},message:"must have required property '"+missing65+"'"}];
+let data278 = data["credits.granted"];
+const _errs591 = errors;
+if(errors === _errs591){
+if(data278 && typeof data278 == "object" && !Array.isArray(data278)){
+let missing66;
+if((data278.amount === undefined) && (missing66 = "amount")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing66},message:"must have required property '"+missing66+"'"}];
 return false;
 }
 else {
-if(data275.amount !== undefined){
-let data276 = data275.amount;
-const _errs587 = errors;
-if(errors === _errs587){
-if(typeof data276 === "string"){
-if(!pattern_be135fba95f1.test(data276)){
+if(data278.amount !== undefined){
+let data279 = data278.amount;
+const _errs594 = errors;
+if(errors === _errs594){
+if(typeof data279 === "string"){
+if(!pattern_be135fba95f1.test(data279)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -15609,46 +15676,46 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.grante
 return false;
 }
 }
-var valid0 = _errs584 === errors;
+var valid0 = _errs591 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.changed"] !== undefined){
-let data277 = data["budget.changed"];
-const _errs589 = errors;
-if(errors === _errs589){
-if(!(data277 && typeof data277 == "object" && !Array.isArray(data277))){
+let data280 = data["budget.changed"];
+const _errs596 = errors;
+if(errors === _errs596){
+if(!(data280 && typeof data280 == "object" && !Array.isArray(data280))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.changed",schemaPath:"#/properties/budget.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs589 === errors;
+var valid0 = _errs596 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.exceeded"] !== undefined){
-let data278 = data["budget.exceeded"];
-const _errs591 = errors;
-if(errors === _errs591){
-if(data278 && typeof data278 == "object" && !Array.isArray(data278)){
-let missing66;
-if((data278.period === undefined) && (missing66 = "period")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing66},message:"must have required property '"+missing66+"'"}];
+let data281 = data["budget.exceeded"];
+const _errs598 = errors;
+if(errors === _errs598){
+if(data281 && typeof data281 == "object" && !Array.isArray(data281)){
+let missing67;
+if((data281.period === undefined) && (missing67 = "period")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing67},message:"must have required property '"+missing67+"'"}];
 return false;
 }
 else {
-if(data278.period !== undefined){
-let data279 = data278.period;
-if(typeof data279 !== "string"){
+if(data281.period !== undefined){
+let data282 = data281.period;
+if(typeof data282 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data279 === "day") || (data279 === "month"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_9594380821d3.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
+if(!((data282 === "day") || (data282 === "month"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_ffc4ed357382.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 }
@@ -15659,108 +15726,108 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceede
 return false;
 }
 }
-var valid0 = _errs591 === errors;
+var valid0 = _errs598 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.created"] !== undefined){
-let data280 = data["automation.created"];
-const _errs595 = errors;
-if(errors === _errs595){
-if(!(data280 && typeof data280 == "object" && !Array.isArray(data280))){
+let data283 = data["automation.created"];
+const _errs602 = errors;
+if(errors === _errs602){
+if(!(data283 && typeof data283 == "object" && !Array.isArray(data283))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs595 === errors;
+var valid0 = _errs602 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.changed"] !== undefined){
-let data281 = data["automation.changed"];
-const _errs597 = errors;
-if(errors === _errs597){
-if(!(data281 && typeof data281 == "object" && !Array.isArray(data281))){
+let data284 = data["automation.changed"];
+const _errs604 = errors;
+if(errors === _errs604){
+if(!(data284 && typeof data284 == "object" && !Array.isArray(data284))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs597 === errors;
+var valid0 = _errs604 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.paused"] !== undefined){
-let data282 = data["automation.paused"];
-const _errs599 = errors;
-if(errors === _errs599){
-if(!(data282 && typeof data282 == "object" && !Array.isArray(data282))){
+let data285 = data["automation.paused"];
+const _errs606 = errors;
+if(errors === _errs606){
+if(!(data285 && typeof data285 == "object" && !Array.isArray(data285))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs599 === errors;
+var valid0 = _errs606 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.resumed"] !== undefined){
-let data283 = data["automation.resumed"];
-const _errs601 = errors;
-if(errors === _errs601){
-if(!(data283 && typeof data283 == "object" && !Array.isArray(data283))){
+let data286 = data["automation.resumed"];
+const _errs608 = errors;
+if(errors === _errs608){
+if(!(data286 && typeof data286 == "object" && !Array.isArray(data286))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs601 === errors;
+var valid0 = _errs608 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.deleted"] !== undefined){
-let data284 = data["automation.deleted"];
-const _errs603 = errors;
-if(errors === _errs603){
-if(!(data284 && typeof data284 == "object" && !Array.isArray(data284))){
+let data287 = data["automation.deleted"];
+const _errs610 = errors;
+if(errors === _errs610){
+if(!(data287 && typeof data287 == "object" && !Array.isArray(data287))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs603 === errors;
+var valid0 = _errs610 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.created"] !== undefined){
-let data285 = data["automation_run.created"];
-const _errs605 = errors;
-if(errors === _errs605){
-if(data285 && typeof data285 == "object" && !Array.isArray(data285)){
-let missing67;
-if(((data285.runId === undefined) && (missing67 = "runId")) || ((data285.cause === undefined) && (missing67 = "cause"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing67},message:"must have required property '"+missing67+"'"}];
+let data288 = data["automation_run.created"];
+const _errs612 = errors;
+if(errors === _errs612){
+if(data288 && typeof data288 == "object" && !Array.isArray(data288)){
+let missing68;
+if(((data288.runId === undefined) && (missing68 = "runId")) || ((data288.cause === undefined) && (missing68 = "cause"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing68},message:"must have required property '"+missing68+"'"}];
 return false;
 }
 else {
-if(data285.runId !== undefined){
-let data286 = data285.runId;
-const _errs607 = errors;
-const _errs608 = errors;
-if(typeof data286 === "string"){
-func_223810ecdb56(data286, data285, "runId");
+if(data288.runId !== undefined){
+let data289 = data288.runId;
+const _errs614 = errors;
+const _errs615 = errors;
+if(typeof data289 === "string"){
+func_223810ecdb56(data289, data288, "runId");
 }
-if(errors === _errs608){
-if(typeof data286 === "string"){
-if(!pattern_7048d6116204.test(data286)){
+if(errors === _errs615){
+if(typeof data289 === "string"){
+if(!pattern_7048d6116204.test(data289)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15770,27 +15837,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid155 = _errs607 === errors;
+var valid157 = _errs614 === errors;
 }
 else {
-var valid155 = true;
+var valid157 = true;
 }
-if(valid155){
-if(data285.cause !== undefined){
-let data287 = data285.cause;
-const _errs610 = errors;
-if(typeof data287 !== "string"){
+if(valid157){
+if(data288.cause !== undefined){
+let data290 = data288.cause;
+const _errs617 = errors;
+if(typeof data290 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((data287 === "schedule") || (data287 === "interval")) || (data287 === "event")) || (data287 === "webhook")) || (data287 === "user"))){
+if(!(((((data290 === "schedule") || (data290 === "interval")) || (data290 === "event")) || (data290 === "webhook")) || (data290 === "user"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema_1cc7928049bb.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid155 = _errs610 === errors;
+var valid157 = _errs617 === errors;
 }
 else {
-var valid155 = true;
+var valid157 = true;
 }
 }
 }
@@ -15800,33 +15867,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs605 === errors;
+var valid0 = _errs612 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.held"] !== undefined){
-let data288 = data["automation_run.held"];
-const _errs613 = errors;
-if(errors === _errs613){
-if(data288 && typeof data288 == "object" && !Array.isArray(data288)){
-let missing68;
-if(((data288.runId === undefined) && (missing68 = "runId")) || ((data288.heldBy === undefined) && (missing68 = "heldBy"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held",schemaPath:"#/properties/automation_run.held/required",keyword:"required",params:{missingProperty: missing68},message:"must have required property '"+missing68+"'"}];
+let data291 = data["automation_run.held"];
+const _errs620 = errors;
+if(errors === _errs620){
+if(data291 && typeof data291 == "object" && !Array.isArray(data291)){
+let missing69;
+if(((data291.runId === undefined) && (missing69 = "runId")) || ((data291.heldBy === undefined) && (missing69 = "heldBy"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held",schemaPath:"#/properties/automation_run.held/required",keyword:"required",params:{missingProperty: missing69},message:"must have required property '"+missing69+"'"}];
 return false;
 }
 else {
-if(data288.runId !== undefined){
-let data289 = data288.runId;
-const _errs615 = errors;
-const _errs616 = errors;
-if(typeof data289 === "string"){
-func_223810ecdb56(data289, data288, "runId");
+if(data291.runId !== undefined){
+let data292 = data291.runId;
+const _errs622 = errors;
+const _errs623 = errors;
+if(typeof data292 === "string"){
+func_223810ecdb56(data292, data291, "runId");
 }
-if(errors === _errs616){
-if(typeof data289 === "string"){
-if(!pattern_7048d6116204.test(data289)){
+if(errors === _errs623){
+if(typeof data292 === "string"){
+if(!pattern_7048d6116204.test(data292)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15836,27 +15903,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid158 = _errs615 === errors;
+var valid160 = _errs622 === errors;
 }
 else {
-var valid158 = true;
+var valid160 = true;
 }
-if(valid158){
-if(data288.heldBy !== undefined){
-let data290 = data288.heldBy;
-const _errs618 = errors;
-if(typeof data290 !== "string"){
+if(valid160){
+if(data291.heldBy !== undefined){
+let data293 = data291.heldBy;
+const _errs625 = errors;
+if(typeof data293 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data290 === "pause") || (data290 === "dailyLimit")) || (data290 === "overload"))){
+if(!(((data293 === "pause") || (data293 === "dailyLimit")) || (data293 === "overload"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/enum",keyword:"enum",params:{allowedValues: schema_d557c4e0fc15.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid158 = _errs618 === errors;
+var valid160 = _errs625 === errors;
 }
 else {
-var valid158 = true;
+var valid160 = true;
 }
 }
 }
@@ -15866,69 +15933,69 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs613 === errors;
+var valid0 = _errs620 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.released"] !== undefined){
-const _errs621 = errors;
+const _errs628 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.released"], {instancePath:instancePath+"/automation_run.released",parentData:data,parentDataProperty:"automation_run.released",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs621 === errors;
+var valid0 = _errs628 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.started"] !== undefined){
-const _errs622 = errors;
+const _errs629 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs622 === errors;
+var valid0 = _errs629 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.waiting"] !== undefined){
-const _errs623 = errors;
+const _errs630 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs623 === errors;
+var valid0 = _errs630 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.decided"] !== undefined){
-let data294 = data["automation_run.decided"];
-const _errs624 = errors;
-if(errors === _errs624){
-if(data294 && typeof data294 == "object" && !Array.isArray(data294)){
-let missing69;
-if(((data294.runId === undefined) && (missing69 = "runId")) || ((data294.approved === undefined) && (missing69 = "approved"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing69},message:"must have required property '"+missing69+"'"}];
+let data297 = data["automation_run.decided"];
+const _errs631 = errors;
+if(errors === _errs631){
+if(data297 && typeof data297 == "object" && !Array.isArray(data297)){
+let missing70;
+if(((data297.runId === undefined) && (missing70 = "runId")) || ((data297.approved === undefined) && (missing70 = "approved"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing70},message:"must have required property '"+missing70+"'"}];
 return false;
 }
 else {
-if(data294.runId !== undefined){
-let data295 = data294.runId;
-const _errs626 = errors;
-const _errs627 = errors;
-if(typeof data295 === "string"){
-func_223810ecdb56(data295, data294, "runId");
+if(data297.runId !== undefined){
+let data298 = data297.runId;
+const _errs633 = errors;
+const _errs634 = errors;
+if(typeof data298 === "string"){
+func_223810ecdb56(data298, data297, "runId");
 }
-if(errors === _errs627){
-if(typeof data295 === "string"){
-if(!pattern_7048d6116204.test(data295)){
+if(errors === _errs634){
+if(typeof data298 === "string"){
+if(!pattern_7048d6116204.test(data298)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -15938,22 +16005,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid161 = _errs626 === errors;
+var valid163 = _errs633 === errors;
 }
 else {
-var valid161 = true;
+var valid163 = true;
 }
-if(valid161){
-if(data294.approved !== undefined){
-const _errs629 = errors;
-if(typeof data294.approved !== "boolean"){
+if(valid163){
+if(data297.approved !== undefined){
+const _errs636 = errors;
+if(typeof data297.approved !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/approved",schemaPath:"#/properties/automation_run.decided/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid161 = _errs629 === errors;
+var valid163 = _errs636 === errors;
 }
 else {
-var valid161 = true;
+var valid163 = true;
 }
 }
 }
@@ -15963,102 +16030,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs624 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation_run.succeeded"] !== undefined){
-const _errs631 = errors;
-if(!(validate_type_AutomationRunData(data["automation_run.succeeded"], {instancePath:instancePath+"/automation_run.succeeded",parentData:data,parentDataProperty:"automation_run.succeeded",rootData}))){
-vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs631 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.posted"] !== undefined){
-let data298 = data["automation_run.posted"];
-const _errs632 = errors;
-if(errors === _errs632){
-if(data298 && typeof data298 == "object" && !Array.isArray(data298)){
-let missing70;
-if(((data298.runId === undefined) && (missing70 = "runId")) || ((data298.url === undefined) && (missing70 = "url"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted",schemaPath:"#/properties/automation_run.posted/required",keyword:"required",params:{missingProperty: missing70},message:"must have required property '"+missing70+"'"}];
-return false;
+if(data["automation_run.succeeded"] !== undefined){
+const _errs638 = errors;
+if(!(validate_type_AutomationRunData(data["automation_run.succeeded"], {instancePath:instancePath+"/automation_run.succeeded",parentData:data,parentDataProperty:"automation_run.succeeded",rootData}))){
+vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
+errors = vErrors.length;
 }
-else {
-if(data298.runId !== undefined){
-let data299 = data298.runId;
-const _errs634 = errors;
-const _errs635 = errors;
-if(typeof data299 === "string"){
-func_223810ecdb56(data299, data298, "runId");
-}
-if(errors === _errs635){
-if(typeof data299 === "string"){
-if(!pattern_7048d6116204.test(data299)){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
-return false;
-}
-}
-else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid163 = _errs634 === errors;
-}
-else {
-var valid163 = true;
-}
-if(valid163){
-if(data298.url !== undefined){
-let data300 = data298.url;
-const _errs637 = errors;
-if(errors === _errs637){
-if(typeof data300 === "string"){
-if(data300.length > 2000 && func_0044e423799d(data300) > 2000){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/url",schemaPath:"#/properties/automation_run.posted/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
-return false;
-}
-}
-else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/url",schemaPath:"#/properties/automation_run.posted/properties/url/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid163 = _errs637 === errors;
-}
-else {
-var valid163 = true;
-}
-}
-}
-}
-else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted",schemaPath:"#/properties/automation_run.posted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs632 === errors;
+var valid0 = _errs638 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.failed"] !== undefined){
-let data301 = data["automation_run.failed"];
+if(data["automation_run.posted"] !== undefined){
+let data301 = data["automation_run.posted"];
 const _errs639 = errors;
 if(errors === _errs639){
 if(data301 && typeof data301 == "object" && !Array.isArray(data301)){
 let missing71;
-if(((data301.runId === undefined) && (missing71 = "runId")) || ((data301.code === undefined) && (missing71 = "code"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing71},message:"must have required property '"+missing71+"'"}];
+if(((data301.runId === undefined) && (missing71 = "runId")) || ((data301.url === undefined) && (missing71 = "url"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted",schemaPath:"#/properties/automation_run.posted/required",keyword:"required",params:{missingProperty: missing71},message:"must have required property '"+missing71+"'"}];
 return false;
 }
 else {
@@ -16072,12 +16069,12 @@ func_223810ecdb56(data302, data301, "runId");
 if(errors === _errs642){
 if(typeof data302 === "string"){
 if(!pattern_7048d6116204.test(data302)){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -16087,16 +16084,20 @@ else {
 var valid165 = true;
 }
 if(valid165){
-if(data301.code !== undefined){
-let data303 = data301.code;
+if(data301.url !== undefined){
+let data303 = data301.url;
 const _errs644 = errors;
-if(typeof data303 !== "string"){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+if(errors === _errs644){
+if(typeof data303 === "string"){
+if(data303.length > 2000 && func_0044e423799d(data303) > 2000){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/url",schemaPath:"#/properties/automation_run.posted/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
-if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data303 === "INVALID_JSON") || (data303 === "INVALID_MESSAGE")) || (data303 === "INVALID_REQUEST")) || (data303 === "METHOD_NOT_FOUND")) || (data303 === "REQUEST_CANCELLED")) || (data303 === "MESSAGE_TOO_LARGE")) || (data303 === "UNAUTHENTICATED")) || (data303 === "AUTH_FAILED")) || (data303 === "AUTH_TIMEOUT")) || (data303 === "AUTH_RATE_LIMITED")) || (data303 === "FORBIDDEN")) || (data303 === "STEP_UP_REQUIRED")) || (data303 === "RATE_LIMITED")) || (data303 === "PROTOCOL_VERSION_MISMATCH")) || (data303 === "SESSION_NOT_FOUND")) || (data303 === "SESSION_ARCHIVED")) || (data303 === "INVALID_STATE")) || (data303 === "TURN_IN_PROGRESS")) || (data303 === "NO_ACTIVE_TURN")) || (data303 === "QUESTION_NOT_FOUND")) || (data303 === "FILE_NOT_FOUND")) || (data303 === "ITERATION_NOT_FOUND")) || (data303 === "PATH_OUTSIDE_WORKSPACE")) || (data303 === "FILE_TOO_LARGE")) || (data303 === "RANGE_NOT_SATISFIABLE")) || (data303 === "QUOTA_EXCEEDED")) || (data303 === "UNSUPPORTED_MEDIA_TYPE")) || (data303 === "OBJECTS_UNAVAILABLE")) || (data303 === "QUEUE_FULL")) || (data303 === "TURN_NOT_QUEUED")) || (data303 === "TURN_STOPPED")) || (data303 === "TURN_TIMED_OUT")) || (data303 === "OUTPUT_INVALID")) || (data303 === "AGENT_NOT_FOUND")) || (data303 === "AGENT_UNAVAILABLE")) || (data303 === "AGENT_FAILED")) || (data303 === "UPSTREAM_TIMEOUT")) || (data303 === "GATEWAY_RESTARTED")) || (data303 === "INSUFFICIENT_CREDITS")) || (data303 === "BUDGET_EXCEEDED")) || (data303 === "ROOM_NOT_FOUND")) || (data303 === "ROOM_EXISTS")) || (data303 === "ROOM_FULL")) || (data303 === "JOIN_DENIED")) || (data303 === "EVENT_NOT_ALLOWED")) || (data303 === "VALIDATION_FAILED")) || (data303 === "MEMBER_NOT_FOUND")) || (data303 === "LAST_OWNER")) || (data303 === "TENANT_SUSPENDED")) || (data303 === "TENANT_ARCHIVED")) || (data303 === "NOT_FOUND")) || (data303 === "CONFLICT")) || (data303 === "VERSION_CONFLICT")) || (data303 === "PRECONDITION_FAILED")) || (data303 === "INTEGRATION_NOT_CONNECTED")) || (data303 === "INTEGRATION_REFUSED")) || (data303 === "INTEGRATION_UNAVAILABLE")) || (data303 === "CONFIG_UNAVAILABLE")) || (data303 === "COMPACTED")) || (data303 === "SLOW_CONSUMER")) || (data303 === "SHUTTING_DOWN")) || (data303 === "OWNER_UNAVAILABLE")) || (data303 === "OUTCOME_UNKNOWN")) || (data303 === "INTERNAL"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema_5696378187a1.enum},message:"must be equal to one of the allowed values"}];
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/url",schemaPath:"#/properties/automation_run.posted/properties/url/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
+}
 }
 var valid165 = _errs644 === errors;
 }
@@ -16107,7 +16108,7 @@ var valid165 = true;
 }
 }
 else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted",schemaPath:"#/properties/automation_run.posted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -16117,78 +16118,144 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["automation_run.failed"] !== undefined){
+let data304 = data["automation_run.failed"];
+const _errs646 = errors;
+if(errors === _errs646){
+if(data304 && typeof data304 == "object" && !Array.isArray(data304)){
+let missing72;
+if(((data304.runId === undefined) && (missing72 = "runId")) || ((data304.code === undefined) && (missing72 = "code"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing72},message:"must have required property '"+missing72+"'"}];
+return false;
+}
+else {
+if(data304.runId !== undefined){
+let data305 = data304.runId;
+const _errs648 = errors;
+const _errs649 = errors;
+if(typeof data305 === "string"){
+func_223810ecdb56(data305, data304, "runId");
+}
+if(errors === _errs649){
+if(typeof data305 === "string"){
+if(!pattern_7048d6116204.test(data305)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid167 = _errs648 === errors;
+}
+else {
+var valid167 = true;
+}
+if(valid167){
+if(data304.code !== undefined){
+let data306 = data304.code;
+const _errs651 = errors;
+if(typeof data306 !== "string"){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data306 === "INVALID_JSON") || (data306 === "INVALID_MESSAGE")) || (data306 === "INVALID_REQUEST")) || (data306 === "METHOD_NOT_FOUND")) || (data306 === "REQUEST_CANCELLED")) || (data306 === "MESSAGE_TOO_LARGE")) || (data306 === "UNAUTHENTICATED")) || (data306 === "AUTH_FAILED")) || (data306 === "AUTH_TIMEOUT")) || (data306 === "AUTH_RATE_LIMITED")) || (data306 === "FORBIDDEN")) || (data306 === "STEP_UP_REQUIRED")) || (data306 === "RATE_LIMITED")) || (data306 === "PROTOCOL_VERSION_MISMATCH")) || (data306 === "SESSION_NOT_FOUND")) || (data306 === "SESSION_ARCHIVED")) || (data306 === "INVALID_STATE")) || (data306 === "TURN_IN_PROGRESS")) || (data306 === "NO_ACTIVE_TURN")) || (data306 === "QUESTION_NOT_FOUND")) || (data306 === "FILE_NOT_FOUND")) || (data306 === "ITERATION_NOT_FOUND")) || (data306 === "PATH_OUTSIDE_WORKSPACE")) || (data306 === "FILE_TOO_LARGE")) || (data306 === "RANGE_NOT_SATISFIABLE")) || (data306 === "QUOTA_EXCEEDED")) || (data306 === "UNSUPPORTED_MEDIA_TYPE")) || (data306 === "OBJECTS_UNAVAILABLE")) || (data306 === "QUEUE_FULL")) || (data306 === "TURN_NOT_QUEUED")) || (data306 === "TURN_STOPPED")) || (data306 === "TURN_TIMED_OUT")) || (data306 === "OUTPUT_INVALID")) || (data306 === "AGENT_NOT_FOUND")) || (data306 === "AGENT_UNAVAILABLE")) || (data306 === "AGENT_FAILED")) || (data306 === "UPSTREAM_TIMEOUT")) || (data306 === "GATEWAY_RESTARTED")) || (data306 === "INSUFFICIENT_CREDITS")) || (data306 === "BUDGET_EXCEEDED")) || (data306 === "ROOM_NOT_FOUND")) || (data306 === "ROOM_EXISTS")) || (data306 === "ROOM_FULL")) || (data306 === "JOIN_DENIED")) || (data306 === "EVENT_NOT_ALLOWED")) || (data306 === "VALIDATION_FAILED")) || (data306 === "MEMBER_NOT_FOUND")) || (data306 === "LAST_OWNER")) || (data306 === "TENANT_SUSPENDED")) || (data306 === "TENANT_ARCHIVED")) || (data306 === "NOT_FOUND")) || (data306 === "CONFLICT")) || (data306 === "VERSION_CONFLICT")) || (data306 === "PRECONDITION_FAILED")) || (data306 === "INTEGRATION_NOT_CONNECTED")) || (data306 === "INTEGRATION_REFUSED")) || (data306 === "INTEGRATION_UNAVAILABLE")) || (data306 === "CONFIG_UNAVAILABLE")) || (data306 === "COMPACTED")) || (data306 === "SLOW_CONSUMER")) || (data306 === "SHUTTING_DOWN")) || (data306 === "OWNER_UNAVAILABLE")) || (data306 === "OUTCOME_UNKNOWN")) || (data306 === "INTERNAL"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema_5696378187a1.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid167 = _errs651 === errors;
+}
+else {
+var valid167 = true;
+}
+}
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs646 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["automation_run.cancelled"] !== undefined){
-const _errs647 = errors;
+const _errs654 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.cancelled"], {instancePath:instancePath+"/automation_run.cancelled",parentData:data,parentDataProperty:"automation_run.cancelled",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs647 === errors;
+var valid0 = _errs654 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["export.created"] !== undefined){
-const _errs648 = errors;
+const _errs655 = errors;
 if(!(validate_type_NewExport(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
 vErrors = vErrors === null ? validate_type_NewExport.errors : vErrors.concat(validate_type_NewExport.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs648 === errors;
+var valid0 = _errs655 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["export.completed"] !== undefined){
-const _errs649 = errors;
+const _errs656 = errors;
 if(!(validate_type_TransferEntryData(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
 vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs649 === errors;
+var valid0 = _errs656 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["export.failed"] !== undefined){
-let data307 = data["export.failed"];
-const _errs650 = errors;
-if(errors === _errs650){
-if(!(data307 && typeof data307 == "object" && !Array.isArray(data307))){
+let data310 = data["export.failed"];
+const _errs657 = errors;
+if(errors === _errs657){
+if(!(data310 && typeof data310 == "object" && !Array.isArray(data310))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs650 === errors;
+var valid0 = _errs657 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.created"] !== undefined){
-let data308 = data["import.created"];
-const _errs652 = errors;
-if(errors === _errs652){
-if(data308 && typeof data308 == "object" && !Array.isArray(data308)){
-let missing72;
-if(((data308.fileId === undefined) && (missing72 = "fileId")) || ((data308.dryRun === undefined) && (missing72 = "dryRun"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing72},message:"must have required property '"+missing72+"'"}];
+let data311 = data["import.created"];
+const _errs659 = errors;
+if(errors === _errs659){
+if(data311 && typeof data311 == "object" && !Array.isArray(data311)){
+let missing73;
+if(((data311.fileId === undefined) && (missing73 = "fileId")) || ((data311.dryRun === undefined) && (missing73 = "dryRun"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing73},message:"must have required property '"+missing73+"'"}];
 return false;
 }
 else {
-if(data308.fileId !== undefined){
-let data309 = data308.fileId;
-const _errs654 = errors;
-const _errs655 = errors;
-if(typeof data309 === "string"){
-func_223810ecdb56(data309, data308, "fileId");
+if(data311.fileId !== undefined){
+let data312 = data311.fileId;
+const _errs661 = errors;
+const _errs662 = errors;
+if(typeof data312 === "string"){
+func_223810ecdb56(data312, data311, "fileId");
 }
-if(errors === _errs655){
-if(typeof data309 === "string"){
-if(!pattern_7048d6116204.test(data309)){
+if(errors === _errs662){
+if(typeof data312 === "string"){
+if(!pattern_7048d6116204.test(data312)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -16198,22 +16265,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created
 return false;
 }
 }
-var valid168 = _errs654 === errors;
+var valid170 = _errs661 === errors;
 }
 else {
-var valid168 = true;
+var valid170 = true;
 }
-if(valid168){
-if(data308.dryRun !== undefined){
-const _errs657 = errors;
-if(typeof data308.dryRun !== "boolean"){
+if(valid170){
+if(data311.dryRun !== undefined){
+const _errs664 = errors;
+if(typeof data311.dryRun !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/dryRun",schemaPath:"#/properties/import.created/properties/dryRun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid168 = _errs657 === errors;
+var valid170 = _errs664 === errors;
 }
 else {
-var valid168 = true;
+var valid170 = true;
 }
 }
 }
@@ -16223,37 +16290,38 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created
 return false;
 }
 }
-var valid0 = _errs652 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["import.completed"] !== undefined){
-const _errs659 = errors;
-if(!(validate_type_TransferEntryData(data["import.completed"], {instancePath:instancePath+"/import.completed",parentData:data,parentDataProperty:"import.completed",rootData}))){
-vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs659 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data["import.completed"] !== undefined){
+const _errs666 = errors;
+if(!(validate_type_TransferEntryData(data["import.completed"], {instancePath:instancePath+"/import.completed",parentData:data,parentDataProperty:"import.completed",rootData}))){
+vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs666 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["import.failed"] !== undefined){
-let data312 = data["import.failed"];
-const _errs660 = errors;
-if(errors === _errs660){
-if(!(data312 && typeof data312 == "object" && !Array.isArray(data312))){
+let data315 = data["import.failed"];
+const _errs667 = errors;
+if(errors === _errs667){
+if(!(data315 && typeof data315 == "object" && !Array.isArray(data315))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.failed",schemaPath:"#/properties/import.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs660 === errors;
+var valid0 = _errs667 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

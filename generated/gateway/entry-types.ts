@@ -83,6 +83,7 @@ export const ENTRY_TYPES: readonly (keyof JournalData)[] = [
   "host_grant.created",
   "host_grant.deleted",
   "pull_request.proposed",
+  "pull_request.merge_requested",
   "pull_request.merged",
   "pull_request.auto_merge_enabled",
   "pull_request.auto_merge_cancelled",

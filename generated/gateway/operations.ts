@@ -4588,7 +4588,7 @@ export interface SessionDiscardsOperations<Call> {
 }
 
 export interface SessionDeliveryWaysOperations<Call> {
-  /** Returns the ways to deliver the work the work of a session. Clients keep the user's choice in the preference `delivery.REPOSITORY_ID`. */
+  /** Returns the ways to deliver the work of a session. Clients keep the user's choice in the preference `delivery.REPOSITORY_ID`. */
   readonly read: (input: SessionDeliveryWaysReadInput, call: Call) => Promise<SessionDeliveryWaysReadResult>;
 }
 
@@ -4651,8 +4651,8 @@ export interface SessionPullRequestsOperations<Call> {
    * Fails with `CONFLICT` and a detail for `/body/commit` if the pull request has another commit, and with `INVALID_STATE` if it is closed or
    * the server does not allow the merge; `merge.blocker` of the session's pull request then has the reason, if the server's API shows it.
    *
-   * The gateway reads the result back. If the server does not show it within about 15 seconds, the request fails with `INVALID_STATE`. The
-   * server may still merge, which `pull_request.updated` then reports.
+   * The gateway reads the result back. If the server does not show it within about 15 seconds of its response, the request fails with
+   * `INVALID_STATE`. The server may still merge, which `pull_request.updated` then reports.
    */
   readonly merge: (input: SessionPullRequestsMergeInput, call: Call) => Promise<SessionPullRequestsMergeResult>;
 
@@ -5146,6 +5146,7 @@ export interface MembersOperations<Call> {
    * The same happens when the company's directory removes a member:
    *
    * - Their turns, runs of automations and terminals are stopped, also in the sessions of others.
+   * - Landings that they have approved are held until somebody else approves them. A merge that was sent already can still succeed.
    * - Their automations are paused and their webhooks are disabled. The successor gets both, and needs `automation:write`, `session:create`
    * and `session:write`. Resumed automations act in the successor's name.
    * - Their API keys, personal credentials, sign-ins of agents and "always allow" rules are deleted. So are open invitations by them, or
@@ -5897,7 +5898,7 @@ export interface BillingOperations<Call> {
    */
   readonly usage: (input: BillingUsageInput, call: Call) => Promise<BillingUsageResult>;
 
-  /** Sums up the usage of the turns that the caller has started, like `GET /api/v1/billing/usage`. An API key gets that of its owner. */
+  /** Returns the total usage of the caller's turns, like `GET /api/v1/billing/usage`. An API key gets that of its owner. */
   readonly ownUsage: (input: BillingOwnUsageInput, call: Call) => Promise<BillingOwnUsageResult>;
 
   /**
@@ -6002,7 +6003,7 @@ export interface ExportsOperations<Call> {
    * Downloading the archive requires `file:read`, and that of a tenant also the permissions to export it. The export fails if it would
    * exceed a limit. A gateway runs one export at a time, and retries it later if less than 256 MiB are free on the disk.
    *
-   * - A workspace keeps its symlinks, executable bits and private permissions, but not permissions such as `0444` or `0666`.
+   * - A workspace keeps its symlinks, executable bits, private permissions and read-only files. Other permissions, such as `0666`, are reset.
    * - The export warns of sockets, pipes, unreadable files, names with a backslash, and names or targets of symlinks that are not UTF-8. It
    * leaves them out unless the checkpoint has them.
    * - A repository is exported as a checkpoint with HEAD, branch, index and files. Of a submodule, the archive has only the files, and of

@@ -3550,6 +3550,9 @@ export function serializeDurable(event: DurableEventBody, head: string): string 
       return logTestsUpdated(event, head);
     case "landing.updated":
       return logLandingUpdated(event, head);
+    default:
+      // A newer version has written it to the log, with the fields of the head.
+      return JSON.stringify(event);
   }
 }
 

@@ -1537,8 +1537,8 @@ export interface ArchiveEntry {
   /** Present for a workspace file that can be executed. */
   executable?: true;
   /**
-   * For `session.json`: the files and folders of the workspace that not everybody may read, including deleted ones. They are not part of
-   * the content hash, because they depend on the umask of the gateway.
+   * For `session.json`: the files and folders of the workspace that not everybody may read, including deleted ones, and its read-only
+   * files. An import gives all others the default permissions. They are not part of the content hash, because they depend on the umask.
    */
   privatePaths?: ArchivedPrivatePaths[];
 }
@@ -1638,7 +1638,7 @@ export interface ArchivedMember {
   role: RoleName;
 }
 
-/** Files and folders of a workspace that have the same private permissions. */
+/** Files and folders of a workspace that have the same permissions. */
 export interface ArchivedPrivatePaths {
   /** Paths in the workspace. That of a folder ends with a slash. */
   paths: string[];
@@ -5035,14 +5035,14 @@ export interface Holding {
   id: string;
   /** Name for people. Absent if it has none besides its ID. */
   name?: string;
-  /** Session of a turn or terminal. */
+  /** Session of a turn, terminal or landing. */
   sessionId?: SessionId;
   /** Effect of the removal of the member. Something that is `transferred` stays switched off until somebody switches it on. */
   outcome: "stopped" | "deleted" | "transferred" | "kept";
 }
 
 /** Kind of thing that acts in a member's name. */
-export type HoldingKind = string | "turn" | "terminal" | "automation" | "webhook" | "apiKey" | "invitation" | "credential" | "agentSignIn" | "mcpConnection" | "application" | "integration" | "strangers" | "roomAgents";
+export type HoldingKind = string | "turn" | "terminal" | "automation" | "webhook" | "apiKey" | "invitation" | "credential" | "agentSignIn" | "mcpConnection" | "application" | "integration" | "strangers" | "roomAgents" | "landing";
 
 /** A page of what acts in a member's name, sorted by kind. */
 export interface HoldingPage {
@@ -6107,6 +6107,12 @@ export interface JournalData {
     base: GitReference;
     /** Whether the pull request was created, and not updated. */
     isNew: boolean;
+  };
+  /** A member has asked the server to merge a commit, at once or later. A further entry follows only if the server confirms that in time. */
+  "pull_request.merge_requested": {
+    /** Number of the pull request within its repository. */
+    number: number;
+    commit: GitObjectId;
   };
   /** A member has merged the session's pull request, or added it to a merge queue. */
   "pull_request.merged": {
@@ -7685,7 +7691,7 @@ export interface NewLanding {
   commitMessage?: string;
   /** Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit. */
   title?: GithubTitle;
-  /** Only for a pull request: its description in Markdown. */
+  /** Only for a pull request: its description in Markdown. Without `commitMessage`, a new one gets a drafted description by default. */
   body?: GithubText;
   /** If true, no hook runs. */
   skipHooks?: boolean;
@@ -7911,10 +7917,12 @@ export interface NewSessionProcess {
    * `TURN_IN_PROGRESS` if a turn is running or queued. Fails with `INVALID_STATE` during a landing, with prices or restrictions, and for
    * agents other than Claude Code and Codex.
    *
-   * After a rewind, a fork or an import, the screen starts empty, and the agent receives the end of the conversation as text. Trusting the
+   * After a rewind, a fork or an import, the agent receives the end of the conversation as text, and does not show it. Trusting the
    * folder in the agent does not bring back files that lack consent. The session gets only the names of pasted images. In an editor's
    * folder, it does not get a conversation that was started with `/clear` or `/new`. If the gateway is stopped or killed, the session gets
-   * the turns after the next start. A paired device cannot open this process, but can type into one that is open.
+   * the turns after the next start. A paired device can neither open nor use this process.
+   *
+   * If a log of the agent cannot be read, the session also gets a failed turn, whose `turnId` is the ID of the process.
    */
   isAgent?: boolean;
   columns?: TerminalColumns;
@@ -8044,8 +8052,9 @@ export type NotificationKind = string | "request" | "turnEnded" | "turnFailed" |
  * the request. `turnFailed` is sent after the same delay as a request. The sessions of an automation send it only for pauses, because a
  * failed run has its own notification.
  *
- * `landingHeld` goes to the member who approved the landing last, and is closed when somebody continues or stops the landing. The turns of
- * repairs notify only of requests and pauses.
+ * `landingHeld` goes to the member who approved the landing last, and is closed when somebody continues or stops the landing. If that member
+ * can no longer continue it, it goes to the creator of the session, or else to the owners who can see the session. The turns of repairs
+ * notify only of requests and pauses.
  *
  * Emails show HTML in the reports and questions of automations as text, and images as links. Like webhooks, push services must be public or
  * in a network of `WEBHOOK_ALLOW`.
@@ -8118,8 +8127,9 @@ export interface OwnerInvitation {
 /**
  * A browser that may use the gateway's port for tunnels, with the rights of the gateway's user.
  *
- * It cannot pair other devices, or create API keys, invitations, integrations or webhooks. No key or token replaces its cookie. The gateway
- * stores only a hash of that cookie, and backups omit it. Devices and the port stay the same after a restart.
+ * It cannot pair other devices, open previews, or use an agent that is open in a terminal. Neither can it create or change API keys, room
+ * tokens, invitations, tenants, single sign-on, integrations or webhooks. No key or token replaces its cookie. The gateway stores only a
+ * hash of that cookie, and backups omit it. Devices and the port stay the same after a restart.
  */
 export interface PairedDevice {
   id: PairedDeviceId;
@@ -8743,6 +8753,7 @@ export interface PullRequestMerge {
   /**
    * If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`. The next push of
    * the session to the branch turns it off. So does a rewind that undoes a pushed commit, which fails with `CONFLICT` if it stays on.
+   * Removing the member does not: their approval of the commit stands, as in a merge queue.
    */
   auto?: boolean;
 }
@@ -12406,8 +12417,6 @@ export interface TrustRequest {
  *
  * With an `emptyReason`, `diminuendo run` exits with 1, and automations, reviews, comparisons and calls of a turn fail with
  * `OUTPUT_INVALID`.
- *
- * A slash command needs no answer, so its turn has no `emptyReason`.
  */
 export interface TurnComplete {
   type: "turn_complete";

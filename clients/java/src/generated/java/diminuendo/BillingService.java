@@ -90,7 +90,7 @@ public final class BillingService {
   }
 
   /**
-   * Sums up the usage of the turns that the caller has started, like {@code GET /api/v1/billing/usage}. An API key gets that of its owner.
+   * Returns the total usage of the caller's turns, like {@code GET /api/v1/billing/usage}. An API key gets that of its owner.
    * <p>{@code GET /api/v1/billing/usage/own}. Requires {@code billing:read_own}.
    */
   public UsagePage ownUsage(BillingOwnUsageParams params, CallOption... options) {
@@ -98,7 +98,7 @@ public final class BillingService {
   }
 
   /**
-   * Sums up the usage of the turns that the caller has started, like {@code GET /api/v1/billing/usage}. An API key gets that of its owner.
+   * Returns the total usage of the caller's turns, like {@code GET /api/v1/billing/usage}. An API key gets that of its owner.
    * <p>{@code GET /api/v1/billing/usage/own}. Requires {@code billing:read_own}.
    */
   public UsagePage ownUsage(CallOption... options) {

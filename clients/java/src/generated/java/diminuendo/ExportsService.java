@@ -42,7 +42,7 @@ public final class ExportsService {
    * <p>Downloading the archive requires {@code file:read}, and that of a tenant also the permissions to export it. The export fails if it would
    * exceed a limit. A gateway runs one export at a time, and retries it later if less than 256 MiB are free on the disk.
    * <ul>
-   * <li>A workspace keeps its symlinks, executable bits and private permissions, but not permissions such as {@code 0444} or {@code 0666}.
+   * <li>A workspace keeps its symlinks, executable bits, private permissions and read-only files. Other permissions, such as {@code 0666}, are reset.
    * <li>The export warns of sockets, pipes, unreadable files, names with a backslash, and names or targets of symlinks that are not UTF-8. It leaves them out unless the checkpoint has them.
    * <li>A repository is exported as a checkpoint with HEAD, branch, index and files. Of a submodule, the archive has only the files, and of git's settings only the author and the remotes. A checkpoint with more than 500,000 files or 2 GiB is left out and reported.
    * <li>Folders that the set-up command or a build creates again are left out. Without a set-up command, nothing could rebuild dependencies such as {@code node_modules}, so the archive has them.

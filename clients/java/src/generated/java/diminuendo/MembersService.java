@@ -92,6 +92,7 @@ public final class MembersService {
    * <p>The same happens when the company's directory removes a member:
    * <ul>
    * <li>Their turns, runs of automations and terminals are stopped, also in the sessions of others.
+   * <li>Landings that they have approved are held until somebody else approves them. A merge that was sent already can still succeed.
    * <li>Their automations are paused and their webhooks are disabled. The successor gets both, and needs {@code automation:write}, {@code session:create} and {@code session:write}. Resumed automations act in the successor's name.
    * <li>Their API keys, personal credentials, sign-ins of agents and "always allow" rules are deleted. So are open invitations by them, or for their confirmed address.
    * <li>Their connections to MCP servers are deleted and revoked at the provider, and the applications that they have allowed are revoked.
@@ -112,6 +113,7 @@ public final class MembersService {
    * <p>The same happens when the company's directory removes a member:
    * <ul>
    * <li>Their turns, runs of automations and terminals are stopped, also in the sessions of others.
+   * <li>Landings that they have approved are held until somebody else approves them. A merge that was sent already can still succeed.
    * <li>Their automations are paused and their webhooks are disabled. The successor gets both, and needs {@code automation:write}, {@code session:create} and {@code session:write}. Resumed automations act in the successor's name.
    * <li>Their API keys, personal credentials, sign-ins of agents and "always allow" rules are deleted. So are open invitations by them, or for their confirmed address.
    * <li>Their connections to MCP servers are deleted and revoked at the provider, and the applications that they have allowed are revoked.

@@ -11,7 +11,7 @@ public final class SessionDeliveryWaysService {
   SessionDeliveryWaysService(Caller caller) { this.caller = caller; }
 
   /**
-   * Returns the ways to deliver the work the work of a session. Clients keep the user's choice in the preference {@code delivery.REPOSITORY_ID}.
+   * Returns the ways to deliver the work of a session. Clients keep the user's choice in the preference {@code delivery.REPOSITORY_ID}.
    * <p><code>GET /api/v1/sessions/{sessionId}/delivery-ways</code>. Requires {@code session:read}.
    */
   public DeliveryWays read(String sessionId, CallOption... options) {

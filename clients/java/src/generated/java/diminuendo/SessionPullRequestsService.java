@@ -77,8 +77,8 @@ public final class SessionPullRequestsService {
    * writes to a branch that sessions cannot push to. Succeeds without a change if the commit is merged or queued already.
    * <p>Fails with {@code CONFLICT} and a detail for {@code /body/commit} if the pull request has another commit, and with {@code INVALID_STATE} if it is closed or
    * the server does not allow the merge; {@code merge.blocker} of the session's pull request then has the reason, if the server's API shows it.
-   * <p>The gateway reads the result back. If the server does not show it within about 15 seconds, the request fails with {@code INVALID_STATE}. The
-   * server may still merge, which {@code pull_request.updated} then reports.
+   * <p>The gateway reads the result back. If the server does not show it within about 15 seconds of its response, the request fails with
+   * {@code INVALID_STATE}. The server may still merge, which {@code pull_request.updated} then reports.
    * <p><code>POST /api/v1/sessions/{sessionId}/pull-request/merge</code>. Requires {@code session:write} and {@code credential:manage}.
    */
   public SessionPullRequest merge(String sessionId, PullRequestMerge body, CallOption... options) {

@@ -3315,10 +3315,12 @@ class SyncSessionProcessesOperations:
           `TURN_IN_PROGRESS` if a turn is running or queued. Fails with `INVALID_STATE` during a landing, with prices or restrictions, and for
           agents other than Claude Code and Codex.
 
-          After a rewind, a fork or an import, the screen starts empty, and the agent receives the end of the conversation as text. Trusting the
+          After a rewind, a fork or an import, the agent receives the end of the conversation as text, and does not show it. Trusting the
           folder in the agent does not bring back files that lack consent. The session gets only the names of pasted images. In an editor's
           folder, it does not get a conversation that was started with `/clear` or `/new`. If the gateway is stopped or killed, the session gets
-          the turns after the next start. A paired device cannot open this process, but can type into one that is open.
+          the turns after the next start. A paired device can neither open nor use this process.
+
+          If a log of the agent cannot be read, the session also gets a failed turn, whose `turnId` is the ID of the process.
         """
         request = Request(
             "POST",
@@ -4744,7 +4746,7 @@ class SyncSessionDeliveryWaysOperations:
         *,
         session_id: SessionId,
     ) -> DeliveryWays:
-        """Returns the ways to deliver the work the work of a session. Clients keep the user's choice in the preference `delivery.REPOSITORY_ID`.
+        """Returns the ways to deliver the work of a session. Clients keep the user's choice in the preference `delivery.REPOSITORY_ID`.
 
         `GET /api/v1/sessions/{sessionId}/delivery-ways`. Requires `session:read`.
         """
@@ -5010,8 +5012,8 @@ class SyncSessionPullRequestsOperations:
         Fails with `CONFLICT` and a detail for `/body/commit` if the pull request has another commit, and with `INVALID_STATE` if it is closed or
         the server does not allow the merge; `merge.blocker` of the session's pull request then has the reason, if the server's API shows it.
 
-        The gateway reads the result back. If the server does not show it within about 15 seconds, the request fails with `INVALID_STATE`. The
-        server may still merge, which `pull_request.updated` then reports.
+        The gateway reads the result back. If the server does not show it within about 15 seconds of its response, the request fails with
+        `INVALID_STATE`. The server may still merge, which `pull_request.updated` then reports.
 
         `POST /api/v1/sessions/{sessionId}/pull-request/merge`. Requires `session:write` and `credential:manage`.
 
@@ -5024,6 +5026,7 @@ class SyncSessionPullRequestsOperations:
         - method: One of `merge.methods` of the pull request; by default the first.
         - auto: If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`. The next push of
           the session to the branch turns it off. So does a rewind that undoes a pushed commit, which fails with `CONFLICT` if it stays on.
+          Removing the member does not: their approval of the commit stands, as in a merge queue.
         """
         request = Request(
             "POST",
@@ -6206,7 +6209,7 @@ class SyncLandingsOperations:
           If the token may not read the access of a commenter, the landing is held once.
         - commit_message: Message of the commits. By default the gateway drafts one without asking the agent, in the style of the repository.
         - title: Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit.
-        - body: Only for a pull request: its description in Markdown.
+        - body: Only for a pull request: its description in Markdown. Without `commitMessage`, a new one gets a drafted description by default.
         - skip_hooks: If true, no hook runs.
         - skip_signing: If true, the gateway creates no signature and accepts unsigned commits, although the user's git has `commit.gpgSign`.
         """
@@ -8509,6 +8512,7 @@ class SyncMembersOperations:
         The same happens when the company's directory removes a member:
 
         - Their turns, runs of automations and terminals are stopped, also in the sessions of others.
+        - Landings that they have approved are held until somebody else approves them. A merge that was sent already can still succeed.
         - Their automations are paused and their webhooks are disabled. The successor gets both, and needs `automation:write`, `session:create`
         and `session:write`. Resumed automations act in the successor's name.
         - Their API keys, personal credentials, sign-ins of agents and "always allow" rules are deleted. So are open invitations by them, or
@@ -13504,7 +13508,7 @@ class SyncBillingOperations:
         from_: Optional[Day] = None,
         to: Optional[Day] = None,
     ) -> UsagePage:
-        """Sums up the usage of the turns that the caller has started, like `GET /api/v1/billing/usage`. An API key gets that of its owner.
+        """Returns the total usage of the caller's turns, like `GET /api/v1/billing/usage`. An API key gets that of its owner.
 
         `GET /api/v1/billing/usage/own`. Requires `billing:read_own`.
 
@@ -14425,7 +14429,7 @@ class SyncExportsOperations:
         Downloading the archive requires `file:read`, and that of a tenant also the permissions to export it. The export fails if it would
         exceed a limit. A gateway runs one export at a time, and retries it later if less than 256 MiB are free on the disk.
 
-        - A workspace keeps its symlinks, executable bits and private permissions, but not permissions such as `0444` or `0666`.
+        - A workspace keeps its symlinks, executable bits, private permissions and read-only files. Other permissions, such as `0666`, are reset.
         - The export warns of sockets, pipes, unreadable files, names with a backslash, and names or targets of symlinks that are not UTF-8. It
         leaves them out unless the checkpoint has them.
         - A repository is exported as a checkpoint with HEAD, branch, index and files. Of a submodule, the archive has only the files, and of

@@ -1339,8 +1339,6 @@ class TurnComplete(TypedDict):
 
     With an `emptyReason`, `diminuendo run` exits with 1, and automations, reviews, comparisons and calls of a turn fail with
     `OUTPUT_INVALID`.
-
-    A slash command needs no answer, so its turn has no `emptyReason`.
     """
 
     type: Literal["turn_complete"]
@@ -6969,6 +6967,7 @@ HoldingKind: TypeAlias = Union[
     Literal["integration"],
     Literal["strangers"],
     Literal["roomAgents"],
+    Literal["landing"],
 ]
 """Kind of thing that acts in a member's name."""
 
@@ -6982,7 +6981,7 @@ class Holding(TypedDict):
     name: NotRequired[str]
     """Name for people. Absent if it has none besides its ID."""
     sessionId: NotRequired[SessionId]
-    """Session of a turn or terminal."""
+    """Session of a turn, terminal or landing."""
     outcome: Literal["stopped", "deleted", "transferred", "kept"]
     """Effect of the removal of the member. Something that is `transferred` stays switched off until somebody switches it on."""
 
@@ -8428,7 +8427,7 @@ class NewLanding(TypedDict):
     title: NotRequired[GithubTitle]
     """Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit."""
     body: NotRequired[GithubText]
-    """Only for a pull request: its description in Markdown."""
+    """Only for a pull request: its description in Markdown. Without `commitMessage`, a new one gets a drafted description by default."""
     skipHooks: NotRequired[bool]
     """If true, no hook runs."""
     skipSigning: NotRequired[bool]
@@ -8799,10 +8798,12 @@ class NewSessionProcess(TypedDict):
     `TURN_IN_PROGRESS` if a turn is running or queued. Fails with `INVALID_STATE` during a landing, with prices or restrictions, and for
     agents other than Claude Code and Codex.
 
-    After a rewind, a fork or an import, the screen starts empty, and the agent receives the end of the conversation as text. Trusting the
+    After a rewind, a fork or an import, the agent receives the end of the conversation as text, and does not show it. Trusting the
     folder in the agent does not bring back files that lack consent. The session gets only the names of pasted images. In an editor's
     folder, it does not get a conversation that was started with `/clear` or `/new`. If the gateway is stopped or killed, the session gets
-    the turns after the next start. A paired device cannot open this process, but can type into one that is open.
+    the turns after the next start. A paired device can neither open nor use this process.
+
+    If a log of the agent cannot be read, the session also gets a failed turn, whose `turnId` is the ID of the process.
     """
     columns: NotRequired[TerminalColumns]
     rows: NotRequired[TerminalRows]
@@ -8956,8 +8957,9 @@ class NotificationSettings(TypedDict):
     the request. `turnFailed` is sent after the same delay as a request. The sessions of an automation send it only for pauses, because a
     failed run has its own notification.
 
-    `landingHeld` goes to the member who approved the landing last, and is closed when somebody continues or stops the landing. The turns of
-    repairs notify only of requests and pauses.
+    `landingHeld` goes to the member who approved the landing last, and is closed when somebody continues or stops the landing. If that member
+    can no longer continue it, it goes to the creator of the session, or else to the owners who can see the session. The turns of repairs
+    notify only of requests and pauses.
 
     Emails show HTML in the reports and questions of automations as text, and images as links. Like webhooks, push services must be public or
     in a network of `WEBHOOK_ALLOW`.
@@ -9006,8 +9008,9 @@ class OwnerInvitation(TypedDict):
 class PairedDevice(TypedDict):
     """A browser that may use the gateway's port for tunnels, with the rights of the gateway's user.
 
-    It cannot pair other devices, or create API keys, invitations, integrations or webhooks. No key or token replaces its cookie. The gateway
-    stores only a hash of that cookie, and backups omit it. Devices and the port stay the same after a restart.
+    It cannot pair other devices, open previews, or use an agent that is open in a terminal. Neither can it create or change API keys, room
+    tokens, invitations, tenants, single sign-on, integrations or webhooks. No key or token replaces its cookie. The gateway stores only a
+    hash of that cookie, and backups omit it. Devices and the port stay the same after a restart.
     """
 
     id: PairedDeviceId
@@ -9483,6 +9486,7 @@ class PullRequestMerge(TypedDict):
     auto: NotRequired[bool]
     """If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`. The next push of
     the session to the branch turns it off. So does a rewind that undoes a pushed commit, which fails with `CONFLICT` if it stays on.
+    Removing the member does not: their approval of the commit stands, as in a merge queue.
     """
 
 

@@ -17,6 +17,7 @@ public final class HoldingKind {
   public static final String INTEGRATION = "integration";
   public static final String STRANGERS = "strangers";
   public static final String ROOM_AGENTS = "roomAgents";
+  public static final String LANDING = "landing";
 
   private HoldingKind() {}
 }

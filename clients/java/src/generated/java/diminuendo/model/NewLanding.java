@@ -19,7 +19,7 @@ import java.util.List;
  * <p>If the token may not read the access of a commenter, the landing is held once. Optional.
  * @param commitMessage Message of the commits. By default the gateway drafts one without asking the agent, in the style of the repository. Optional.
  * @param title Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit. Optional.
- * @param body Only for a pull request: its description in Markdown. Optional.
+ * @param body Only for a pull request: its description in Markdown. Without {@code commitMessage}, a new one gets a drafted description by default. Optional.
  * @param skipHooks If true, no hook runs. Optional.
  * @param skipSigning If true, the gateway creates no signature and accepts unsigned commits, although the user's git has {@code commit.gpgSign}. Optional.
  */
@@ -83,7 +83,7 @@ public record NewLanding(
     public Builder commitMessage(String value) { this.commitMessage = value; return this; }
     /** Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit. Optional. */
     public Builder title(String value) { this.title = value; return this; }
-    /** Only for a pull request: its description in Markdown. Optional. */
+    /** Only for a pull request: its description in Markdown. Without {@code commitMessage}, a new one gets a drafted description by default. Optional. */
     public Builder body(String value) { this.body = value; return this; }
     /** If true, no hook runs. Optional. */
     public Builder skipHooks(boolean value) { this.skipHooks = value; return this; }

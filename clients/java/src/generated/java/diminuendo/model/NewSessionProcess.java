@@ -10,10 +10,11 @@ package diminuendo.model;
  * Fails with {@code FORBIDDEN} unless the session's creator calls a single gateway in development mode from its machine, and with
  * {@code TURN_IN_PROGRESS} if a turn is running or queued. Fails with {@code INVALID_STATE} during a landing, with prices or restrictions, and for
  * agents other than Claude Code and Codex.
- * <p>After a rewind, a fork or an import, the screen starts empty, and the agent receives the end of the conversation as text. Trusting the
+ * <p>After a rewind, a fork or an import, the agent receives the end of the conversation as text, and does not show it. Trusting the
  * folder in the agent does not bring back files that lack consent. The session gets only the names of pasted images. In an editor's
  * folder, it does not get a conversation that was started with {@code /clear} or {@code /new}. If the gateway is stopped or killed, the session gets
- * the turns after the next start. A paired device cannot open this process, but can type into one that is open. Optional.
+ * the turns after the next start. A paired device can neither open nor use this process.
+ * <p>If a log of the agent cannot be read, the session also gets a failed turn, whose {@code turnId} is the ID of the process. Optional.
  * @param columns Width of a terminal, in characters. Default: {@code 80}. Optional.
  * @param rows Height of a terminal, in lines. Default: {@code 24}. Optional.
  */
@@ -40,10 +41,11 @@ public record NewSessionProcess(
      * Fails with {@code FORBIDDEN} unless the session's creator calls a single gateway in development mode from its machine, and with
      * {@code TURN_IN_PROGRESS} if a turn is running or queued. Fails with {@code INVALID_STATE} during a landing, with prices or restrictions, and for
      * agents other than Claude Code and Codex.
-     * <p>After a rewind, a fork or an import, the screen starts empty, and the agent receives the end of the conversation as text. Trusting the
+     * <p>After a rewind, a fork or an import, the agent receives the end of the conversation as text, and does not show it. Trusting the
      * folder in the agent does not bring back files that lack consent. The session gets only the names of pasted images. In an editor's
      * folder, it does not get a conversation that was started with {@code /clear} or {@code /new}. If the gateway is stopped or killed, the session gets
-     * the turns after the next start. A paired device cannot open this process, but can type into one that is open. Optional.
+     * the turns after the next start. A paired device can neither open nor use this process.
+     * <p>If a log of the agent cannot be read, the session also gets a failed turn, whose {@code turnId} is the ID of the process. Optional.
      */
     public Builder isAgent(boolean value) { this.isAgent = value; return this; }
     /** Width of a terminal, in characters. Default: {@code 80}. Optional. */

@@ -6,8 +6,9 @@ import java.time.Instant;
 
 /**
  * A browser that may use the gateway's port for tunnels, with the rights of the gateway's user.
- * <p>It cannot pair other devices, or create API keys, invitations, integrations or webhooks. No key or token replaces its cookie. The gateway
- * stores only a hash of that cookie, and backups omit it. Devices and the port stay the same after a restart.
+ * <p>It cannot pair other devices, open previews, or use an agent that is open in a terminal. Neither can it create or change API keys, room
+ * tokens, invitations, tenants, single sign-on, integrations or webhooks. No key or token replaces its cookie. The gateway stores only a
+ * hash of that cookie, and backups omit it. Devices and the port stay the same after a restart.
  * @param id ID of a paired device.
  * @param name Browser and system, for example {@code Safari on iPhone}.
  * @param origin Origin of the tunnel through which it was paired.

@@ -10,6 +10,7 @@ import java.util.Objects;
  * @param method One of {@code merge.methods} of the pull request; by default the first. See {@link MergeMethod}. Optional.
  * @param auto If true and the server does not allow the merge yet, turns on its automatic merge. That requires {@code merge.autoMerge}. The next push of
  * the session to the branch turns it off. So does a rewind that undoes a pushed commit, which fails with {@code CONFLICT} if it stays on.
+ * Removing the member does not: their approval of the commit stands, as in a merge queue.
  * <p>Default: {@code false}. Optional.
  */
 public record PullRequestMerge(
@@ -32,6 +33,7 @@ public record PullRequestMerge(
     /**
      * If true and the server does not allow the merge yet, turns on its automatic merge. That requires {@code merge.autoMerge}. The next push of
      * the session to the branch turns it off. So does a rewind that undoes a pushed commit, which fails with {@code CONFLICT} if it stays on.
+     * Removing the member does not: their approval of the commit stands, as in a merge queue.
      * <p>Default: {@code false}. Optional.
      */
     public Builder auto(boolean value) { this.auto = value; return this; }

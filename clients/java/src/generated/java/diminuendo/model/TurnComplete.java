@@ -9,7 +9,6 @@ import java.util.List;
  * The agent ended the turn.
  * <p>With an {@code emptyReason}, {@code diminuendo run} exits with 1, and automations, reviews, comparisons and calls of a turn fail with
  * {@code OUTPUT_INVALID}.
- * <p>A slash command needs no answer, so its turn has no {@code emptyReason}.
  * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
  * @param seq Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
  * @param ts Time of the event, in Unix milliseconds.
