@@ -69,12 +69,15 @@ async function pythonExports(): Promise<string[]> {
   return [...list.matchAll(/\w+/g)].map(([name]) => `clients/python exports ${name}`);
 }
 
-/** Returns the types, functions and methods of the Go SDK, except for the types of the spec. */
+/** Returns the types, functions and methods of the Go SDK, except for the types of the spec. A further parameter breaks callers in Go. */
 function goExports(): string[] {
-  const declaration = /^(?:func|type|var|const) (?:\(\w+ \*?([A-Z]\w*)[^)]*\) )?([A-Z]\w*)/gm;
+  const declaration = /^(?:func|type|var|const) (?:\(\w+ \*?([A-Z]\w*)[^)]*\) )?([A-Z]\w*)(?:(\(.*?) \{(?: |$))?/gm;
   return globSync(join(CHECKOUT, "clients/go/!(*_test|types_generated).go"))
     .flatMap((file) => [...readFileSync(file, "utf8").matchAll(declaration)])
-    .map(([, receiver, name]) => `clients/go exports ${receiver === undefined ? "" : `${receiver}.`}${name}`);
+    .flatMap(([, receiver, name, signature]) => {
+      const exported = `clients/go exports ${receiver === undefined ? "" : `${receiver}.`}${name}`;
+      return signature === undefined ? [exported] : [exported, exported + signature.replaceAll(/(?<=\(|, )[a-z]\w* /g, "")];
+    });
 }
 
 /** Returns the hand-written public classes of the Java SDK, and their methods. */
