@@ -170,3 +170,32 @@ test("work has landed if the base has it, although the host has failed to record
   await report("success");
   expect((await until(/^landed: .*still shows the pull request as open/)).commit).toBe(pull.commit);
 });
+
+test.each(["the gateway", "a merge queue", "somebody else"])("a merge by %s is held if the base lacks it", async (merger) => {
+  const { github, pull, push, report, until, stop } = await begin({ queue: merger === "a merge queue" });
+  const pretend = async () => {
+    await push({ "theirs.txt": "" });
+    pull.edit({ state: "merged" });
+  };
+  github.routes.push(({ method, path }) => {
+    if (method !== "PUT" || !path.endsWith("/merge")) return undefined;
+    pull.edit({ state: "merged" });
+    return { status: 200, body: { merged: true, sha: pull.commit } };
+  });
+  if (merger !== "somebody else") {
+    await report("success");
+    await until(/^merging: .*(merge queue|lacks)/);
+  }
+  await pretend();
+  await until(/^held: blocked: .*main lacks its work/, 120_000);
+  await stop();
+  await until(/^stopped/);
+});
+
+test("a squash has landed although the base has changed before it, and the same lines after it", async () => {
+  const { pull, push, until } = await begin();
+  await push({ "theirs.txt": "" });
+  pull.merge("squash");
+  await push({ "lib/invoice.sh": "invoice() { echo 5; }\n" });
+  await until(/^landed: .*at its server/);
+});

@@ -3,10 +3,10 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
 import { merge } from "../../pull-requests/pull-request-actions.ts";
 import type { LandingEvent } from "../landing-machine.ts";
-import { foreignEnd, unfinishedChecks, unmetRule } from "../pull-request-rules.ts";
+import { unfinishedChecks, unmetRule } from "../pull-request-rules.ts";
 import { candidateOf } from "../stored-landing.ts";
 import { BASE_MOVED, beginWrite, testedCommit } from "./merge.ts";
-import { readFeedback } from "./pull-request.ts";
+import { confirmedEnd, readFeedback } from "./pull-request.ts";
 import { Hold, type Step } from "./step.ts";
 
 /** Time for which a landing keeps its place in the queue while the host checks the pull request again, in ms. */
@@ -50,13 +50,10 @@ function waitForRecheck({ parts, landing: { waiting } }: Step): LandingEvent | n
 async function hostedResult(step: Step, pullRequest: SessionPullRequest, isSent: boolean): Promise<LandingEvent | null> {
   const { parts, key, landing, session, workspace } = step;
   const { number, merge: status } = pullRequest;
-  const ended = foreignEnd(landing, pullRequest);
+  const ended = await confirmedEnd(step, pullRequest);
   if (ended?.type === "merged" && isSent) {
     if (landing.pushed?.usesQueue) return { type: "merged" };
-    const { commit: tip } = await workspace.fetchBase();
-    if (tip === candidateOf(landing).base.commit)
-      return { type: "waiting", message: `The pull request is merged, but ${landing.base} lacks it.` };
-    const commit = await testedCommit(step, tip);
+    const commit = await testedCommit(step, (await workspace.fetchBase()).commit);
     // No host's API takes the commit that the base is expected to have.
     const warning = `The merged files differ from the tested ones, usually because somebody pushed during the merge. Test ${landing.base}.`;
     return { type: "merged", commit, message: commit === undefined ? warning : undefined };

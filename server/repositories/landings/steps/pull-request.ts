@@ -2,7 +2,7 @@ import type { PullRequestComment, PullRequestThread, SessionPullRequest } from "
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { safeMessage, truncate } from "../../../core/security/error-message.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
-import { memberCall } from "../../../sessions/api/background/member-call.ts";
+import { mergeTree } from "../../../sessions/changes/trees.ts";
 import { commitSubject, isAncestor, treeOf } from "../../../sessions/git/store-queries.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import { orElse } from "../../failures.ts";
@@ -19,10 +19,38 @@ import { editedByOthers, expectUnchanged, Hold, type Step } from "./step.ts";
 const MAX_TITLE = 240;
 /** Maximum length of the feedback in a prompt, which also has other paragraphs. */
 const MAX_FEEDBACK = 60_000;
+/** Time for which the base may lack a merge that its host has reported, in ms. A replica of the repository can lag. */
+const BASE_LAG_MS = 120_000;
 
 /** Returns the event for a pull request that has ended without the landing; null if it is open, or not opened yet. */
-export async function endedElsewhere({ parts, key, session, landing }: Step): Promise<LandingEvent | null> {
-  return landing.pushed === undefined ? null : foreignEnd(landing, await parts.pullRequests.refresh(key.tenantId, session));
+export async function endedElsewhere(step: Step): Promise<LandingEvent | null> {
+  const { parts, key, session, landing } = step;
+  return landing.pushed === undefined ? null : confirmedEnd(step, await parts.pullRequests.refresh(key.tenantId, session));
+}
+
+/** Like `foreignEnd`, but a merge counts only once the base has the work. */
+export async function confirmedEnd(step: Step, pullRequest: SessionPullRequest): Promise<LandingEvent | null> {
+  const { parts, landing } = step;
+  const ended = foreignEnd(landing, pullRequest);
+  if (ended?.type !== "merged" || (await hasReachedBase(step))) return ended;
+  const message = `The server reports the pull request as merged, but ${landing.base} lacks its work.`;
+  const isOver = landing.waiting?.key === "lacking" && parts.now() - landing.waiting.since >= BASE_LAG_MS;
+  if (!isOver) return { type: "waiting", key: "lacking", message };
+  return { type: "held", reason: "blocked", message: `${message} Check the history of that branch.` };
+}
+
+/** A squash or a rebase makes other commits, so this looks for one to which a merge of the work adds nothing. */
+async function hasReachedBase({ landing: { work, pushed }, workspace }: Step): Promise<boolean> {
+  const [{ commit: tip }, { git }] = [await workspace.fetchBase(), await workspace.store()];
+  if (await isAncestor(git, work.head, tip)) return true;
+  // Later commits may have changed the same lines again.
+  const log = await git.text(["log", "--first-parent", "--format=%H %T", tip, `^${pushed?.base ?? work.head}`, "--"]);
+  for (const line of log.split("\n").filter(Boolean)) {
+    const [commit = "", tree] = line.split(" ");
+    const merged = await mergeTree(git, commit, work.head);
+    if (merged.isClean && merged.tree === tree) return true;
+  }
+  return false;
 }
 
 /** Gives the pull request a commit with the files of the candidate, so that its checks test the merge. */
@@ -42,7 +70,7 @@ export async function push(step: Step): Promise<LandingEvent | null> {
   if ((await treeOf(git, work.head)) !== tree) throw editedByOthers();
   if (!(await parts.store.isAt(key))) return null;
   // No client waits for this push, or could choose another name for its branch.
-  const call = await memberCall(parts, session, { ...landing.approval.requester, isAutomatic: true }, landing.id);
+  const call = await step.call({ isAutomatic: true });
   const proposal = {
     commit: work.head,
     base: base.name,

@@ -37,8 +37,8 @@ export async function runPhase(
     const landing = await parts.store.read(key);
     const run = landing && PHASES[landing.phase];
     if (!run) return null;
-    const call = async () => {
-      const allowed = await memberCall(parts, session, landing.approval.requester, landing.id).catch(nullIfDenied);
+    const call: Step["call"] = async (overrides) => {
+      const allowed = await memberCall(parts, session, { ...landing.approval.requester, ...overrides }, landing.id).catch(nullIfDenied);
       if (allowed !== null) return allowed;
       throw new Hold("blocked", "The member or API key of the approval has lost access to the session. Approve it again to continue.");
     };

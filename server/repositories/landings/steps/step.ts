@@ -14,7 +14,7 @@ export interface Step {
   readonly session: SessionRuntime;
   readonly workspace: LandingWorkspace;
   /** Returns a call of the member who has approved. @throws Hold if they have lost their access */
-  readonly call: () => Promise<SessionCall>;
+  readonly call: (overrides?: { readonly isAutomatic: true }) => Promise<SessionCall>;
   readonly signal: AbortSignal;
 }
 
