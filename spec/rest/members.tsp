@@ -70,6 +70,9 @@ union HoldingKind {
 
   /** A room whose agents answer in the member's name. */
   roomAgents: "roomAgents",
+
+  /** An open landing that the member has approved last. */
+  landing: "landing",
 }
 
 /** Something that acts in a member's name. */
@@ -83,7 +86,7 @@ model Holding {
   /** Name for people. Absent if it has none besides its ID. */
   name?: string;
 
-  /** Session of a turn or terminal. */
+  /** Session of a turn, terminal or landing. */
   sessionId?: SessionId;
 
   /** Effect of the removal of the member. Something that is `transferred` stays switched off until somebody switches it on. */
@@ -156,6 +159,7 @@ interface Members {
    * The same happens when the company's directory removes a member:
    *
    * - Their turns, runs of automations and terminals are stopped, also in the sessions of others.
+   * - Landings that they have approved are held until somebody else approves them. A merge that was sent already can still succeed.
    * - Their automations are paused and their webhooks are disabled. The successor gets both, and needs `automation:write`, `session:create`
    *   and `session:write`. Resumed automations act in the successor's name.
    * - Their API keys, personal credentials, sign-ins of agents and "always allow" rules are deleted. So are open invitations by them, or

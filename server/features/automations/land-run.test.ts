@@ -71,6 +71,29 @@ test("a repair follows the policy, and only the hold notifies, until it ends", a
   await expect.poll(inbox, PATIENT).toMatchObject([closed, closed]);
 });
 
+test.each(["before", "after"])("a landing is a holding, and an owner is notified if its approver is removed %s the hold", async (when) => {
+  const { tenant, agents, begin, landings } = await openProject();
+  const { sessionId, end } = await begin("broken");
+  await end();
+  const [repair, { id }] = [await agents.next(), await landings.latest(sessionId)];
+  const heldBy = async (userId: string) => (await tenant.ok("ada", `GET members/${userId}/holdings`)).items;
+  const holding = { kind: "landing", id, sessionId, outcome: "stopped" };
+  expect(await heldBy("bob")).toContainEqual(holding);
+  expect(await heldBy("ada")).not.toContainEqual(holding);
+  const holdsIn = async (userId: string) =>
+    (await tenant.ok(userId, "GET inbox")).items.filter(({ kind }: { kind: string }) => kind === "landingHeld");
+  if (when === "after") {
+    repair.succeed();
+    await expect.poll(() => holdsIn("bob"), PATIENT).toHaveLength(1);
+  }
+  await tenant.ok("ada", "DELETE members/bob");
+  if (when === "before") repair.succeed();
+  await expect.poll(() => holdsIn("ada"), PATIENT).toMatchObject([{ sessionId, closedAt: null }]);
+  await tenant.ok("ada", `POST sessions/${sessionId}/landings/${id}/stop`);
+  await expect.poll(() => holdsIn("ada"), PATIENT).toMatchObject([{ closedAt: expect.any(String) }]);
+  expect(await heldBy("bob")).not.toContainEqual(holding);
+});
+
 test("a run fails if its landing cannot start, and tries none without changes, success or consent", async () => {
   const { tenant, begin } = await openProject({});
   const failure = (code: string, text: string) => ({ status: "failed", error: { code, message: expect.stringContaining(text) } });

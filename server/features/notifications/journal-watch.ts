@@ -1,5 +1,6 @@
 import type { JournalData } from "../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
+import { maySee } from "../../core/request/session-access.ts";
 import type { StoredEntry } from "../../core/storage/journal-entry.ts";
 import { isInterimEnd } from "../../core/storage/projections/session-entries.ts";
 import type { Statement } from "../../core/storage/requests.ts";
@@ -7,6 +8,7 @@ import type { MemberDirectory } from "../../identity/people/members/member-direc
 import type { LandingStore } from "../../repositories/landings/landing-store.ts";
 import type { BackgroundSessions } from "../../sessions/api/background/background-sessions.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
+import type { SessionRecord } from "../../sessions/session-record.ts";
 import { readSession } from "../../sessions/session-store.ts";
 import type { DeliveryService } from "./delivery.ts";
 import type { InboxFeed } from "./inbox/inbox-feed.ts";
@@ -22,7 +24,7 @@ export interface JournalWatchOptions extends Pick<ModuleContext, "storage" | "ga
   readonly broadcaster: Pick<Broadcaster, "participants">;
   readonly sessions: Pick<BackgroundSessions, "summary">;
   readonly settings: Pick<NotificationSettingsStore, "read">;
-  readonly landings: Pick<LandingStore, "read">;
+  readonly landings: Pick<LandingStore, "read" | "approvedBy">;
   readonly inbox: InboxStore;
   readonly feed: InboxFeed;
   readonly delivery: Pick<DeliveryService, "clear">;
@@ -103,10 +105,12 @@ export class JournalWatch {
       case "turn.failed":
         return isInterimEnd(entry) ? [] : this.#workEnded(tenantId, entry, data as TurnEndData, absent);
       case "landing.held":
-        return this.#landingHeld(tenantId, entry, data as JournalData["landing.held"]);
+        return this.#landingHeld(tenantId, entry);
       case "landing.approved":
       case "landing.stopped":
         return this.#holdEnded(tenantId, entry);
+      case "member.removed":
+        return this.#approverRemoved(tenantId, idOf("members/"), entry);
       case "budget.exceeded":
         return this.#budgetExceeded(tenantId, subject, (data as JournalData["budget.exceeded"]).period, time);
       case "session.files_lost":
@@ -149,19 +153,38 @@ export class JournalWatch {
     return { userId, title: session.name };
   }
 
-  async #landingHeld(tenantId: string, { id: key, subject }: StoredEntry, held: JournalData["landing.held"]): Promise<Statement[]> {
+  async #landingHeld(tenantId: string, { id: key, subject, data }: StoredEntry): Promise<Statement[]> {
+    const held = JSON.parse(data) as JournalData["landing.held"];
     const landing = await this.#options.landings.read({ tenantId, landingId: held.landingId });
     const session = landing && (await readSession(this.#options.storage, tenantId, landing.sessionId));
     if (session === null || landing?.phase !== "held") return [];
     const text = `The landing is held. ${landing.message}`;
-    return notify({ userId: held.approvedBy, kind: "landingHeld", title: session.name, text, subject, key });
+    const recipients = await this.#recipientsOfHold(tenantId, session, held.approvedBy);
+    return recipients.flatMap((userId) => notify({ userId, kind: "landingHeld", title: session.name, text, subject, key }));
+  }
+
+  #recipientsOfHold(tenantId: string, session: SessionRecord, approvedBy: string): Promise<readonly string[]> {
+    const users = [approvedBy, session.createdBy].filter((userId) => maySee(userId, session));
+    return recipientsOf(this.#options.members, tenantId, users, "session:write");
+  }
+
+  /** Passes on the holds of which only a removed member was notified. */
+  async #approverRemoved(tenantId: string, userId: string, { sequence }: StoredEntry): Promise<Statement[]> {
+    const statements: Statement[] = [];
+    for (const { sessionId } of await this.#options.landings.approvedBy(tenantId, userId)) {
+      const last = await this.#landingEntryBefore(tenantId, { subject: `sessions/${sessionId}`, sequence });
+      if (last?.type === "landing.held") statements.push(...(await this.#landingHeld(tenantId, last)));
+    }
+    return statements;
   }
 
   async #holdEnded(tenantId: string, entry: StoredEntry): Promise<Statement[]> {
     const held = await this.#landingEntryBefore(tenantId, entry);
     if (held?.type !== "landing.held") return [];
-    const { approvedBy: userId } = JSON.parse(held.data) as JournalData["landing.held"];
-    return withdrawNotice({ subject: entry.subject, key: held.id, userId });
+    const { approvedBy } = JSON.parse(held.data) as JournalData["landing.held"];
+    const session = await readSession(this.#options.storage, tenantId, entry.subject.slice("sessions/".length));
+    const recipients = session === null ? [] : await this.#recipientsOfHold(tenantId, session, approvedBy);
+    return [...new Set([approvedBy, ...recipients])].flatMap((userId) => withdrawNotice({ subject: entry.subject, key: held.id, userId }));
   }
 
   async #isDuringLanding(tenantId: string, entry: StoredEntry): Promise<boolean> {
@@ -169,7 +192,10 @@ export class JournalWatch {
     return last?.type === "landing.created" || last?.type === "landing.approved";
   }
 
-  async #landingEntryBefore(tenantId: string, { subject, sequence }: StoredEntry): Promise<StoredEntry | undefined> {
+  async #landingEntryBefore(
+    tenantId: string,
+    { subject, sequence }: Pick<StoredEntry, "subject" | "sequence">,
+  ): Promise<StoredEntry | undefined> {
     const sql = "SELECT * FROM journal WHERE subject = ? AND sequence < ? AND type LIKE 'landing.%' ORDER BY sequence DESC LIMIT 1";
     return (await this.#options.storage.query<StoredEntry>({ kind: "registry", tenantId }, sql, [subject, sequence]))[0];
   }

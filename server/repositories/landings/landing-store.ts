@@ -84,6 +84,12 @@ export class LandingStore {
     return rows.map(({ number, document }) => ({ ...(JSON.parse(document) as StoredLanding), number }));
   }
 
+  /** Lists the open landings that a member has approved last. */
+  async approvedBy(tenantId: string, userId: string): Promise<StoredLanding[]> {
+    const rows = await this.#query<{ document: string }>(tenantId, "SELECT document FROM landings WHERE queue IS NOT NULL", []);
+    return rows.map(({ document }) => JSON.parse(document) as StoredLanding).filter(({ approval }) => approval.requester.userId === userId);
+  }
+
   /** Returns the ID of the oldest landing that waits for the lane of a queue; undefined if there is none, or the lane is taken. */
   async nextIn(tenantId: string, queue: string): Promise<string | undefined> {
     const sql = "SELECT id, phase, has_lane FROM landings WHERE queue = ? ORDER BY number";

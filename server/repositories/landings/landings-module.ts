@@ -27,5 +27,8 @@ export function landingsModule(context: ModuleContext, { sessions, people, repos
     parts,
     operations: { landings: new LandingsOperations(store, service), sessionTests },
     jobs: [stepJob(parts), testJob(parts), admitJob(parts), announceJob(parts, service), sessionTests.job()],
+    // A removal has nothing to write, because a landing checks its approver before it acts.
+    holdingsOf: async (tenantId, userId) =>
+      (await store.approvedBy(tenantId, userId)).map(({ id, sessionId }) => ({ kind: "landing", id, sessionId, outcome: "stopped" })),
   } satisfies Module & { service: Landings; parts: LandingParts };
 }

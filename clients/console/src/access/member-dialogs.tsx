@@ -46,6 +46,7 @@ const HOLDING_EFFECTS: Partial<Record<string, (holdings: number) => string>> = {
   integration: (services) => `${counted(services, "integration stays", "integrations stay")} connected. Replace tokens that are theirs.`,
   strangers: (services) => `${counted(services, "integration rejects", "integrations reject")} people who are no members from now on.`,
   roomAgents: (rooms) => `The agents of ${counted(rooms, "room")} stop answering.`,
+  landing: (landings) => `${counted(landings, "landing needs", "landings need")} the approval of somebody else.`,
 };
 
 /** Kinds whose IDs are names. */
