@@ -1,5 +1,3 @@
-import { GatewayError } from "../../request/gateway-error.ts";
-
 /** Positions of the first and last byte of a part. */
 export interface ByteRange {
   readonly first: number;
@@ -49,9 +47,4 @@ export async function sweepObjects(store: ObjectStore, tenantId: string, used: R
     if (!used.has(hash) && storedAt < before) await store.remove(tenantId, hash);
   }
   await store.removeUnfinished(tenantId, before);
-}
-
-/** Returns the error for objects that are still listed after the store has confirmed their deletion. */
-export function notDeleted(): GatewayError {
-  return new GatewayError("OBJECTS_UNAVAILABLE", "The store of files still lists deleted objects. Run diminuendo doctor.");
 }

@@ -5,7 +5,7 @@ import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { withTemporaryPath } from "../../../core/storage/data-folder/temporary-path.ts";
-import { notDeleted, type ObjectStore, type ReadOptions } from "../../../core/storage/file-store/object-store.ts";
+import type { ObjectStore, ReadOptions } from "../../../core/storage/file-store/object-store.ts";
 import type { Queue } from "../../../core/util/queues.ts";
 import { DiskStore } from "./disk-store.ts";
 
@@ -207,4 +207,9 @@ export class Objects {
   async #stores(): Promise<ObjectStore[]> {
     return [...new Set([this.#disk, await this.#store()])];
   }
+}
+
+/** Returns the error for objects that are still listed after the store has confirmed their deletion. */
+export function notDeleted(): GatewayError {
+  return new GatewayError("OBJECTS_UNAVAILABLE", "The store of files still lists deleted objects. Run diminuendo doctor.");
 }
