@@ -81,6 +81,11 @@ export function withoutField(answer: PassedAnswer, name: string): PassedAnswer {
   return { ...answer, body: JSON.parse(JSON.stringify(answer.body, (key, value) => (key === name ? undefined : value))) };
 }
 
+/** Turns an error response into another error. */
+export function withError(answer: PassedAnswer, status: number, code: string): PassedAnswer {
+  return { ...answer, status, body: { ...(answer.body as object), status, code } };
+}
+
 /** Creates a mutant that changes the JSON object in some responses. @param route matches the method and the path, as in `GET /health` */
 export function onBody(about: MutantDescription, route: RegExp, change: (body: JsonObject) => JsonObject, status = 200): Mutant {
   return onAnswer(about, ({ method, path }, answer) =>

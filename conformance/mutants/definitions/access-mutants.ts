@@ -1,6 +1,17 @@
 import type { JsonObject } from "../../trace/format.ts";
 import type { Mutant, PassedAnswer } from "../mutant.ts";
-import { changed, confusingIdentities, JSON_TYPE, onAnswer, onBody, onHttp, onRequest, onServerFrame, withoutHeader } from "../tamper.ts";
+import {
+  changed,
+  confusingIdentities,
+  JSON_TYPE,
+  onAnswer,
+  onBody,
+  onHttp,
+  onRequest,
+  onServerFrame,
+  withError,
+  withoutHeader,
+} from "../tamper.ts";
 
 const KEY = /^\/api\/v1\/api-keys\/[^/]+$/;
 const ROLE = /^\/api\/v1\/roles\/[^/]+$/;
@@ -106,16 +117,12 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   onAnswer(
     { name: "agent-sign-in-for-all", rule: "REST-AGENT-SIGN-IN-1", about: "Looks up sign-ins for callers who are not operators." },
     ({ path }, answer) =>
-      path.startsWith("/api/v1/agent-sign-ins/") && answer.status === 403
-        ? { ...answer, status: 404, body: { ...(answer.body as object), status: 404, code: "NOT_FOUND" } }
-        : answer,
+      path.startsWith("/api/v1/agent-sign-ins/") && answer.status === 403 ? withError(answer, 404, "NOT_FOUND") : answer,
   ),
   onAnswer(
     { name: "programs-for-all", rule: "REST-PROGRAMS-2", about: "Looks up programs for callers who are not operators." },
     ({ path }, answer) =>
-      path.startsWith("/api/v1/agent-programs/") && answer.status === 403
-        ? { ...answer, status: 404, body: { ...(answer.body as object), status: 404, code: "NOT_FOUND" } }
-        : answer,
+      path.startsWith("/api/v1/agent-programs/") && answer.status === 403 ? withError(answer, 404, "NOT_FOUND") : answer,
   ),
   onAnswer(
     { name: "unknown-rule-withdrawn", rule: "REST-ALLOWED-1", about: "Confirms the withdrawal of an unknown rule." },
@@ -123,10 +130,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   ),
   onAnswer(
     { name: "localhost-granted", rule: "REST-HOSTS-1", about: "Reports a port of its own machine as permitted already." },
-    ({ path }, answer) =>
-      path.endsWith("/host-grants") && answer.status === 409
-        ? { ...answer, body: { ...(answer.body as object), code: "CONFLICT" } }
-        : answer,
+    ({ path }, answer) => (path.endsWith("/host-grants") && answer.status === 409 ? withError(answer, 409, "CONFLICT") : answer),
   ),
   onBody(
     { name: "credential-readable", rule: "REST-CREDENTIAL-1", about: "Returns the values of credentials." },
@@ -141,9 +145,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
   onAnswer(
     { name: "personal-sign-in-revealed", rule: "REST-PERSONAL-2", about: "Reveals that another member has a sign-in." },
     ({ path }, answer) =>
-      path.startsWith("/api/v1/me/agent-sign-ins/") && answer.status === 404
-        ? { ...answer, status: 403, body: { ...(answer.body as object), status: 403, code: "FORBIDDEN" } }
-        : answer,
+      path.startsWith("/api/v1/me/agent-sign-ins/") && answer.status === 404 ? withError(answer, 403, "FORBIDDEN") : answer,
   ),
   onAnswer(
     { name: "personal-session-for-all", rule: "REST-PERSONAL-3", about: "Accepts turns of others in a personal session." },
@@ -158,9 +160,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
       answer({ path }, answer) {
         const { id, visibility } = (answer.body ?? {}) as { id?: string; visibility?: string };
         if (path === "/api/v1/sessions" && visibility === "private") hidden.add(`${path}/${id}`);
-        return hidden.has(path) && answer.status === 404
-          ? { ...answer, status: 403, body: { ...(answer.body as object), status: 403, code: "FORBIDDEN" } }
-          : answer;
+        return hidden.has(path) && answer.status === 404 ? withError(answer, 403, "FORBIDDEN") : answer;
       },
     };
   }),

@@ -1,15 +1,12 @@
 import { isObject } from "../../trace/match.ts";
 import type { Mutant } from "../mutant.ts";
-import { onAnswer, onRequest, replacedInBody } from "../tamper.ts";
+import { onAnswer, onRequest, replacedInBody, withError } from "../tamper.ts";
 
 /** Servers that violate the requirements for landings and the test runs of sessions. */
 export const LANDING_MUTANTS: readonly Mutant[] = [
   onAnswer(
     { name: "landing-wrong-error", rule: "REST-LANDING-1", about: "Reports a conflict for a missing repository." },
-    ({ path }, answer) =>
-      path.endsWith("/landings") && answer.status === 409 && isObject(answer.body)
-        ? { ...answer, body: { ...answer.body, code: "CONFLICT" } }
-        : answer,
+    ({ path }, answer) => (path.endsWith("/landings") && answer.status === 409 ? withError(answer, 409, "CONFLICT") : answer),
   ),
   onRequest({ name: "lands-untested", rule: "REST-LANDING-2", about: "Runs no tests before it merges." }, (request) =>
     request.path.endsWith("/repositories") ? replacedInBody(request, "sh tests/value.sh", "true") : request,

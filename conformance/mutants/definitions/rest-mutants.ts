@@ -8,6 +8,7 @@ import {
   onHttp,
   onRequest,
   replacedInBody,
+  withError,
   withoutHeader,
   withoutParameter,
 } from "../tamper.ts";
@@ -97,9 +98,7 @@ export const REST_MUTANTS: readonly Mutant[] = [
   onAnswer(
     { name: "large-body-other-code", rule: "REST-BODY-1", about: "A body above the size limit fails with the wrong code." },
     (_request, answer) =>
-      isObject(answer.body) && answer.body["code"] === "MESSAGE_TOO_LARGE"
-        ? { ...answer, status: 400, body: { ...answer.body, status: 400, code: "INVALID_MESSAGE" } }
-        : answer,
+      isObject(answer.body) && answer.body["code"] === "MESSAGE_TOO_LARGE" ? withError(answer, 400, "INVALID_MESSAGE") : answer,
   ),
   onRequest({ name: "null-is-kept", rule: "REST-ME-2", about: "Setting a preference to null does not remove it." }, (request) => {
     if (request.method !== "PATCH" || !request.path.startsWith("/api/v1/me/preferences")) return request;

@@ -2,7 +2,7 @@ import type { JsonObject } from "../../trace/format.ts";
 import type { Mutant } from "../mutant.ts";
 import { changed, onHttp } from "../tamper.ts";
 
-/** Responses a search with the last response to the same query that had results. */
+/** Responds to a search with the last response to the same query that had results. */
 function cachedAnswers(concerns: (item: JsonObject) => boolean) {
   return onHttpSearch(() => {
     const cache = new Map<string, JsonObject>();

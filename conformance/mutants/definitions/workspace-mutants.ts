@@ -1,5 +1,16 @@
 import type { Mutant } from "../mutant.ts";
-import { changed, JSON_TYPE, onAnswer, onBody, onHttp, onRequest, onServerFrame, replacedInBody, withoutField } from "../tamper.ts";
+import {
+  changed,
+  JSON_TYPE,
+  onAnswer,
+  onBody,
+  onHttp,
+  onRequest,
+  onServerFrame,
+  replacedInBody,
+  withError,
+  withoutField,
+} from "../tamper.ts";
 
 /** Servers that violate the requirements for file versions. */
 export const FILE_VERSION_MUTANTS: readonly Mutant[] = [
@@ -70,9 +81,7 @@ export const CHANGE_MUTANTS: readonly Mutant[] = [
   onAnswer(
     { name: "rerun-of-nothing", rule: "REST-PULL-3", about: "Reports a missing pull request as a missing session." },
     ({ path }, answer) =>
-      path.endsWith("/pull-request/reruns") && answer.status === 404
-        ? { ...answer, body: { ...Object(answer.body), code: "SESSION_NOT_FOUND" } }
-        : answer,
+      path.endsWith("/pull-request/reruns") && answer.status === 404 ? withError(answer, 404, "SESSION_NOT_FOUND") : answer,
   ),
   onAnswer(
     { name: "preparation-unchecked", rule: "REST-PREPARE-1", about: "Prepares a session with an unknown agent." },
