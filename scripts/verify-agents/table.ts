@@ -30,7 +30,7 @@ export function withTable(page: string, results: Results): string {
   return `${page.slice(0, from)}${[BEGIN, ...parts.filter((part) => part !== "")].join("\n\n")}\n\n${page.slice(to)}`;
 }
 
-/** @param targets the first one has all checks */
+/** @param targets the checks of the first one become the rows */
 function table(targets: readonly [Target, ...Target[]], titles: readonly string[], results: Results): string {
   const rows = checksOf(targets[0]).map((check) => [
     check,

@@ -36,7 +36,7 @@ class SilenceLimits:
 
 
 class WatchedConnection(Protocol):
-    """The connection as used by an ResponseWatch."""
+    """The connection as used by a ResponseWatch."""
 
     @property
     def last_data(self) -> float:

@@ -6,7 +6,7 @@ export const STANDSTILL_MS = 1000;
 /** Maximum number of times that the grace period doubles. */
 const MAX_GRACE_DOUBLINGS = 3;
 
-/** The connection as an ResponseWatch uses it. */
+/** The connection as a ResponseWatch uses it. */
 export interface WatchPorts {
   /** Whether a call is waiting for its response. */
   isAwaited(): boolean;
