@@ -4,7 +4,7 @@ import type { FailedTurn, PendingRequest, Session, SessionActivity } from "../..
 import { jsonBytes } from "../../../generated/runtime/validation.ts";
 import { maySee } from "../../core/request/session-access.ts";
 import type { SessionLog } from "../log/session-log.ts";
-import type { SessionState } from "../state/session-state.ts";
+import type { ActiveTurn, SessionState } from "../state/session-state.ts";
 
 /** Activity of a session, without the `type` of the event. */
 export type Activity = Omit<SessionActivity, "type">;
@@ -25,9 +25,13 @@ const ACTIVITY_EVENTS: ReadonlySet<string> = new Set([
 
 /** Whether a step of the state machine changed the activity of a session. */
 export function changesActivity(before: SessionState, after: SessionState, events: readonly { type: string }[]): boolean {
-  if (before.background !== after.background) return true;
+  if (before.background !== after.background || waitsForWorker(before.active) !== waitsForWorker(after.active)) return true;
   if (before.pause !== after.pause && !isDeepStrictEqual(before.pause?.shown, after.pause?.shown)) return true;
   return before.queue.length !== after.queue.length || events.some(({ type }) => ACTIVITY_EVENTS.has(type));
+}
+
+function waitsForWorker(active: ActiveTurn | null): boolean {
+  return active?.phase === "starting" && active.lacksWorker === true;
 }
 
 /** Returns the activity of a session in memory. */
@@ -39,7 +43,10 @@ export function activityOf(
 ): Activity {
   return {
     session,
-    activeTurn: active === null ? null : { turnId: active.turn.turnId, startedAt: active.startedAt },
+    activeTurn:
+      active === null
+        ? null
+        : { turnId: active.turn.turnId, startedAt: active.startedAt, ...(waitsForWorker(active) && { isWaitingForWorker: true }) },
     pendingRequests: firstRequests(requests),
     pendingCount: requests.length,
     queuedTurns: queue.length,

@@ -1,17 +1,29 @@
 import type { DrivenAgent } from "../../agents/driven-agent.ts";
-import type { McpTokenRequest } from "../../agents/runtime/agent-runtime.ts";
+import type { ConfigResponse, McpToken, McpTokenRequest } from "../../agents/runtime/agent-runtime.ts";
 import { uncoveredAgents } from "../../billing/budget.ts";
 import type { TurnCharges, TurnCredits } from "../../billing/turn-charges.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { AgentDriver } from "../agent/agent-driver.ts";
 import type { SessionDriver } from "../agent/session-driver.ts";
 import type { TurnHosts } from "../agent/turn-hosts.ts";
-import { RemoteDriver } from "./remote-driver.ts";
+import type { SessionLog } from "../log/session-log.ts";
+import type { SessionRecord } from "../session-record.ts";
+import type { SessionServices } from "../session-services.ts";
+import { RemoteDriver, type RemoteDriverOptions } from "./remote-driver.ts";
 import type { SessionLoop } from "./session-loop.ts";
-import type { SessionRuntime, SessionRuntimeOptions } from "./session-runtime.ts";
 
-interface SessionDriversOptions extends Pick<SessionRuntimeOptions, "services" | "record" | "log"> {
-  readonly session: SessionRuntime;
+/** The `SessionHooks` that answer the requests of an agent. */
+export interface DriverHooks {
+  /** See `ReadConfig`. */
+  readonly readConfig: (tenantId: string, sessionId: string, key: string | null) => Promise<ConfigResponse>;
+  /** See `AgentContext.mcpToken`. */
+  readonly mcpToken: (tenantId: string, session: SessionRecord, request: McpTokenRequest) => Promise<McpToken>;
+}
+
+interface SessionDriversOptions extends Pick<RemoteDriverOptions, "workspace" | "turn" | "mcpServers" | "startInBackground"> {
+  readonly services: SessionServices & { readonly hooks: DriverHooks };
+  readonly record: SessionRecord;
+  readonly log: SessionLog;
   readonly loop: SessionLoop;
   readonly charges: TurnCharges;
   readonly hosts: TurnHosts;
@@ -48,9 +60,8 @@ export class SessionDrivers {
   }
 
   #create(): SessionDriver {
-    const { services, session, record, loop, log, charges, hosts, logger } = this.#options;
-    const [{ hooks, catalogues, storage }, { id, agentType }, { workspace, turn }] = [services, record, session];
-    const mcpServers = () => session.mcpServers;
+    const { services, record, loop, log, charges, hosts, workspace, mcpServers, logger } = this.#options;
+    const [{ hooks, catalogues, storage }, { id, agentType }] = [services, record];
     const requests = {
       mcpToken: (request: McpTokenRequest) => hooks.mcpToken(log.tenantId, record, request),
       readConfig: (key: string | null) => hooks.readConfig(log.tenantId, id, key),
@@ -58,19 +69,7 @@ export class SessionDrivers {
     // The agents of a tenant can change while a session is loaded. All of them outlive the gateway.
     const { operator } = catalogues;
     this.localAgent = operator.entries.has(agentType) && operator.outliving(agentType) === null ? operator.driven(agentType) : null;
-    if (this.localAgent === null) {
-      const startInBackground = (processId: string, command: string) => hooks.startInBackground(session, processId, command);
-      return new RemoteDriver({
-        ...this.#options,
-        ...requests,
-        agentType,
-        workspace,
-        turnHosts: hosts,
-        turn,
-        mcpServers,
-        startInBackground,
-      });
-    }
+    if (this.localAgent === null) return new RemoteDriver({ ...this.#options, ...requests, agentType, turnHosts: hosts });
     // It takes functions, because it also runs in agent hosts, which have no services.
     return new AgentDriver({
       agent: this.localAgent,

@@ -3,7 +3,7 @@ import type { RunTurnReceived } from "../../../generated/gateway/handlers.ts";
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
 import type { AgentCommand, StateSnapshot } from "../../../generated/gateway/types.ts";
 import { withTimeout } from "../../../packages/async/timeout.ts";
-import type { BackgroundResult, ConfigResponse, McpToken, McpTokenRequest } from "../../agents/runtime/agent-runtime.ts";
+import type { BackgroundResult } from "../../agents/runtime/agent-runtime.ts";
 import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
 import { TurnCharges } from "../../billing/turn-charges.ts";
 import type { FileActivity } from "../../core/storage/file-store/session-files.ts";
@@ -30,7 +30,7 @@ import { EffectRunner } from "./effect-runner.ts";
 import { PauseWatch } from "./pause-watch.ts";
 import { RuntimeRecovery } from "./runtime-recovery.ts";
 import { type Activity, activityOf } from "./session-activity.ts";
-import { SessionDrivers } from "./session-drivers.ts";
+import { type DriverHooks, SessionDrivers } from "./session-drivers.ts";
 import { SessionLoop } from "./session-loop.ts";
 import { type Intervention, SessionProjection } from "./session-projection.ts";
 import { SessionTelemetry } from "./session-telemetry.ts";
@@ -43,7 +43,7 @@ import { TurnQueue } from "./turn-queue.ts";
 const CHANGE_WAIT_MS = 5000;
 
 /** The `SessionHooks` that a session calls. */
-export interface RuntimeHooks extends ApprovalHooks {
+export interface RuntimeHooks extends ApprovalHooks, DriverHooks {
   /** Receives the titles that agents report. */
   readonly onTitle: (title: string, session: SessionRuntime, tenantId: string) => void;
   /** Lets another agent take over a paused session, as a user has chosen. */
@@ -51,10 +51,6 @@ export interface RuntimeHooks extends ApprovalHooks {
   readonly onIntervention: (session: SessionRuntime, cause: Intervention) => void;
   /** Starts a command that an agent runs in the background. */
   readonly startInBackground: (session: SessionRuntime, processId: string, command: string) => Promise<BackgroundResult>;
-  /** See `ReadConfig`. */
-  readonly readConfig: (tenantId: string, sessionId: string, key: string | null) => Promise<ConfigResponse>;
-  /** See `AgentContext.mcpToken`. */
-  readonly mcpToken: (tenantId: string, session: SessionRecord, request: McpTokenRequest) => Promise<McpToken>;
 }
 
 export interface SessionRuntimeOptions {
@@ -168,7 +164,13 @@ export class SessionRuntime {
     };
     this.#intake = new TurnIntake({ ...parts, isNew, change, assertNoTerminal });
     this.workspace = new SessionWorkspace(parts);
-    this.#drivers = new SessionDrivers(parts);
+    this.#drivers = new SessionDrivers({
+      ...parts,
+      workspace: this.workspace,
+      turn: this.turn,
+      mcpServers: () => this.mcpServers,
+      startInBackground: (processId, command) => hooks.startInBackground(this, processId, command),
+    });
     this.agent = new AgentControl({ ...parts, approvers, assertNoTerminal, assertPlaced: () => this.assertPlaced() });
     this.slot = new AgentSlot({ ...parts, tenantId });
     const { slot, workspace, queue } = this;

@@ -13,7 +13,6 @@ import type { AgentTurnResult } from "../../../sessions/api/background/turn-outc
 import { EMPTY_PROMPT, reportedPrompt } from "../answer.ts";
 import type { StoredAutomation, StoredRun } from "../automation.ts";
 import { stepAgent } from "../automation.ts";
-import { type RunDeadlineOptions, watchDeadline } from "../limits/run-deadline.ts";
 import { agentTerms } from "../policy.ts";
 import { askForDecision, withdrawQuestions } from "../run-notices.ts";
 import { type RunEnd, resumeRun, suspendRun } from "../run-store.ts";
@@ -21,6 +20,7 @@ import { renderTemplate } from "../template.ts";
 import type { AgentTurns } from "../turns/agent-turns.ts";
 import type { Decisions } from "./decisions.ts";
 import { planRun } from "./plan.ts";
+import { type RunDeadlineOptions, watchDeadline } from "./run-deadline.ts";
 import { addSteps, askStep, assignSession, assignTurn, decideStep, endStep, type StepEnd, skipStep, startStep } from "./step-store.ts";
 import { type StoredStep, stepsBefore, templateData, workedMs } from "./stored-step.ts";
 

@@ -8,6 +8,7 @@ import { withTemporaryPath } from "../../../core/storage/data-folder/temporary-p
 import type { ObjectStore, ReadOptions } from "../../../core/storage/file-store/object-store.ts";
 import type { Queue } from "../../../core/util/queues.ts";
 import { DiskStore } from "./disk-store.ts";
+import { notDeleted } from "./not-deleted.ts";
 
 /** Content in a local file. */
 export interface LocalContent {
@@ -207,9 +208,4 @@ export class Objects {
   async #stores(): Promise<ObjectStore[]> {
     return [...new Set([this.#disk, await this.#store()])];
   }
-}
-
-/** Returns the error for objects that are still listed after the store has confirmed their deletion. */
-export function notDeleted(): GatewayError {
-  return new GatewayError("OBJECTS_UNAVAILABLE", "The store of files still lists deleted objects. Run diminuendo doctor.");
 }

@@ -24,7 +24,7 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { isHash } from "../../../core/storage/data-folder/content-hash.ts";
 import type { ObjectStore, ReadOptions, StoredObject } from "../../../core/storage/file-store/object-store.ts";
 import { withIdleTimeout } from "../../../core/util/streams.ts";
-import { notDeleted } from "./objects.ts";
+import { notDeleted } from "./not-deleted.ts";
 
 /** Size of the parts of large objects, in bytes. S3 accepts 10,000 parts. */
 const PART_BYTES = 16 * 1024 * 1024;

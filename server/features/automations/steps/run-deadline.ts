@@ -3,8 +3,8 @@ import type { ModuleContext } from "../../../core/modules/module.ts";
 import { type BackgroundSessions, nullIfDeleted, type Period } from "../../../sessions/api/background/background-sessions.ts";
 import type { StoredRun } from "../automation.ts";
 import type { RunStore } from "../run-store.ts";
-import type { StepStore } from "../steps/step-store.ts";
-import { coveredMs } from "../steps/stored-step.ts";
+import type { StepStore } from "./step-store.ts";
+import { coveredMs } from "./stored-step.ts";
 
 export interface RunDeadlineOptions extends Pick<ModuleContext, "storage" | "now" | "logger"> {
   readonly runs: Pick<RunStore, "read">;
