@@ -23,6 +23,7 @@ export function trueStatus(activity: SessionActivity, timeZone?: string): TrueSt
     return { kind: "waiting", text: pendingRequests[0]?.type === "question_requested" ? "asks a question" : "asks for permission" };
   }
   if (session.isInTerminal) return { kind: "background", text: "open in a terminal" };
+  if (activeTurn?.isWaitingForWorker) return { kind: "running", text: "waits for a worker" };
   const { landing } = session;
   if (activeTurn !== null && landing?.state !== "repairing") return { kind: "running", text: "Working" };
   if (pause?.resumesAt !== undefined) {

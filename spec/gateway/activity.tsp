@@ -8,6 +8,9 @@ model RunningTurn {
 
   /** Start of the turn, in Unix milliseconds. */
   startedAt: UnixMillis;
+
+  /** True while no worker can take the turn, as `agent.starting` reports with `workerLabels`. Absent otherwise. */
+  isWaitingForWorker?: boolean;
 }
 
 /**

@@ -2,7 +2,13 @@ import { expect, test } from "vitest";
 import type { Session } from "#sdk";
 import { idle } from "#sdk/gateway/activity-watch";
 import { plain } from "../style.ts";
-import { sessionList } from "./session-list.ts";
+import { sessionList, sessionTable } from "./session-list.ts";
+
+test("both lists show that a turn waits for a worker", () => {
+  const session = { id: "94ae1234-0000", name: "Count", agentType: "echo", updatedAt: "2026-01-31T09:30:00Z" } as Session;
+  const activities = [{ ...idle(session), activeTurn: { turnId: "t", startedAt: 1, isWaitingForWorker: true } }];
+  for (const text of [sessionList(activities, plain), sessionTable(activities)]) expect(text).toContain("  waits for a worker  ");
+});
 
 test("a terminal shows the repository, the change, the branch and the local time within its width", () => {
   const session = {

@@ -27,6 +27,7 @@ export function statusText(activity: SessionActivity): string {
   if (activity.session.archived) return "archived";
   const { kind, text } = trueStatus(activity);
   if (kind === "idle") return activity.session.status;
+  if (activity.activeTurn?.isWaitingForWorker) return text;
   return kind === "running" || kind === "waiting" || kind === "failed" ? kind : text;
 }
 

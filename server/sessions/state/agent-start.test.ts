@@ -1,5 +1,7 @@
 import { expect, test } from "vitest";
+import type { Session } from "../../../generated/gateway/types.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
+import { activityOf, changesActivity } from "../runtime/session-activity.ts";
 import { type Input, step } from "./session-machine.ts";
 import { initialState, type Step } from "./session-state.ts";
 
@@ -16,6 +18,16 @@ test("output during the start of an agent is logged with the waiting turn, if th
   const event = { type: "agent.starting", elapsedMs: 2000, output: "Downloading" };
   expect(play({ kind: "accepted", turn: TURN }, STARTING).events).toEqual([{ ...event, turnId: "t1" }]);
   expect(play({ kind: "activate" }, STARTING).events).toEqual([event]);
+});
+
+test("the activity shows a wait for a worker until the start continues", () => {
+  const accepted: Input = { kind: "accepted", turn: TURN };
+  const waiting: Input = { kind: "starting", elapsedMs: 0, isWaiting: true, workerLabels: [] };
+  const waits = (...inputs: Input[]) => activityOf({} as Session, play(...inputs).state, [], null).activeTurn?.isWaitingForWorker;
+  expect(waits(accepted, waiting)).toBe(true);
+  expect(changesActivity(play(accepted).state, play(accepted, waiting).state, [])).toBe(true);
+  expect(waits(accepted, waiting, STARTING)).toBeUndefined();
+  expect(waits(accepted, waiting, { kind: "activated" })).toBeUndefined();
 });
 
 test("agent.starting is not logged after the start", () => {

@@ -59,6 +59,8 @@ export function reportStart(builder: StepBuilder, { elapsedMs, output, isWaiting
   const { status, active } = builder.state;
   if (status !== "activating") return;
   const turn = active === null ? {} : { turnId: active.turn.turnId };
+  const lacksWorker: boolean = workerLabels !== undefined;
+  if (lacksWorker !== (active?.lacksWorker ?? false)) builder.setActive({ lacksWorker });
   builder.emit({ type: "agent.starting", ...turn, elapsedMs, ...omitUndefined({ output, isWaiting, workerLabels }) });
 }
 

@@ -42,6 +42,8 @@ export interface ActiveTurn extends TurnText, TurnActions {
   readonly turn: AcceptedTurn;
   /** `starting` until the agent has received the turn, `stopping` after a request to stop it. */
   readonly phase: "starting" | "prompted" | "stopping";
+  /** Whether the latest report of the agent's start was a wait for a worker. */
+  readonly lacksWorker?: boolean;
   /** User who has stopped the turn. */
   readonly stoppedBy?: string;
   /** Reason for which the gateway has stopped the turn. */
