@@ -592,6 +592,9 @@ model CommitDelivered {
 
   /** User who delivered the commit. */
   userId: UserId;
+
+  /** `gateway` if the gateway has done it on behalf of `userId`, as in a landing or an automation. */
+  doneBy?: "gateway";
 }
 
 /** The session's pull request was created or found, or one of its fields has changed. */

@@ -239,7 +239,7 @@ function eventLines(
     case "commit.delivered":
       return style(
         "dim",
-        `  ${harmless(`${event.userId} delivered ${event.commit.slice(0, 7)}: ${event.how} ${event.branch ?? ""}`).trimEnd()}`,
+        `  ${harmless(`${event.doneBy ?? event.userId} delivered ${event.commit.slice(0, 7)}: ${event.how} ${event.branch ?? ""}`).trimEnd()}`,
       );
     case "pull_request.updated": {
       const { number, state, checks, url } = event.pullRequest;

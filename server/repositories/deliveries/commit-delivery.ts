@@ -76,8 +76,9 @@ export class CommitDelivery {
       const { isChanged, ...place } = await withStaging({ folder, workspace, scratch, store: store.path, author }, run);
       const receipt = { how, ...place, ...(isChanged ? {} : { unchanged: true }) };
       if (session.deletion !== null) return receipt;
+      const actor = { userId, ...(call.isOfJob && { doneBy: "gateway" as const }) };
       session.append([
-        { type: "commit.delivered", commit, how, ...(receipt.branch === undefined ? {} : { branch: receipt.branch }), userId },
+        { type: "commit.delivered", commit, how, ...(receipt.branch === undefined ? {} : { branch: receipt.branch }), ...actor },
       ]);
       session.log.storeResponse(call.responseToStore({ status: 200, body: receipt }));
       return receipt;

@@ -52,6 +52,12 @@ test("a push is reported, and gives its commit only to the open pull request of 
   }
 });
 
+test("the push of a job is reported as done by the gateway", async () => {
+  const { service, call, events } = prepared();
+  await service.push({ commit: NEW }, stub({ ...call, isAutomatic: true, isOfJob: true }));
+  expect(events[0]).toMatchObject({ type: "commit.delivered", userId: "ada", doneBy: "gateway" });
+});
+
 test("a session does not follow the pull request of a branch that only has the same name", async () => {
   const { service, session } = prepared({ source: { repositoryId: "shop", ref: "main", branch: "theirs" } }, [hosted({ head: "theirs" })]);
   await expect(service.refresh("acme", stub(session))).rejects.toMatchObject({ code: "NOT_FOUND" });

@@ -430,7 +430,8 @@ export class PullRequests {
     if (session.deletion !== null) throw sessionNotFound(session.record.id);
     const isProposal = target.base !== undefined;
     if (previous !== commit || !isProposal) {
-      session.append([{ type: "commit.delivered", commit, how: "push", branch, userId: membership.userId }]);
+      const actor = { userId: membership.userId, ...(call.isOfJob && { doneBy: "gateway" as const }) };
+      session.append([{ type: "commit.delivered", commit, how: "push", branch, ...actor }]);
     }
     if (!isProposal) await this.#search(remote, session.record, branch);
     await this.followPush(remote.tenantId, session, { commit, branch, previous });

@@ -78,7 +78,7 @@ function Line({ event, events }: { event: Exclude<ShownEvent, ProcessStarted>; e
       return (
         <p class="note">
           <GitIcon name="branch" />
-          <span>{visibleText(deliveryText(nameInSentence(event.userId), event.how, event.branch))}</span>
+          <span>{visibleText(deliveryText(actorOf(event), event.how, event.branch))}</span>
         </p>
       );
     case "pull_request.updated": {
