@@ -13,7 +13,7 @@ import { Composer, type Message } from "../composer/composer.tsx";
 import { findInWorkspace } from "../composer/find-files.ts";
 import { SandboxNote } from "../composer/sandbox-note.tsx";
 import { fileChanges } from "../files/changed-files.ts";
-import { client, may } from "../gateway/client.ts";
+import { client, connection, may } from "../gateway/client.ts";
 import { isForeign, mayChange } from "../gateway/may-change.ts";
 import { type OpenSession, openSession } from "../gateway/open-session.ts";
 import { connected } from "../gateway/reconnection.ts";
@@ -118,13 +118,15 @@ export function SessionPage({ route }: { route: SessionRoute }): JSX.Element {
             </ErrorBoundary>
           )}
           {opened.wasReplaced.value && <Replaced opened={opened} />}
-          <Dock
-            opened={opened}
-            view={view}
-            isArchived={session?.archived ?? false}
-            isForeign={isForeign(session)}
-            agentType={session?.agentType}
-          />
+          {connection.value !== "closed" && (
+            <Dock
+              opened={opened}
+              view={view}
+              isArchived={session?.archived ?? false}
+              isForeign={isForeign(session)}
+              agentType={session?.agentType}
+            />
+          )}
         </div>
       )}
       {isBeside && <Splitter label="Width of the workspace" orientation="vertical" share={paneWidth} />}
