@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import type { ChangedFilePage } from "#sdk";
 import { AgentCatalogue } from "../../../server/agents/catalogue.ts";
 import { startGithub } from "../../../server/repositories/hosts/github/testing/mock-github-host.ts";
 import {
@@ -10,6 +11,7 @@ import {
   USE_NEW_NAME,
 } from "../../../server/repositories/landings/testing/test-landings.ts";
 import { git } from "../../../server/test/fixtures/git-repository.ts";
+import { temporaryFolder } from "../../../server/test/fixtures/temporary-folder.ts";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { expectGoodPage } from "./accessibility.ts";
@@ -119,5 +121,23 @@ test("committed work lands with the typed message, and shows its repair", async 
   await page.locator(".changes .hljs-addition").last().waitFor();
   expect(await page.locator(".changes").innerText()).not.toMatch(/No file was changed|A push also/);
   expect(await git(folder, "log", "-1", "--format=%s", "main")).toBe("Add invoices");
+  await page.goto(`${gateway.url}/s/${id}`);
+  await page.getByText("The gateway merged the work into main").waitFor();
   expect(complaints).toEqual([]);
+});
+
+test("the warning of unpushed commits ends with the landing that publishes them", async () => {
+  const { gateway, folder, work, call, land, until } = await startLanding();
+  const origin = await temporaryFolder();
+  await git(origin, "init", "-q", "--bare");
+  await git(folder, "remote", "add", "origin", origin);
+  await git(folder, "push", "-q", "origin", "main");
+  await git(folder, "commit", "-q", "--allow-empty", "-m", "Mine");
+  const id = await work(RENAME);
+  const { page } = await openConsole(await useBrowser(), `${gateway.url}/s/${id}/changes`);
+  const warning = page.getByText("A push also publishes 1 commit");
+  await warning.waitFor();
+  await land(id, { way: "remote", tree: (await call<ChangedFilePage>("GET", `/sessions/${id}/changes`)).to });
+  expect(await until(id)).toMatchObject({ state: "landed" });
+  await expect.poll(() => warning.count()).toBe(0);
 });

@@ -197,7 +197,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
         {session.inPlace && shown !== null && shown.totals.files > 0 && (
           <p class="soft">These are the files in your own folder, so your edits are among the changes.</p>
         )}
-        {shown !== null && landing?.way !== "folder" && (
+        {shown !== null && landing?.way !== "folder" && !(hasLanded && session.archived) && (
           <AlsoPublished changes={shown} onShow={scope === "branch" ? () => choose("push") : undefined} />
         )}
         {shown !== null && !(hasLanded && session.archived) && <Remarks changes={shown} />}
