@@ -31,35 +31,22 @@ export function gitWithUserLogins(cwd: string, variables: Readonly<Record<string
   return new Git({ start: (command) => OUTSIDE.start({ ...command, env }) }, cwd);
 }
 
-/** Returns the variables whose token `gh` or `glab` would return for a host, although it is meant for another one. Pure. */
-export function foreignVariables(host: string, env: Readonly<NodeJS.ProcessEnv>): string[] {
-  const isNamed = (value = "") => value.replace(/^https?:\/\/|\/$/g, "").toLowerCase() === host;
-  return [
-    "OAUTH_TOKEN",
-    ...(isNamed(env["GH_HOST"]) ? [] : ["GH_ENTERPRISE_TOKEN", "GITHUB_ENTERPRISE_TOKEN"]),
-    ...(isNamed(env["GITLAB_HOST"] || env["GL_HOST"] || "gitlab.com") ? [] : ["GITLAB_TOKEN", "GITLAB_ACCESS_TOKEN"]),
-  ];
-}
-
 /**
  * Returns the settings by which git uses the chosen account of `gh` at its host, while the folder has the remote of the agreement. The
- * helper of `gh` knows only the active account. Without a choice, git uses the active account if it has no credential helper.
+ * helper of `gh` knows only the active account.
  *
  * @throws GitError
  */
 export async function accountSettings({ location, ownLogin }: Folder): Promise<string[][]> {
-  if (!ownLogin) return [];
+  if (ownLogin?.account === undefined) return [];
   const { account, remote } = ownLogin;
   const { host, origin } = new URL(ownLogin.location);
-  const settings = await folderSettings(location);
-  if (account === undefined && settings.some(({ key }) => /^credential\.(.+\.)?helper$/.test(key))) return [];
-  const urls = settings.filter(({ key }) => /^remote\..+\.(push)?url$/.test(key));
+  const urls = (await folderSettings(location)).filter(({ key }) => /^remote\..+\.(push)?url$/.test(key));
   const isAgreed = urls.some(({ value }) => addressOf(value)?.path === addressOf(remote)?.path);
   // A shell reads both names.
-  if (!isAgreed || /[^\w.:-]/.test(host + (account ?? ""))) return [];
-  const ask = `gh auth token --hostname ${host} ${account === undefined ? "2>/dev/null" : `--user ${account}`}`;
-  const read = `unset ${foreignVariables(host, process.env).join(" ")} && token=$(${ask})`;
-  const helper = `!answer() { test "$1" = get && ${read} && echo username=${account ?? "x-access-token"} && echo "password=$token"; }; answer`;
+  if (!isAgreed || /[^\w.:-]/.test(host + account)) return [];
+  const read = `token=$(gh auth token --hostname ${host} --user ${account})`;
+  const helper = `!answer() { test "$1" = get && ${read} && echo username=${account} && echo "password=$token"; }; answer`;
   // The empty value removes the other helpers, which would answer first, or store the token.
   return ["", helper].map((value) => [`credential.${origin}.helper`, value]);
 }

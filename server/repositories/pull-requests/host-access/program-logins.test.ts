@@ -58,18 +58,6 @@ test.each([true, false])("git uses the chosen account only at its host, until th
   expect(await loginOf(gitForServers(chosen))).toContain("of-git");
 });
 
-test("git without a credential helper uses the active account of gh, but only with an agreement and at its host", async () => {
-  const agreed = await folderWith({ gh: 'echo "of-home$GH_ENTERPRISE_TOKEN"' });
-  await writeFile(join(agreed.location, "settings"), "");
-  vi.stubEnv("GIT_CONFIG_NOSYSTEM", "1");
-  vi.stubEnv("GH_ENTERPRISE_TOKEN", "-of-another-host");
-  const loginOf = async (git: ReturnType<typeof gitForServers>, url = ADDRESS) =>
-    (await git).text(["credential", "fill"], { input: `url=${url}\n\n` });
-  expect(await loginOf(gitForServers(agreed))).toMatch(/^password=of-home$/m);
-  await expect(loginOf(gitForServers(agreed), "https://other.example/acme/shop")).rejects.toThrow();
-  await expect(loginOf(gitForServers({ ...agreed, ownLogin: null }))).rejects.toThrow();
-});
-
 test("a denial has the host's link, and no other login replaces the chosen account", async () => {
   const link = `https://git.example/orgs/acme/sso?authorization_request=${"A5PN".repeat(40)}`;
   const tokens = new Set<string | undefined>();
