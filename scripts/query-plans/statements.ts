@@ -13,10 +13,10 @@ export interface SourceStatement {
   readonly texts: readonly string[];
 }
 
-const KEYWORD = /\b(SELECT|INSERT|UPDATE|DELETE(?! \/)|WHERE|JOIN|ORDER BY|LIMIT|RETURNING)\b/;
+const KEYWORD = /\b(SELECT|INSERT|UPDATE|DELETE(?! \.?\/)|WHERE|JOIN|ORDER BY|LIMIT|RETURNING)\b/;
 /** Files that define tables. Their triggers are checked with the statements that fire them. */
 const SCHEMA = /\/tables\/|-(migration|schema)\.ts$|\/provider\/store\/\w+-tables\.ts$/;
-const STATEMENT = /^(SELECT|INSERT|REPLACE|UPDATE|DELETE(?! \/)|WITH) /;
+const STATEMENT = /^(SELECT|INSERT|REPLACE|UPDATE|DELETE(?! \.?\/)|WITH) /;
 
 /** Reads the source of the gateway, of its accounts and of rooms, without tests. */
 export function readSources(): Map<string, string> {
