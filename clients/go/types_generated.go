@@ -4277,6 +4277,8 @@ type CommitDelivered struct {
 	Branch *string `json:"branch,omitzero"`
 	// User who delivered the commit.
 	UserID string `json:"userId"`
+	// `gateway` if the gateway has done it on behalf of `userId`, as in a landing or an automation.
+	DoneBy *string `json:"doneBy,omitzero"`
 }
 
 func (v *CommitDelivered) GetType() string { return v.Type }
@@ -4839,6 +4841,8 @@ type RunningTurn struct {
 	TurnID string `json:"turnId"`
 	// Start of the turn, in Unix milliseconds.
 	StartedAt int64 `json:"startedAt"`
+	// True while no worker can take the turn, as `agent.starting` reports with `workerLabels`. Absent otherwise.
+	IsWaitingForWorker *bool `json:"isWaitingForWorker,omitzero"`
 }
 
 // ActivitySynced: The state requested by `watch_sessions` is complete. Further `session_activity` events report changes.

@@ -99,8 +99,6 @@ const schema_08f6aa4f1d9d = {"type":"string","enum":["active","paused"]};
 
 const schema_0f50b12d824e = {"type":"object","properties":{"type":{"type":"string","const":"subagent.text"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"parentToolCallId":{"$ref":"spec://protocol/#/$defs/ToolCallId"},"kind":{"type":"string","enum":["message","thought"]},"text":{"type":"string"}},"required":["type","sessionId","seq","ts","turnId","parentToolCallId","kind","text"]};
 
-const schema_0ff525a7a831 = {"type":"object","properties":{"type":{"type":"string","const":"commit.delivered"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]},"branch":{"type":"string"},"userId":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","commit","how","userId"]};
-
 const schema_187f84f70265 = {"type":"object","properties":{"type":{"type":"string","const":"checkpoint.created"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"moment":{"type":"string","enum":["before_turn","after_turn","other"]},"checkpoint":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"tree":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"anyOf":[{"$ref":"spec://protocol/#/$defs/GitObjectId"},{"type":"null"}]},"branch":{"type":"string"},"skipped":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/SkippedPath"}},"changedPaths":{"type":"array","items":{"type":"string"}}},"required":["type","sessionId","seq","ts","moment","checkpoint","tree","head"]};
 
 const schema_21b5d77dd9db = {"type":"object","required":["type"],"properties":{"type":{"enum":["text","diff","terminal"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/TextBlock"},{"$ref":"spec://protocol/#/$defs/DiffBlock"},{"$ref":"spec://protocol/#/$defs/TerminalBlock"}]};
@@ -168,6 +166,8 @@ const schema_a1c15f938a10 = {"type":"string","enum":["merge","squash","rebase","
 const schema_a5503637e5f9 = {"type":"string","enum":["MON","TUE","WED","THU","FRI","SAT","SUN"]};
 
 const schema_a5873c7a46a0 = {"type":"string","enum":["draft","conflict","behind","checks","review","permission","checking","queued","other"]};
+
+const schema_ad7ba7685752 = {"type":"object","properties":{"type":{"type":"string","const":"commit.delivered"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]},"branch":{"type":"string"},"userId":{"$ref":"spec://protocol/#/$defs/UserId"},"doneBy":{"type":"string","const":"gateway"}},"required":["type","sessionId","seq","ts","commit","how","userId"]};
 
 const schema_ae2666ce0fee = {"type":"string","enum":["comment","review","pullRequest"]};
 
@@ -6773,7 +6773,7 @@ validate_type_CommitDelivered.errors = [{instancePath:instancePath+"/how",schema
 return false;
 }
 if(!((((data5 === "branch") || (data5 === "merge")) || (data5 === "apply")) || (data5 === "push"))){
-validate_type_CommitDelivered.errors = [{instancePath:instancePath+"/how",schemaPath:"#/properties/how/enum",keyword:"enum",params:{allowedValues: schema_0ff525a7a831.properties.how.enum},message:"must be equal to one of the allowed values"}];
+validate_type_CommitDelivered.errors = [{instancePath:instancePath+"/how",schemaPath:"#/properties/how/enum",keyword:"enum",params:{allowedValues: schema_ad7ba7685752.properties.how.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs15 === errors;
@@ -6820,6 +6820,24 @@ var valid0 = _errs19 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.doneBy !== undefined){
+let data8 = data.doneBy;
+const _errs22 = errors;
+if(typeof data8 !== "string"){
+validate_type_CommitDelivered.errors = [{instancePath:instancePath+"/doneBy",schemaPath:"#/properties/doneBy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if("gateway" !== data8){
+validate_type_CommitDelivered.errors = [{instancePath:instancePath+"/doneBy",schemaPath:"#/properties/doneBy/const",keyword:"const",params:{allowedValue: "gateway"},message:"must be equal to constant"}];
+return false;
+}
+var valid0 = _errs22 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }

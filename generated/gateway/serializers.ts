@@ -2054,7 +2054,9 @@ export function serializePlanUpdated(value: Untyped<PlanUpdated>): string {
 }
 
 export function serializeRunningTurn(value: RunningTurn): string {
-  return "{\"turnId\":\"" + value.turnId + "\",\"startedAt\":" + jsonNumber(value.startedAt) + "}";
+  let json = "{\"turnId\":\"" + value.turnId + "\",\"startedAt\":" + jsonNumber(value.startedAt);
+  if (value.isWaitingForWorker !== undefined) json += ",\"isWaitingForWorker\":" + value.isWaitingForWorker;
+  return json + "}";
 }
 
 export function serializeFailedTurn(value: FailedTurn): string {
@@ -3331,6 +3333,7 @@ function logBranchUpdated(value: LogBody<BranchUpdated>, head: string): string {
 function logCommitDelivered(value: LogBody<CommitDelivered>, head: string): string {
   let json = "{\"type\":\"commit.delivered\"" + head + ",\"commit\":" + JSON.stringify(value.commit) + ",\"how\":\"" + value.how + "\",\"userId\":" + JSON.stringify(value.userId);
   if (value.branch !== undefined) json += ",\"branch\":" + JSON.stringify(value.branch);
+  if (value.doneBy !== undefined) json += ",\"doneBy\":\"gateway\"";
   return json + "}";
 }
 

@@ -1908,6 +1908,8 @@ export interface CommitDelivered {
   branch?: string;
   /** User who delivered the commit. */
   userId: UserId;
+  /** `gateway` if the gateway has done it on behalf of `userId`, as in a landing or an automation. */
+  doneBy?: "gateway";
 }
 
 /** Result of committing. */
@@ -8682,6 +8684,8 @@ export interface RunningTurn {
   turnId: TurnId;
   /** Start of the turn, in Unix milliseconds. */
   startedAt: UnixMillis;
+  /** True while no worker can take the turn, as `agent.starting` reports with `workerLabels`. Absent otherwise. */
+  isWaitingForWorker?: boolean;
 }
 
 /** A reason why sessions with a sandbox are not fully isolated. */

@@ -789,6 +789,8 @@ class RunningTurn(TypedDict):
     turnId: TurnId
     startedAt: UnixMillis
     """Start of the turn, in Unix milliseconds."""
+    isWaitingForWorker: NotRequired[bool]
+    """True while no worker can take the turn, as `agent.starting` reports with `workerLabels`. Absent otherwise."""
 
 
 Seq: TypeAlias = int
@@ -2595,6 +2597,8 @@ class CommitDelivered(TypedDict):
     """Branch that has the commit now. Absent for `apply`."""
     userId: UserId
     """User who delivered the commit."""
+    doneBy: NotRequired[Literal["gateway"]]
+    """`gateway` if the gateway has done it on behalf of `userId`, as in a landing or an automation."""
 
 
 class BranchUpdated(TypedDict):

@@ -13,6 +13,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * @param how Way of the delivery; see {@code DeliveryKind}. Values: {@code branch}, {@code merge}, {@code apply}, {@code push}.
  * @param branch Branch that has the commit now. Absent for {@code apply}. Optional.
  * @param userId User who delivered the commit.
+ * @param doneBy {@code gateway} if the gateway has done it on behalf of {@code userId}, as in a landing or an automation. Optional.
  */
 public record CommitDelivered(
     String sessionId,
@@ -21,7 +22,8 @@ public record CommitDelivered(
     String commit,
     String how,
     String branch,
-    String userId) implements DurableEvent, SessionStreamEvent {
+    String userId,
+    String doneBy) implements DurableEvent, SessionStreamEvent {
   /** Always {@code commit.delivered}. */
   @JsonProperty("type") public String type() { return "commit.delivered"; }
 
@@ -35,6 +37,7 @@ public record CommitDelivered(
     private String how;
     private String branch;
     private String userId;
+    private String doneBy;
 
     private Builder() {}
 
@@ -52,7 +55,9 @@ public record CommitDelivered(
     public Builder branch(String value) { this.branch = value; return this; }
     /** User who delivered the commit. */
     public Builder userId(String value) { this.userId = value; return this; }
+    /** {@code gateway} if the gateway has done it on behalf of {@code userId}, as in a landing or an automation. Optional. */
+    public Builder doneBy(String value) { this.doneBy = value; return this; }
 
-    public CommitDelivered build() { return new CommitDelivered(sessionId, seq, ts, commit, how, branch, userId); }
+    public CommitDelivered build() { return new CommitDelivered(sessionId, seq, ts, commit, how, branch, userId, doneBy); }
   }
 }
