@@ -19,6 +19,7 @@ test("Vite starts from the preview and updates a module in it, HTML is rendered,
   await runShell(client, id, "true");
   const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/?repository=${repositoryId}`);
   const button = (name: string) => page.getByRole("button", { name, exact: true });
+  await page.getByText("Review the proposed commands").click();
   await button("Edit").click();
   await page.getByLabel("Run command").fill("npm run -s dev");
   await button("Save").click();
