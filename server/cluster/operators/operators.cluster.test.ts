@@ -1,4 +1,4 @@
-import { mkdir, rename } from "node:fs/promises";
+import { mkdir, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import type { Readiness } from "../../../generated/gateway/types.ts";
@@ -49,6 +49,7 @@ test("operators see the gateways, their claims, and where the sessions of a lost
   expect(metrics).toMatch(/^diminuendo_disk_free_bytes\{folder="files"\} \d/m);
   expect(monitoredMetrics().filter((name) => !metrics.includes(`# TYPE ${name} `))).toEqual([]);
   await mkdir(other.workspaceOf(ids[0] ?? ""), { recursive: true });
+  await writeFile(join(other.workspaceOf(ids[0] ?? ""), "notes.txt"), "text");
   expect((await checkSizes({ dataDir: other.dataDir, cluster: other.cluster.config }))[1]?.message).toContain(ids[0]);
 });
 
