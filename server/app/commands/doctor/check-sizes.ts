@@ -36,8 +36,13 @@ export async function checkSizes({ dataDir, cluster }: Pick<Config, "dataDir" | 
   }
 }
 
+/** Returns the tenants that have a registry in a data folder. */
+export async function localTenantIds(layout: Layout): Promise<string[]> {
+  return (await namesIn(layout.tenants)).filter((tenantId) => existsSync(layout.registry(tenantId)));
+}
+
 async function localSessionIds(layout: Layout): Promise<SessionIds> {
-  const tenantIds = (await namesIn(layout.tenants)).filter((tenantId) => existsSync(layout.registry(tenantId)));
+  const tenantIds = await localTenantIds(layout);
   const read = (tenantId: string) => withDatabase(layout.registry(tenantId), (registry) => registry.prepare(READ_EPOCHS).pluck().all());
   return new Map(tenantIds.map((tenantId) => [tenantId, read(tenantId) as string[]]));
 }
