@@ -40,7 +40,7 @@ enum RestActivityRules {
 /** The outcome of a session's latest turn, and the author of its prompt. */
 @requirements("rest-v4")
 enum SessionOutcomeRules {
-  /** After a turn has failed, its session has `failure` with the ID of that turn, until the next turn starts. */
+  /** After a turn has failed, its session has `failure` with the ID of that turn, until the next turn starts or the session is rewound. */
   `REST-FAILURE-1`,
 
   /** A prompt that was sent with `writtenBy` has it in the messages of its session. */

@@ -21,6 +21,9 @@ enum SearchRules {
 /** Searches that find nothing. */
 @requirements("rest-v4")
 enum RelaxedSearchRules {
-  /** Only with `relax`, a search without matches corrects a typo, and names the query that it has used as `relaxedQuery`. */
+  /**
+   * With `relax`, a search without matches corrects a typo, and returns the query that it has used as `relaxedQuery`. Without `relax`, it
+   * does not.
+   */
   `REST-SEARCH-5`,
 }

@@ -153,6 +153,9 @@ enum IsolationRules {
 /** Automatic names of sessions. */
 @requirements("gateway-v4")
 enum SessionNameRules {
-  /** The name that a session gets from its first prompt is announced to the tenant's other connections, unless they have left the session. */
+  /**
+   * The name that a session gets from its first prompt is announced to the other connections that may see the session, unless they have
+   * left it.
+   */
   `WS-SESSION-NAME-1`,
 }

@@ -24,12 +24,21 @@ enum TurnEndRules {
 /** The end of a turn that is not the end of the work that its user has asked for. */
 @requirements("gateway-v4")
 enum UnfinishedWorkRules {
-  /** If a prompt that is no slash command leads to no text, tool call, request or changed file, its `turn_complete` has `emptyReason`. */
+  /**
+   * A `turn_complete` with `end_turn` has `emptyReason` if its prompt is not a slash command, and has led to no text, plan, tool call,
+   * request or changed file.
+   */
   `WS-EMPTY-1`,
 
-  /** Guidance that the agent has not taken when its turn fails is counted in `untakenGuidance`, and becomes the next prompt. */
+  /**
+   * If a turn fails without having been stopped, the guidance that its agent has not taken is counted in `untakenGuidance`, and is queued
+   * as a prompt.
+   */
   `WS-GUIDANCE-1`,
 
-  /** A turn that completes while a sub-agent works has `background`. Another turn follows, whose end lacks it once that work has ended. */
+  /**
+   * A turn that completes while a sub-agent works has `background`. Another turn follows, whose end lacks that field if no work is left in
+   * the background.
+   */
   `WS-BACKGROUND-1`,
 }

@@ -349,6 +349,9 @@ enum LandingRules {
   /** Stopping a held landing ends it as `stopped`. Approving it then fails with `INVALID_STATE`. */
   `REST-LANDING-3`,
 
-  /** Work that passes the tests lands in a folder: `commit` of its landing is the commit of the base that has the work. */
+  /**
+   * If the work passes the tests and nothing else holds or stops it, a landing into a folder ends as `landed`. When the gateway has merged
+   * the work, `commit` is the commit of the base that has it.
+   */
   `REST-LANDING-4`,
 }

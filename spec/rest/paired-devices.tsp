@@ -76,6 +76,9 @@ interface PairedDevices {
 /** Pairing of devices. */
 @requirements("rest-v4")
 enum PairingRules {
-  /** A gateway at which people sign in pairs no device. Only its operators can ask for a link, or list and revoke devices. */
+  /**
+   * A gateway at which people sign in pairs no device: an operator's request for a link fails with `INVALID_STATE`. For other users,
+   * requesting a link, listing devices and revoking one fail with `FORBIDDEN`.
+   */
   `REST-PAIRING-1`,
 }

@@ -413,7 +413,10 @@ enum RepositoryLocationRules {
 /** Consent for the programs that a repository names. */
 @requirements("rest-v4")
 enum RepositoryTrustRules {
-  /** A repository is trusted unless it is registered with `isTrusted` false. A `PATCH` changes that, and adds to `acceptedVersions`. */
+  /**
+   * A repository is trusted unless it is registered with `isTrusted` false, and a `PATCH` can change that field. A `PATCH` adds its
+   * `acceptedVersions` to the earlier ones; one with `isTrusted` false removes the earlier ones.
+   */
   `REST-TRUST-1`,
 }
 

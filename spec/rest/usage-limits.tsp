@@ -68,6 +68,6 @@ enum UsageLimitRules {
   /** Resuming or stopping the pause of a session that is not paused fails with `INVALID_STATE`. */
   `REST-PAUSE-1`,
 
-  /** A member's choice for a usage limit is returned as `limitChoice` of its agent, unless it is `wait`. */
+  /** An agent has the caller's choice for its usage limit as `limitChoice`, unless that choice is `wait`. */
   `REST-PAUSE-2`,
 }
