@@ -301,7 +301,7 @@ const CLUSTER = {
   TAKEOVER_TIME: {
     default: "6000",
     about:
-      "time in ms without a heartbeat after which the others take over from this gateway. Without their gateway, agents work for two thirds of this time, and are then suspended. If another gateway takes over, their turns end with `GATEWAY_RESTARTED`, and the next gateway on their machine kills them; otherwise they end after 15 minutes. A turn whose agent had not begun to start also ends with that error. Requests for its sessions wait 4 seconds longer than this, but 10 to 25 seconds, and then fail with `OWNER_UNAVAILABLE`",
+      "time in ms without a heartbeat after which the others take over from this gateway. Without their gateway, agents work for two thirds of this time, and are then suspended. If another gateway takes over, their turns end with `GATEWAY_RESTARTED`, and the next gateway on their machine kills them; otherwise they are killed after 100 times this time at the latest. A turn whose agent had not begun to start also ends with that error. Requests for its sessions wait 4 seconds longer than this, but 10 to 25 seconds, and then fail with `OWNER_UNAVAILABLE`",
   },
   DRAIN_DELAY: {
     default: "3000",
