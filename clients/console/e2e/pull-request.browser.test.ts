@@ -82,7 +82,7 @@ async function registerClone(activeAccount: "home" | "work") {
   await git(folder, "remote", "set-url", "origin", host.location);
   const gateway = await startTestGateway({ catalogue: shellAgents() });
   const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: folder });
-  return { host, folder, gateway, repositoryId };
+  return { host, gateway, repositoryId };
 }
 
 test("another account of gh is offered after a denial, and used once it is chosen", async () => {
@@ -108,8 +108,7 @@ test("another account of gh is offered after a denial, and used once it is chose
 });
 
 test("several sessions land by pull request once the person has agreed to the use of their login", async () => {
-  const { host, folder, gateway, repositoryId } = await registerClone("work");
-  await git(folder, "config", "credential.helper", `!echo username=work; echo password=${host.token} #`);
+  const { host, gateway, repositoryId } = await registerClone("work");
   await gateway.request("PATCH", `/api/v1/repositories/${repositoryId}`, { body: { testCommand: "true" } });
   const client = await gateway.connect();
   for (const name of ["login", "logout"]) {

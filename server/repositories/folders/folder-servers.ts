@@ -200,7 +200,7 @@ export function reachesServers(key: string): boolean {
  * @param more further variables
  */
 export async function gitForServers(folder: Folder, gitDir?: string, more: Readonly<Record<string, string>> = {}): Promise<Git> {
-  const account = await accountSettings(folder);
+  const account = await loginSettings(folder);
   const variables = { ...configVariables([...NO_HOOKS, ...account]), ...(await withoutFolder(folder, account, gitDir)) };
   return gitWithUserLogins(folder.location, { ...variables, ...more });
 }
@@ -225,7 +225,16 @@ export async function mirrorGitWithLogins(folder: Folder, mirror: string, more: 
 /** Returns the variables by which git in another repository reaches servers as it does in a folder, without the user's other settings. */
 export async function transportVariables(folder: Folder, more: Entries = []): Promise<Record<string, string>> {
   const transport = (await settingsOf(folder)).usable.filter(({ key }) => TRANSPORT_KEY.test(key));
-  return onlyWith(transport, [...(await accountSettings(folder)), ...more]);
+  return onlyWith(transport, [...(await loginSettings(folder)), ...more]);
+}
+
+/** See `accountSettings`. The settings cannot show whether git has a login, because a helper may have none for this server. */
+function loginSettings(folder: Folder): Promise<Entries> {
+  return accountSettings(folder, async (url) => {
+    const git = gitWithUserLogins(folder.location, await withoutFolder(folder, []));
+    const options = { input: `url=${url.replace(/\s/g, "")}\n\n`, signal: AbortSignal.timeout(LIST_MS) };
+    return (await git.run(["credential", "fill"], options).catch(() => null))?.exitCode === 0;
+  });
 }
 
 function onlyWith(settings: readonly Setting[], more: Entries): Record<string, string> {

@@ -31,22 +31,39 @@ export function gitWithUserLogins(cwd: string, variables: Readonly<Record<string
   return new Git({ start: (command) => OUTSIDE.start({ ...command, env }) }, cwd);
 }
 
+/** Returns the variables whose token `gh` or `glab` would return for a host, although it is meant for another one. Pure. */
+export function foreignVariables(host: string, env: Readonly<NodeJS.ProcessEnv>): string[] {
+  const isNamed = (value = "") => value.replace(/^https?:\/\/|\/$/g, "").toLowerCase() === host;
+  return [
+    "OAUTH_TOKEN",
+    ...(isNamed(env["GH_HOST"]) ? [] : ["GH_ENTERPRISE_TOKEN", "GITHUB_ENTERPRISE_TOKEN"]),
+    ...(isNamed(env["GITLAB_HOST"] || env["GL_HOST"] || "gitlab.com") ? [] : ["GITLAB_TOKEN", "GITLAB_ACCESS_TOKEN"]),
+  ];
+}
+
 /**
- * Returns the settings by which git uses the chosen account of `gh` at its host, while the folder has the remote of the agreement. The
- * helper of `gh` knows only the active account.
+ * Returns the settings by which git uses a token of `gh` or `glab` at the host of the agreement, while the folder has its remote: that of
+ * the chosen account, which the helper of `gh` would not know, or else any if git has no login there.
  *
+ * @param hasLogin whether git itself has a login for a URL
  * @throws GitError
  */
-export async function accountSettings({ location, ownLogin }: Folder): Promise<string[][]> {
-  if (ownLogin?.account === undefined) return [];
+export async function accountSettings({ location, ownLogin }: Folder, hasLogin: (url: string) => Promise<boolean>): Promise<string[][]> {
+  if (!ownLogin) return [];
   const { account, remote } = ownLogin;
   const { host, origin } = new URL(ownLogin.location);
   const urls = (await folderSettings(location)).filter(({ key }) => /^remote\..+\.(push)?url$/.test(key));
-  const isAgreed = urls.some(({ value }) => addressOf(value)?.path === addressOf(remote)?.path);
+  const agreed = urls.map(({ value }) => value).filter((url) => addressOf(url)?.path === addressOf(remote)?.path);
   // A shell reads both names.
-  if (!isAgreed || /[^\w.:-]/.test(host + account)) return [];
-  const read = `token=$(gh auth token --hostname ${host} --user ${account})`;
-  const helper = `!answer() { test "$1" = get && ${read} && echo username=${account} && echo "password=$token"; }; answer`;
+  if (agreed.length === 0 || /[^\w.:-]/.test(host + (account ?? ""))) return [];
+  const web = agreed.find((url) => URL.parse(url)?.origin === origin);
+  if (account === undefined && (web === undefined || (await hasLogin(web)))) return [];
+  const ofGh = `gh auth token --hostname ${host}`;
+  // `glab` can have one token for all hosts. Its status shows whether it knows this one, and renews an expired token.
+  const ofGlab = `glab auth status --hostname ${host} 2>&1 | grep "Logged in to" >&2 && glab config get token --host ${host} | tail -n 1`;
+  const ask = account === undefined ? `exec 2>/dev/null; ${ofGh} || { ${ofGlab}; }` : `${ofGh} --user ${account}`;
+  const read = `unset ${foreignVariables(host, process.env).join(" ")} && token=$(${ask})`;
+  const helper = `!answer() { test "$1" = get && ${read} && echo username=${account ?? "oauth2"} && echo "password=$token"; }; answer`;
   // The empty value removes the other helpers, which would answer first, or store the token.
   return ["", helper].map((value) => [`credential.${origin}.helper`, value]);
 }

@@ -3,7 +3,8 @@ import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { sh } from "../../deliveries/testing/test-review.ts";
-import { foreignVariables, ownLoginFor, readToken, webAddress } from "./own-login.ts";
+import { foreignVariables } from "../../folders/user-logins.ts";
+import { ownLoginFor, readToken, webAddress } from "./own-login.ts";
 
 async function folderWith(settings: string): Promise<{ location: string }> {
   const folder = await temporaryFolder();

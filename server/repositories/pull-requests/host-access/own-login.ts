@@ -4,6 +4,7 @@ import type { Folder, OwnLogin } from "../../folders/consent.ts";
 import { settingsOf } from "../../folders/folder-programs.ts";
 import { withoutFolder } from "../../folders/folder-servers.ts";
 import { asUser, runScript, type Setting, settingValue } from "../../folders/user-git.ts";
+import { foreignVariables } from "../../folders/user-logins.ts";
 import { isSameRepository, serverLocation, withoutEnding } from "../../git-address.ts";
 
 /** Time in which a program has to answer, in ms. */
@@ -112,16 +113,6 @@ async function answerOf(run: (signal: AbortSignal) => ReturnType<Git["run"]>): P
     throw error;
   });
   return answer?.exitCode === 0 ? answer.output.toString().trim() : "";
-}
-
-/** Returns the variables whose token `gh` or `glab` would return for a host, although it is meant for another one. Pure. */
-export function foreignVariables(host: string, env: Readonly<NodeJS.ProcessEnv>): string[] {
-  const isNamed = (value = "") => value.replace(/^https?:\/\/|\/$/g, "").toLowerCase() === host;
-  return [
-    "OAUTH_TOKEN",
-    ...(isNamed(env["GH_HOST"]) ? [] : ["GH_ENTERPRISE_TOKEN", "GITHUB_ENTERPRISE_TOKEN"]),
-    ...(isNamed(env["GITLAB_HOST"] || env["GL_HOST"] || "gitlab.com") ? [] : ["GITLAB_TOKEN", "GITLAB_ACCESS_TOKEN"]),
-  ];
 }
 
 /** Returns the error that asks the user to agree. */

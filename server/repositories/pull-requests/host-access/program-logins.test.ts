@@ -34,6 +34,10 @@ async function folderWith({ gh = "exit 1", glab = "exit 1" }, address = ADDRESS)
   return { location, ownLogin: { remote: address, location: address } };
 }
 
+async function loginOf(git: ReturnType<typeof gitForServers>, url = ADDRESS): Promise<string> {
+  return (await git).text(["credential", "fill"], { input: `url=${url}\n\n` });
+}
+
 test("the other valid accounts of gh are offered and can be chosen, but only with an agreement", async () => {
   const folder = await folderWith({ gh: GH });
   const offers = async (fields: object) =>
@@ -48,14 +52,32 @@ test("the other valid accounts of gh are offered and can be chosen, but only wit
 test.each([true, false])("git uses the chosen account only at its host, until the remote changes; trusted: %s", async (isTrusted) => {
   const agreed = { ...(await folderWith({ gh: GH })), isTrusted };
   const chosen = { ...agreed, ownLogin: await withAccount(agreed, "work") };
-  const loginOf = async (git: ReturnType<typeof gitForServers>, url = ADDRESS) =>
-    (await git).text(["credential", "fill"], { input: `url=${url}\n\n` });
   expect(await loginOf(gitForServers(agreed))).toContain("of-git");
   expect(await loginOf(gitForServers(chosen))).toContain("of-work");
   expect(await loginOf(mirrorGitWithLogins(chosen, join(chosen.location, ".git")))).toContain("of-work");
   expect(await loginOf(gitForServers(chosen), "https://other.example/acme/shop")).toContain("of-git");
   await sh(chosen.location, `git remote set-url origin ${ADDRESS}-2`);
   expect(await loginOf(gitForServers(chosen))).toContain("of-git");
+});
+
+test.each([
+  ["gh", 'echo "of-gh$GH_ENTERPRISE_TOKEN"'],
+  ["glab", 'test "$1" = auth && echo "Logged in to $4" >&2 || printf "Warning\\nof-glab\\n"'],
+])("git whose helper has no login uses that of %s without storing it, but only with an agreement and at its host", async (name, script) => {
+  const agreed = await folderWith({ [name]: script });
+  await writeFile(join(agreed.location, "settings"), `[credential]\nhelper = store --file ${agreed.location}/stored`);
+  vi.stubEnv("GH_ENTERPRISE_TOKEN", "-of-another-host");
+  const login = await loginOf(gitForServers(agreed));
+  expect(login).toMatch(new RegExp(`^password=of-${name}$`, "m"));
+  await (await gitForServers(agreed)).text(["credential", "approve"], { input: `${login}\n\n` });
+  await expect(loginOf(gitForServers(agreed), "https://other.example/acme/shop")).rejects.toThrow();
+  await expect(loginOf(gitForServers({ ...agreed, ownLogin: null }))).rejects.toThrow();
+});
+
+test("git does not get the token of glab for a host that glab is not logged in to", async () => {
+  const agreed = await folderWith({ glab: "echo of-all-hosts" });
+  await writeFile(join(agreed.location, "settings"), "");
+  await expect(loginOf(gitForServers(agreed))).rejects.toThrow();
 });
 
 test("a denial has the host's link, and no other login replaces the chosen account", async () => {
