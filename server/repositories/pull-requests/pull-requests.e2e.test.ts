@@ -322,12 +322,12 @@ test(
     const { changes, paths, call, turn, session, another } = await startReview(folder);
     expect(session.source?.message).toBe("The folder's main is 1 commit behind origin/main.");
     await sh(colleague, `git checkout -q main; ${add("later")}; git push -q`);
-    await turn(
-      `git fetch -q; git merge -q --no-edit origin/main; ${add("work")}; git push -q; git commit -q --amend -m Work; git push -qf`,
-    );
-    expect(await git(server, "log", "-1", "--format=%s", session.source?.branch ?? "")).toBe("Work");
+    await turn(`git fetch -q; git merge -q --no-edit origin/main; ${add("work")}`);
     expect(await changes()).toMatchObject({ items: [{ path: "work" }], unpushed: { count: 1, paths: ["mine"] } });
     expect(await paths("scope=push")).toEqual(["mine", "work"]);
+    await turn("git push -q; git commit -q --amend -m Work; git push -qf");
+    expect(await git(server, "log", "-1", "--format=%s", session.source?.branch ?? "")).toBe("Work");
+    expect(await changes()).not.toHaveProperty("unpushed");
     const push = { commit: await git(session.workspace, "rev-parse", "HEAD"), pushBack: true };
     expect(await call("POST", "/push", push)).toMatchObject({ code: "INVALID_MESSAGE" });
 

@@ -1,12 +1,20 @@
+import { hash } from "node:crypto";
 import { join } from "node:path";
 import type { BaseRemotes } from "../../../sessions/changes/branch-bases.ts";
+import { Git } from "../../../sessions/git/git.ts";
+import { resolveRevisions } from "../../../sessions/git/store-queries.ts";
 import type { Folder } from "../../folders/consent.ts";
 import { expectAccepted } from "../../folders/folder-programs.ts";
 import { gitForServers, publishingServers, reachesServers, type ServerUser, transportVariables } from "../../folders/folder-servers.ts";
 import { gitWithUserLogins } from "../../folders/user-logins.ts";
 import type { PushRemote } from "./remote-branches.ts";
 
-/** Implements `BaseRemotes.unpushed` by the remote-tracking branches of a folder. @throws GitError */
+/** Returns the ref in a session's store that has its last push to a URL of a folder's remote. Pure. */
+export function pushedRef(url: string): string {
+  return `refs/pushed/${hash("sha256", url)}`;
+}
+
+/** Implements `BaseRemotes.unpushed` by the remote-tracking branches of a folder, and the pushes of the session. @throws GitError */
 export async function unpushedCommits(
   folder: string,
   session: ServerUser,
@@ -14,8 +22,13 @@ export async function unpushedCommits(
   commit: string,
 ): ReturnType<BaseRemotes["unpushed"]> {
   // A fork often lags behind its project, whose commits are not the user's unpushed work.
-  const published = (await publishingServers(folder, session)).map(({ name }) => `--remotes=${name}/*`);
-  if (published.length === 0) return null;
+  const servers = await publishingServers(folder, session);
+  if (servers.length === 0) return null;
+  const ofSession = await resolveRevisions(
+    Git.outside(store),
+    servers.map(({ pushUrl }) => pushedRef(pushUrl)),
+  );
+  const published = [...servers.map(({ name }) => `--remotes=${name}/*`), ...ofSession.filter((pushed) => pushed !== null)];
   const git = gitWithUserLogins(folder, borrowing(store));
   const lines = (await git.text(["rev-list", "--boundary", commit, "--not", ...published, "--"])).split("\n");
   const pushed = lines.filter((line) => line.startsWith("-")).map((line) => line.slice(1));

@@ -21,7 +21,7 @@ import type { BranchNames } from "../../remotes/branch-names.ts";
 import type { GitAccess } from "../../remotes/git-access.ts";
 import type { Remote } from "../../remotes/remote.ts";
 import { type BranchPlace, listRefs, type PlaceRefs, type SessionBranches } from "../../remotes/session-branches.ts";
-import { folderRemote } from "./folder-push.ts";
+import { folderRemote, pushedRef } from "./folder-push.ts";
 import { pushLfsContent } from "./lfs-push.ts";
 import { isRebasedIn } from "./rebased-commits.ts";
 import { confirmPush, divergedBranch, type PushRemote, pushBranch, pushFailure } from "./remote-branches.ts";
@@ -101,6 +101,7 @@ export class Pusher {
         const url = remote.kind === "folder" ? access.url : undefined;
         const { branch, previous } = await this.#push({ ...request, ...refs, url, commit, signal, store, access, conventions });
         if (previous !== commit) await confirmPush(access, commit, branch, signal);
+        if (url !== undefined) await store.git.bytes(["update-ref", pushedRef(url), commit]).catch(nullIfGitFails);
         return { commit, branch, previous };
       });
       await this.#track(request, pushed);
