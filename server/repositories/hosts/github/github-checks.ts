@@ -27,6 +27,8 @@ const UNRELATED_EVENTS: readonly string[] = [
   "pull_request_review_comment",
   "create",
 ];
+/** Time for which check runs are not requested again after a denial, in ms. Unlike an unchanged response, a denial is not free. */
+const DENIED_MS = 60_000;
 const OTHER_APPS = "GitHub reports a check that has not passed. The token cannot read the checks of other apps than Actions.";
 
 /** The common fields of check runs, workflow runs and jobs. */
@@ -53,6 +55,7 @@ export class GithubChecks {
   readonly #request: RepositoryRequest;
   readonly #repository: RepositoryPath;
   readonly #networks: readonly string[];
+  #deniedUntil = 0;
 
   /** @param networks private networks in which logs may be */
   constructor(ask: AskGithub, repository: RepositoryPath, networks: readonly string[]) {
@@ -74,13 +77,15 @@ export class GithubChecks {
 
   /** @param branch leaves out the workflow runs of other branches that have the same commit */
   async #ofCommit(commit: string, branch?: string): Promise<HostedChecks & { seesAllApps: boolean }> {
+    const isDenied = performance.now() < this.#deniedUntil;
     // Each list needs its own permission. A fine-grained token cannot have the one for check runs.
     const [suites, runs, statuses] = await Promise.all([
-      this.#checkRuns(commit).catch(nullIfNotPermitted),
+      isDenied ? null : this.#checkRuns(commit).catch(nullIfNotPermitted),
       // A server can have Actions turned off.
       this.#workflowRuns(commit).catch(orElse([], "NOT_FOUND")).catch(nullIfNotPermitted),
       this.#statuses(commit).catch(nullIfNotPermitted),
     ]);
+    if (!isDenied && suites === null && runs !== null) this.#deniedUntil = performance.now() + DENIED_MS;
     const related = (runs ?? []).filter((run) => !UNRELATED_EVENTS.includes(run.event) && (!branch || run.head_branch === branch));
     const ofWorkflows = newestRuns(related).map(async (run) =>
       checksOfRun(run, suites === null ? await this.#jobs(run) : (suites.get(run.check_suite_id) ?? [])),
