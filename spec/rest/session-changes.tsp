@@ -66,7 +66,10 @@ model CommitSummary {
   subject: string;
 }
 
-/** Commits of a folder that a session builds on, and that the folder's remote lacked when it was last fetched. A push publishes them. */
+/**
+ * Commits of a folder that a session builds on, and that the folder's remote lacked when it was last fetched. A push publishes them. Those
+ * that the session's last push has published do not count.
+ */
 model UnpushedCommits {
   /** Number of the commits. */
   count: Count;
@@ -241,7 +244,7 @@ model DeliveryReceipt {
   /** True if the folder already had the work, so that nothing has changed. Absent otherwise. */
   unchanged?: boolean;
 
-  /** Reason why the hook `post-merge` of the folder did not run, or has failed. The merge is complete. */
+  /** Warning that the session's pull request stays open, or that the hook `post-merge` did not run or has failed. The merge is complete. */
   warning?: ErrorMessage;
 }
 

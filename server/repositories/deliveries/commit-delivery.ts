@@ -1,6 +1,7 @@
 import { resolve } from "node:path";
 import type { DeliveryReceipt, NewDelivery } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { safeMessage } from "../../core/security/error-message.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { Queue } from "../../core/util/queues.ts";
 import { CheckpointHistory } from "../../sessions/changes/checkpoint-history.ts";
@@ -9,6 +10,7 @@ import type { Checkpoints } from "../../sessions/git/checkpoints.ts";
 import { isSessionCommit, resolveRevisions } from "../../sessions/git/store-queries.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
+import type { SessionRecord } from "../../sessions/session-record.ts";
 import type { Author } from "../folders/user-git.ts";
 import type { BranchNames } from "../remotes/branch-names.ts";
 import { deliverApply } from "./deliver-apply.ts";
@@ -28,6 +30,13 @@ export interface Destination extends Pick<MergeTarget, "branch"> {
 
 /** Number of earlier deliveries by `apply` that the files of a folder are compared with. */
 const MAX_APPLIED = 10;
+
+/** Returns the warning for a merge that bypasses the session's open pull request; undefined if it has none. Pure. */
+export function openPullRequestWarning({ pullRequest }: SessionRecord): string | undefined {
+  if (pullRequest?.state !== "open") return undefined;
+  const outlook = "Its server may mark it as merged once the base there has its commits. Otherwise, close it yourself.";
+  return `The gateway has left pull request #${pullRequest.number} open. ${outlook}`;
+}
 
 /** Brings the work of sessions into folders, one delivery to a folder at a time. Reads commits only from the session's store. */
 export class CommitDelivery {
@@ -73,8 +82,9 @@ export class CommitDelivery {
     const [workspace, scratch] = [layout.workspace(session.record.id), resolve(layout.session(session.record.id), "delivery")];
     return this.#queue.run(folder, async () => {
       commit = (await conventions?.signWork(commit)) ?? commit;
-      const { isChanged, ...place } = await withStaging({ folder, workspace, scratch, store: store.path, author }, run);
-      const receipt = { how, ...place, ...(isChanged ? {} : { unchanged: true }) };
+      const { isChanged, warning: ofHook, ...place } = await withStaging({ folder, workspace, scratch, store: store.path, author }, run);
+      const warning = [how === "merge" && openPullRequestWarning(session.record), ofHook].filter(Boolean).join(" ");
+      const receipt = { how, ...place, ...(!isChanged && { unchanged: true }), ...(warning !== "" && { warning: safeMessage(warning) }) };
       if (session.deletion !== null) return receipt;
       const actor = { userId, ...(call.isOfJob && { doneBy: "gateway" as const }) };
       session.append([

@@ -28,8 +28,9 @@ testWith("GITEA")("a real Gitea gets repaired work on a moved base, also if it p
   await pass(gitea, await two.head());
   await push({ "more.txt": "" });
   await two.until(/No check has started/);
-  await pass(gitea, await two.head());
-  expect((await two.until(/^landed$/)).commit).toBe(await two.head());
+  const head = await two.head();
+  await pass(gitea, head);
+  expect((await two.until(/^landed$/)).commit).toBe(head);
 });
 
 testWith("GITEA")("if a real Gitea hides a commenter's access, an approval continues without the comment", async () => {

@@ -1,5 +1,9 @@
-import { expect, test } from "vitest";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, test, vi } from "vitest";
 import type { NewLanding } from "../../../generated/gateway/types.ts";
+import { git } from "../../test/fixtures/git-repository.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { startGithub } from "../hosts/github/testing/mock-github-host.ts";
 import type { Rules } from "../hosts/github/testing/mock-github-pull-request.ts";
 import { startHosted } from "./testing/test-hosted-landings.ts";
@@ -171,6 +175,31 @@ test("work has landed if the base has it, although the host has failed to record
   expect((await until(/^landed: .*still shows the pull request as open/)).commit).toBe(pull.commit);
 });
 
+test("work has landed although its branch cannot be deleted, which is reported", async () => {
+  const { github, pull, report, until, head, session } = await begin();
+  github.forbidden.push("git/delete-ref");
+  await report("success");
+  await until(/^landed: The gateway could not delete the merged branch. GitHub does not permit/);
+  expect([await head(), (await session()).pullRequest?.canDeleteBranch]).toEqual([pull.commit, true]);
+});
+
+test("a folder that only gh can push from opens a pull request, and a merge that bypasses it says that it stays open", async () => {
+  const host = await startGithub();
+  const { api, clone, first, land } = await startHosted(host);
+  const programs = await temporaryFolder();
+  await writeFile(join(programs, "gh"), `#!/bin/sh\necho ${host.token}`, { mode: 0o755 });
+  vi.stubEnv("PATH", `${programs}:${process.env["PATH"]}`);
+  await git(clone, "update-ref", "refs/remotes/origin/main", first);
+  await git(clone, "remote", "set-url", "origin", host.location);
+  const { id: repositoryId } = await api.post("/repositories", { kind: "folder", location: clone, testCommand: "true" });
+  await api.call("PATCH", `/repositories/${repositoryId}`, { ownLogin: host.location.replace(/\.git$/, "") });
+  const { session, stop } = await land({}, { repositoryId });
+  await stop();
+  const { id } = await session();
+  await api.land(id, { way: "folder" });
+  expect(await api.until(id)).toMatchObject({ state: "landed", message: expect.stringContaining("left pull request #1 open") });
+});
+
 test.each(["the gateway", "a merge queue", "somebody else"])("a merge by %s is held if the base lacks it", async (merger) => {
   const { github, pull, push, report, until, stop } = await begin({ queue: merger === "a merge queue" });
   const pretend = async () => {
@@ -198,4 +227,22 @@ test("a squash has landed although the base has changed before it, and the same 
   pull.merge("squash");
   await push({ "lib/invoice.sh": "invoice() { echo 5; }\n" });
   await until(/^landed: .*at its server/);
+});
+
+test("six landings whose checks keep changing use less than half of GitHub's 5,000 requests an hour", async () => {
+  const { github, repository, pull, pass } = await begin();
+  const { jobs } = repository.checks.run(
+    pull.commit,
+    Array.from({ length: 4 }, (_, index) => ({ name: `test ${index}`, conclusion: null })),
+  );
+  github.arrived.length = 0;
+  for (const job of jobs.slice(1)) {
+    job.conclusion = "success";
+    for (let second = 0; second < 60; second += 5) await pass(5000);
+  }
+  // Unchanged responses are free. The mock's repository is renamed, and GraphQL has its own limit.
+  const counted = github.arrived.filter(({ status, path }) => status !== 304 && status !== 301 && !path.endsWith("/graphql"));
+  expect(counted.length).toBeGreaterThanOrEqual(3);
+  // One landing has waited for three minutes.
+  expect(counted.length * 6 * 20).toBeLessThan(2500);
 });

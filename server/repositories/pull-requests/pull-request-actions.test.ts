@@ -221,3 +221,14 @@ test("the merged branch is deleted once no other pull request needs it, also for
   expect([await send("deleteBranch"), await send("deleteBranch"), audited()]).toEqual(["passed", "passed", ["branch_deleted"]]);
   expect(session.record.pullRequest).not.toHaveProperty("canDeleteBranch");
 });
+
+test("a branch that its host deletes at the same time counts as deleted, but not by the member", async () => {
+  const { send, open, host, audited } = begin();
+  open[0] = hosted({ state: "merged" });
+  host.branchCommit.mockResolvedValue(OLD);
+  host.deleteBranch.mockImplementation(async () => {
+    host.branchCommit.mockResolvedValue(null);
+    throw new GatewayError("NOT_FOUND", "No such branch.");
+  });
+  expect([await send("deleteBranch"), audited()]).toEqual(["passed", []]);
+});

@@ -127,8 +127,14 @@ export async function deleteBranch({ host, current, ownsBranch, store, audit }: 
     const [upper] = await host.basedOn(head);
     if (upper !== undefined)
       throw new GatewayError("CONFLICT", `The branch ${head} is the base of pull request #${upper.number}. Change that base first.`);
-    await confirm(host.deleteBranch(head), "the branch is deleted", async () => (await host.branchCommit(head)) === null);
-    await audit("pull_request.branch_deleted", { number, commit, head });
+    const isGone = async () => (await host.branchCommit(head)) === null;
+    await confirm(host.deleteBranch(head), "the branch is deleted", isGone).then(
+      () => audit("pull_request.branch_deleted", { number, commit, head }),
+      async (error: unknown) => {
+        // A host that deletes merged branches itself does so shortly after the merge.
+        if (!(await isGone().catch(orElse(false)))) throw error;
+      },
+    );
   }
   await store(after);
 }

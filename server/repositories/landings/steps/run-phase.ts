@@ -1,9 +1,12 @@
+import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { memberCall, nullIfDenied } from "../../../sessions/api/background/member-call.ts";
 import { reportingGitErrors } from "../../../sessions/changes/diffs.ts";
 import { expectNoShutdown } from "../../../sessions/directory/owner-calls.ts";
 import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
 import { stopTurns } from "../../../sessions/runtime/stop-turns.ts";
+import { openPullRequestWarning } from "../../deliveries/commit-delivery.ts";
 import { orElse } from "../../failures.ts";
+import { deleteBranch } from "../../pull-requests/pull-request-actions.ts";
 import type { LandingEvent } from "../landing-machine.ts";
 import type { LandingParts } from "../landing-parts.ts";
 import { LandingWorkspace } from "../landing-workspace.ts";
@@ -43,13 +46,29 @@ export async function runPhase(
       throw new Hold("blocked", "The member or API key of the approval has lost access to the session. Approve it again to continue.");
     };
     const workspace = new LandingWorkspace(parts, session, landing);
-    return await reportingGitErrors(() => run({ parts, key, landing, session, workspace, call, signal }));
+    const step = { parts, key, landing, session, workspace, call, signal };
+    const event = await reportingGitErrors(() => run(step));
+    if (event?.type !== "merged") return event;
+    if (landing.way !== "pull_request") return { ...event, message: event.message ?? openPullRequestWarning(session.record) };
+    return { ...event, message: [event.message, await deleteMergedBranch(step)].filter(Boolean).join(" ") || undefined };
   } catch (error) {
     if (!(error instanceof Hold)) throw error;
     expectNoShutdown(session);
     return { type: "held", reason: error.reason, message: error.message };
   } finally {
     session.runningRequests--;
+  }
+}
+
+/** Returns a warning if the branch stays. Never rejects, because the work has landed. */
+async function deleteMergedBranch({ parts, key, landing, session, call }: Step): Promise<string | undefined> {
+  if (session.record.pullRequest?.state !== "merged" || landing.options.stopBeforeMerge) return undefined;
+  try {
+    await parts.pullRequests.change(await call(), deleteBranch, { allowArchived: true });
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof GatewayError)) parts.logger.warn({ ...key, error }, "deleting a merged branch failed");
+    return `The gateway could not delete the merged branch. ${error instanceof GatewayError ? error.message : ""}`.trimEnd();
   }
 }
 

@@ -1,6 +1,7 @@
-import { expect } from "vitest";
-import type { JobPage, Landing, NewLanding, Session } from "../../../../generated/gateway/types.ts";
+import { expect, vi } from "vitest";
+import type { Job, JobPage, Landing, NewLanding, Session } from "../../../../generated/gateway/types.ts";
 import { AgentCatalogue } from "../../../agents/catalogue.ts";
+import { JobRunner } from "../../../core/jobs/job-runner.ts";
 import { commitFiles, git } from "../../../test/fixtures/git-repository.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
@@ -29,6 +30,7 @@ export async function startHosted(host: TestHost, settings: object = {}) {
   let skipped = 0;
   const now = () => Date.now() + skipped;
   const catalogue = new AgentCatalogue(landingAgents({ outlivesGateway: false }));
+  const opening = vi.spyOn(JobRunner.prototype, "openTenant");
   const api = landingClient(await startTestGateway({ catalogue, now, config: { integrationNetworks: ["127.0.0.1"] } }));
   await api.call("PUT", "/credentials/host", { value: host.token });
   const registered = await api.post("/repositories", { kind: host.kind, location: host.location, credential: "host", ...settings });
@@ -45,6 +47,15 @@ export async function startHosted(host: TestHost, settings: object = {}) {
     };
     await expect.poll(read, { interval: 150 }).toBe(true);
     return { landing, jobId };
+  }
+
+  /** Lets time pass, and waits for the jobs that have become due. A retry would restart their backoff. */
+  async function pass(ms: number): Promise<void> {
+    skipped += ms;
+    const time = now();
+    await (opening.mock.contexts.at(-1) as JobRunner).openTenant(opening.mock.lastCall?.[0] ?? "");
+    const isDue = ({ state, runAt = "" }: Job) => state === "running" || (state === "queued" && Date.parse(runAt) <= time);
+    await expect.poll(async () => (await api.call<JobPage>("GET", "/jobs")).items.filter(isDue), { interval: 20 }).toEqual([]);
   }
 
   /** Lands the work of a new session, up to the first read of its pull request. */
@@ -81,14 +92,15 @@ export async function startHosted(host: TestHost, settings: object = {}) {
       },
       /** Returns the prompts of the repairs. */
       prompts: async () => (await api.events(id, "turn_started")).map((event) => event["text"]).slice(1),
-      /** Expects that the landing adds exactly one commit to the base, and returns it with the base's files. @param before by default the first base */
+      /** Expects that the landing adds one commit to the base and deletes its branch, and returns it with the base's files. @param before by default the first base */
       async lands(before = first): Promise<Landing & { files: string }> {
         const landing = await until(/^landed$/);
         await git(clone, "fetch", "-q", host.pushUrl, "main");
         expect(await git(clone, "rev-list", "--first-parent", `${before}..FETCH_HEAD`)).toBe(landing.commit);
+        expect(await tip(branch)).toBe("");
         return { ...landing, files: await git(clone, "ls-tree", "-r", "--name-only", "FETCH_HEAD") };
       },
     };
   }
-  return { api, clone, first, push, tip, land };
+  return { api, clone, first, push, tip, land, pass };
 }
