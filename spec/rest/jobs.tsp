@@ -14,7 +14,7 @@ scalar JobId extends Uuid;
 
 /** State of a job. */
 enum JobState {
-  /** Waits for its time, for its turn in the order of the jobs that belong together, or for a free place. */
+  /** Waits for its time, for its turn in the order of the jobs that belong together, for a free place, or for a gateway that knows its type. */
   queued,
 
   /** Runs. */
@@ -67,7 +67,7 @@ model Job {
   @maxValue(1)
   progress: float64;
 
-  /** Current step of the work. Absent if the job reports none. */
+  /** Current step of the work, or the reason why the job waits. Absent if there is none. */
   message?: string;
 
   /** Reason for which the last attempt failed. Absent if it did not fail. */

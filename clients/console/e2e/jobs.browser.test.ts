@@ -40,6 +40,8 @@ test("the page shows what runs and what has failed, and runs it again", async ()
   await page.getByText("The archive has no manifest.").waitFor();
   await page.getByRole("button", { name: "Run all again" }).click();
   // This gateway imports nothing.
-  await page.getByText("This version of the gateway has no jobs of the type tenant.import.").waitFor();
+  await page.getByLabel("Show").selectOption("queued");
+  await page.clock.fastForward(10_000);
+  await page.getByText("The job waits for a gateway whose version knows its type.").waitFor();
   expect(complaints).toEqual([]);
 });

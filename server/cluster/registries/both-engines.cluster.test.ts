@@ -99,7 +99,7 @@ test("random changes leave the same rows in both engines, also those of triggers
     () => [statement(`INSERT OR IGNORE INTO uncharged_turns (${ofTurn}) VALUES (?, ?, ?, ?, ?)`, ...turn())],
     () => [statement("UPDATE uncharged_turns SET amount = ? WHERE session_id = ?", random(3), name())],
     () => [1, 2, 3].flatMap(() => addJob({ type: "test.run", input: {}, lane: name(), dedupeKey: oddText(), runAt: random(2) })),
-    () => [takeJobs(`${name()}.1`, 5, { not: [] }, 1), takeOver(name(), 5)],
+    () => [takeJobs(`${name()}.1`, 5, ["test.run"], 1), takeOver(name(), 5)],
     () => [statement("UPDATE jobs SET ended_at = 1, run_at = NULL, owner = NULL WHERE number % 4 = ?", random(4))],
     () => [statement("DELETE FROM jobs WHERE number % 7 = ?", random(7))],
     (id) => [

@@ -196,6 +196,18 @@ test("an attempt that exceeds its time limit is aborted", async () => {
     .toMatchObject({ state: "failed", error: "The attempt exceeded its time limit of 0.02 s." });
 });
 
+test("a job of an unknown type is logged, delays no other job, and runs on a gateway that knows the type", async () => {
+  const older = await openTestJobs([testJob(async () => undefined)]);
+  await older.add(...Array.from({ length: 20 }, () => addJob({ type: "next", input: "", priority: "high" })).flat(), ...add("x"));
+  await expect.poll(async () => (await older.jobs()).at(-1)?.state).toBe("done");
+  expect((await older.jobs())[0]).toMatchObject({ state: "queued", attempt: 0, started_at: null });
+  expect(older.warnings).toMatchObject([{ tenantId: "acme", jobTypes: ["next"] }]);
+  await older.close();
+  const { jobs, runner } = await openTestJobs([testJob(async () => undefined, { type: "next" })], older.root);
+  await runner.openTenant("acme");
+  await expect.poll(async () => new Set((await jobs()).map(({ state }) => state))).toEqual(new Set(["done"]));
+});
+
 test("a restart repeats the jobs that were interrupted, without counting the attempt", async () => {
   const started = Promise.withResolvers<void>();
   const first = await openTestJobs([

@@ -7,6 +7,7 @@ import { type JobDefinition, JobError, LaterError } from "./job.ts";
 import {
   nextJob,
   PLANNED,
+  PLANNED_TYPES,
   postponeJob,
   RUNNERS,
   RUNNING,
@@ -104,7 +105,10 @@ export class JobRunner {
     ];
   }
 
-  /** Adds a kind of job. Define all kinds before a tenant is opened. */
+  /**
+   * Adds a kind of job. Define all kinds before a tenant is opened. Jobs of other kinds wait for a gateway that defines them, so a retired
+   * kind needs a definition that does nothing.
+   */
   defineJob<Input>(definition: JobDefinition<Input>): void {
     this.#definitions.set(definition.type, definition as JobDefinition<never>);
   }
@@ -276,16 +280,17 @@ export class JobRunner {
     const room = this.#pools.map(({ total, perTenant, used }, pool) => Math.min(max, total - used, perTenant - (tenant.used[pool] ?? 0)));
     const owner = `${this.#id}.${++this.#takes}`;
     const time = now();
-    const apart = [...this.#definitions.values()].filter(({ waitsFor, needsWorker }) => waitsFor !== undefined || (needsWorker && isFront));
+    const runnable = [...this.#definitions.values()].filter(({ needsWorker }) => !(needsWorker && isFront));
     const take = this.#pools.map(({ waitsFor }, pool) => {
-      const types = apart.filter((definition) => waitsFor === undefined || definition.waitsFor === waitsFor).map(({ type }) => type);
-      return takeJobs(owner, time, waitsFor === undefined ? { not: types } : { only: types }, room[pool] ?? 0);
+      const types = runnable.filter((definition) => definition.waitsFor === waitsFor).map(({ type }) => type);
+      return takeJobs(owner, time, types, room[pool] ?? 0);
     });
     tenant.isTaking = true;
     for (const [pool, free] of room.entries()) this.#reserve(tenant, pool, free);
     const left = [...room];
     try {
       const registry = { kind: "registry", tenantId: tenant.id } as const;
+      if (!tenant.hasCheckedTypes) await this.#checkTypes(tenant);
       const statements = [nextJob(time), ...reviveJob(time), ...take];
       const [[next], , , ...taken] = await storage.transactAndRead<[[{ at: number | null }], [], [], ...TakenJob[][]]>(
         registry,
@@ -314,6 +319,15 @@ export class JobRunner {
     this.#takeDue();
   }
 
+  /** Logs the types of a tenant's waiting jobs that this gateway does not know, as after a roll-back. */
+  async #checkTypes(tenant: TenantJobs): Promise<void> {
+    const { storage, logger } = this.#options;
+    const planned = await storage.query<{ type: string }>({ kind: "registry", tenantId: tenant.id }, PLANNED_TYPES, []);
+    const jobTypes = planned.map(({ type }) => type).filter((type) => !this.#definitions.has(type));
+    if (jobTypes.length > 0) logger.warn({ tenantId: tenant.id, jobTypes }, "jobs wait for a gateway that knows their type");
+    tenant.hasCheckedTypes = true;
+  }
+
   /** Changes the number of places that a tenant uses in a pool. */
   #reserve(tenant: TenantJobs, pool: number, count: number): void {
     (this.#pools[pool] as Pool).used += count;
@@ -325,7 +339,7 @@ export class JobRunner {
     tenant.running.set(taken.id, job);
     const { onAttempt, now } = this.#options;
     const onEnd = onAttempt?.(taken.type, taken.attempt === 1 ? now() - taken.planned_at : null);
-    const running = job.run(this.#definitions.get(taken.type)).then(({ outcome, next }) => {
+    const running = job.run(this.#definitions.get(taken.type) as JobDefinition<never>).then(({ outcome, next }) => {
       onEnd?.(outcome);
       this.#running.delete(running);
       // A person may have cancelled the job and run it again before this attempt had ended.
@@ -352,6 +366,7 @@ class TenantJobs {
   /** Number of running jobs in each pool, with room that is reserved while jobs are taken. */
   readonly used = [0, 0];
   isTaking = false;
+  hasCheckedTypes = false;
   /** Resolves when the jobs that were taken last have started. */
   taking: Promise<void> = Promise.resolve();
   readonly #now: () => number;

@@ -91,14 +91,15 @@ const REVIVE = `
   WHERE number = (SELECT number FROM jobs WHERE revive_at <= ? ORDER BY revive_at, number LIMIT 1)`;
 
 /** `IS TRUE` keeps PostgreSQL from reading all due jobs once for each type. */
-const take = (operator: "IN" | "NOT IN") => `
+const TAKE = `
   UPDATE jobs SET state = 'running', owner = ?, attempt = attempt + 1, run_at = NULL, started_at = ?, progress = 0, message = NULL
   WHERE number IN (
-    SELECT number FROM jobs WHERE priority IN (0, 1, 2) AND run_at <= ? AND (type ${operator} (SELECT value FROM json_each(?))) IS TRUE
+    SELECT number FROM jobs WHERE priority IN (0, 1, 2) AND run_at <= ? AND (type IN (SELECT value FROM json_each(?))) IS TRUE
     ORDER BY priority, run_at, number LIMIT ?)
   RETURNING id, type, input, attempt, revivals, lane, user_id, planned_at, priority, number`;
-const TAKE_OF_TYPES = take("IN");
-const TAKE_OF_OTHERS = take("NOT IN");
+
+/** Reads the types of the jobs that wait for a time. */
+export const PLANNED_TYPES = "SELECT DISTINCT type FROM jobs WHERE priority IN (0, 1, 2) AND run_at IS NOT NULL";
 
 const NEXT = `
   SELECT min(at) AS at FROM (
@@ -152,16 +153,9 @@ export function peekJobs(now: number): Statement {
   return { sql: PEEK, params: [now, now] };
 }
 
-/** Returns the statement that takes due jobs, by priority, and returns their rows. `types` lists the types to take or to leave. */
-export function takeJobs(
-  owner: string,
-  now: number,
-  types: { only: readonly string[] } | { not: readonly string[] },
-  limit: number,
-): Statement {
-  const isOnly = "only" in types;
-  const names = JSON.stringify(isOnly ? types.only : types.not);
-  return { sql: isOnly ? TAKE_OF_TYPES : TAKE_OF_OTHERS, params: [owner, now, now, names, limit] };
+/** Returns the statement that takes due jobs of some types, by priority, and returns their rows. */
+export function takeJobs(owner: string, now: number, types: readonly string[], limit: number): Statement {
+  return { sql: TAKE, params: [owner, now, now, JSON.stringify(types), limit] };
 }
 
 /**

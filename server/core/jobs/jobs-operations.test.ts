@@ -66,9 +66,8 @@ test("a cancelled job can be run again, and both are recorded", async () => {
   expect(cancelled.body).toEqual((await call(gateway, OWNER, "GET", `/${id}`)).body);
   expect((await call(gateway, OWNER, "POST", `/${id}/cancel`)).body).toEqual(cancelled.body);
   expect((await call(gateway, OWNER, "POST", `/${id}/retry`)).body).toMatchObject({ state: "queued", runAt: expect.any(String) });
-  // The gateway has no such jobs.
-  const dead = { state: "dead", error: "This version of the gateway has no jobs of the type test.nothing.", attempts: 1 };
-  await expect.poll(async () => (await call(gateway, OWNER, "GET", `/${id}`)).body).toMatchObject(dead);
+  const waiting = { state: "queued", message: "The job waits for a gateway whose version knows its type.", attempts: 0 };
+  expect((await call(gateway, OWNER, "GET", `/${id}`)).body).toMatchObject(waiting);
   const audit = await gateway.request("GET", "/api/v1/audit?type=job.", { token: OWNER });
   expect(((await audit.json()) as AuditPage).items).toMatchObject([
     { type: "job.retried", actor: "user:ada", subject: `jobs/${id}`, before: { state: "cancelled" }, after: { state: "queued" } },
@@ -103,6 +102,6 @@ test("all dead jobs of a type run again, for a member only their own", async () 
   const retried = async (token: string, type: string) => (await call<{ count: number }>(gateway, token, "POST", "/retry", { type })).body;
   expect(await retried(OWNER, "test.other")).toEqual({ count: 0 });
   expect(await retried(MEMBER, "test.run")).toEqual({ count: 2 });
-  const attempts = async () => (await call<JobPage>(gateway, OWNER, "GET")).body.items.map((job) => job.attempts);
-  await expect.poll(attempts).toEqual([1, 1, 10]);
+  const states = async () => (await call<JobPage>(gateway, OWNER, "GET")).body.items.map((job) => job.state);
+  await expect.poll(states).toEqual(["queued", "queued", "dead"]);
 });

@@ -38,11 +38,11 @@ export class JobsOperations implements rest.JobsOperations<Call> {
   async list({ state, type, ...page }: rest.JobsListInput, call: Call) {
     const read = (before: number, limit: number) =>
       listJobs(this.#options.storage, call.membership.tenantId, { before, state, type, userId: visibleUserId(call), limit });
-    return listed(await pageNewestFirst(page, read), toView);
+    return listed(await pageNewestFirst(page, read), (row) => this.#view(row));
   }
 
   async read({ jobId }: rest.JobsReadInput, call: Call) {
-    const body = toView(await this.#find(jobId, call));
+    const body = this.#view(await this.#find(jobId, call));
     return versioned(hashVersion(body), body);
   }
 
@@ -89,6 +89,11 @@ export class JobsOperations implements rest.JobsOperations<Call> {
     });
   }
 
+  #view(row: JobRow): Job {
+    const isUnknown = row.run_at !== null && this.#options.runner.definition(row.type) === undefined;
+    return toView(isUnknown ? { ...row, message: "The job waits for a gateway whose version knows its type.", error: null } : row);
+  }
+
   /** Finds a job that the caller may see. */
   async #find(jobId: string, call: Call): Promise<JobRow> {
     const row = await readJob(this.#options.storage, call.membership.tenantId, jobId);
@@ -102,7 +107,7 @@ export class JobsOperations implements rest.JobsOperations<Call> {
     return retryOnConflict(async () => {
       const row = await this.#find(jobId, call);
       const { statements, job } = decide(row, now());
-      const answer = { status: 200, body: toView(job) } as const;
+      const answer = { status: 200, body: this.#view(job) } as const;
       const [change, ...consequences] = statements;
       if (change === undefined) return answer;
       const data = { type: row.type, ...(row.user_id === null ? {} : { userId: row.user_id }) };

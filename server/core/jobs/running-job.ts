@@ -49,16 +49,12 @@ export class RunningJob {
     this.#options = options;
   }
 
-  /**
-   * Runs the job, and stores the result.
-   *
-   * @param definition undefined if there are no jobs of this type
-   */
-  async run(definition: JobDefinition<never> | undefined): Promise<AttemptResult> {
+  /** Runs the job, and stores the result. */
+  async run(definition: JobDefinition<never>): Promise<AttemptResult> {
     const { taken, owner, now } = this.#options;
     try {
       const statements = await this.#attempt(definition);
-      const end = definition?.removeWhenDone ? removeDoneJob(taken.id, owner) : endJob(taken.id, owner, now());
+      const end = definition.removeWhenDone ? removeDoneJob(taken.id, owner) : endJob(taken.id, owner, now());
       await this.#transact([end, ...statements]);
       return { outcome: "done", next: null };
     } catch (error) {
@@ -82,10 +78,9 @@ export class RunningJob {
    * @returns statements to commit together with the end of the job
    * @throws the reason of an abort, or the error of the handler
    */
-  async #attempt(definition: JobDefinition<never> | undefined): Promise<readonly Statement[]> {
+  async #attempt(definition: JobDefinition<never>): Promise<readonly Statement[]> {
     const { tenantId, taken } = this.#options;
-    const { type, attempt, revivals } = taken;
-    if (definition === undefined) throw new FinalError(`This version of the gateway has no jobs of the type ${type}.`);
+    const { attempt, revivals } = taken;
     if (attempt > MAX_ATTEMPTS + revivals) throw new FinalError("The gateway exited whenever the job ran.");
     const { signal } = this.#controller;
     const { timeLimit } = definition;
@@ -113,7 +108,7 @@ export class RunningJob {
   }
 
   /** Stores that the attempt has failed. Repeats that until it succeeds, or until it is known that the job was cancelled. */
-  async #fail(definition: JobDefinition<never> | undefined, error: unknown): Promise<AttemptResult> {
+  async #fail(definition: JobDefinition<never>, error: unknown): Promise<AttemptResult> {
     const { tenantId, taken, logger } = this.#options;
     const failure = classifyFailure(error);
     const { statements, ...result } = this.#afterFailure(definition, failure);
@@ -132,10 +127,7 @@ export class RunningJob {
     }
   }
 
-  #afterFailure(
-    definition: JobDefinition<never> | undefined,
-    failure: AttemptFailure,
-  ): AttemptResult & { statements: readonly Statement[] } {
+  #afterFailure(definition: JobDefinition<never>, failure: AttemptFailure): AttemptResult & { statements: readonly Statement[] } {
     const { taken, owner, delayAfter = retryDelay } = this.#options;
     const { id, type, attempt, revivals, user_id: userId } = taken;
     const now = this.#options.now();
