@@ -122,6 +122,12 @@ model GatewayStatus {
 
   /** True if `DRAIN_TIME` is over, and it keeps running because of `unstoredSessions`; absent otherwise. */
   isDrainBlocked?: boolean;
+
+  /**
+   * Whether the drain of a gateway without `DATABASE_URL` is complete. The gateway then exits within 2 seconds, so poll more often than
+   * that. Absent for version 0.3.0 and earlier, and in a cluster, where the takeovers show how a gateway has ended.
+   */
+  isDrained?: boolean;
 }
 
 /** A page of running gateways, ordered by name. */

@@ -13,6 +13,8 @@ export interface DrainedFiles {
 const NO_FILES: DrainedFiles = { store: async () => undefined, failing: async () => [] };
 /** Interval of checks for unstored files, in ms. */
 const CHECK_MS = 250;
+/** Time after a call of `poll` until which a drained gateway keeps running, in ms. */
+const POLL_MS = 2000;
 
 /** The drain of this gateway: it accepts no new work, and ends when its running work has, and its files are stored. */
 export class Drain {
@@ -25,6 +27,7 @@ export class Drain {
   #isLate = false;
   #acceptsLoss = false;
   #isDone = false;
+  #polledAt = Number.NEGATIVE_INFINITY;
 
   /**
    * @param finish gives up all work, and resolves when none is left
@@ -50,6 +53,8 @@ export class Drain {
       while ((await this.#blockers()).length > 0) await delay(CHECK_MS, undefined, { ref: false });
       this.#isDone = true;
       clearTimeout(timer);
+      const stayMs = this.#polledAt + POLL_MS - performance.now();
+      if (stayMs > 0) await delay(stayMs);
     });
   }
 
@@ -60,6 +65,12 @@ export class Drain {
   /** Whether the time of the drain is over, and nobody has accepted the loss of unstored files. */
   get isLate(): boolean {
     return this.#isLate && !this.#acceptsLoss;
+  }
+
+  /** Returns whether the drain is complete. `done` waits for the caller's next poll, because an exit alone could be a crash. */
+  poll(): boolean {
+    this.#polledAt = performance.now();
+    return this.#isDone;
   }
 
   /** Begins the drain unless it has begun. @param acceptsLoss whether it may end although files are only on this disk */

@@ -33,14 +33,17 @@ test("a drain lets the running turn end, rejects new turns, and leaves queued on
   const { sessionId } = turn;
   const [{ id }] = (await operator("GET", "gateways")).body.items;
   expect(await operator("POST", `gateways/${id}/drain`)).toMatchObject({ status: 202, body: { state: "draining", runningTurns: 1 } });
+  const isDrained = async () => (await operator("GET", `gateways/${id}`)).body.isDrained;
   expect([(await gateway.request("GET", "/ready")).status, (await gateway.request("GET", "/health")).status]).toEqual([503, 200]);
   expect(await client.refusal({ type: "run_turn", sessionId: await client.createSession(), text: "New" })).toBe("SHUTTING_DOWN");
   const queued = await client.request({ type: "run_turn", sessionId, text: "Next", whenBusy: "queue" }, "ack");
 
+  expect(await isDrained()).toBe(false);
+  const closed = gateway.app.drain.done.then(() => gateway.close());
   await answer(client, turn);
   expect((await client.turnEnd(turn.turnId)).type).toBe("turn_complete");
-  await gateway.app.drain.done;
-  await gateway.close();
+  await expect.poll(isDrained).toBe(true);
+  await closed;
   expect(client.eventsOf(sessionId).filter(({ type }) => type === "turn_started")).toHaveLength(1);
 
   const next = await (await startTestGateway({ dataDir: gateway.dataDir, withTokens: true })).connect(ADA);

@@ -9,7 +9,7 @@ export interface LoneGatewayOptions extends Pick<ModuleContext, "now"> {
   readonly name: string;
   readonly version: string;
   readonly sessions: Pick<SessionDirectory, "tenants" | "ofTenant" | "all">;
-  readonly drain: Pick<Drain, "begin" | "hasBegun">;
+  readonly drain: Pick<Drain, "begin" | "hasBegun" | "poll">;
 }
 
 /** The register of a gateway that has its data to itself. It owns the sessions that it has in memory. */
@@ -33,6 +33,7 @@ export class LoneGateway implements GatewayRegister {
         address: null,
         version,
         state: drain.hasBegun ? "draining" : "serving",
+        isDrained: drain.poll(),
         startedAt: this.#startedAt,
         lastBeatAt: new Date(now()).toISOString(),
         owns: count === 0 ? [] : [{ kind: "session", count }],

@@ -3,17 +3,27 @@ import { ConnectionLostError } from "#sdk";
 import { GatewayError } from "#sdk/shared/errors";
 import { COMMANDS } from "./gateways.ts";
 
-test("drain reports the exit of a single gateway when its port is closed, and not when a connection breaks", async () => {
-  const gateway = { id: "abcd1111", name: "web", address: null };
-  const causes = [{ code: "ECONNRESET" }, { code: "ECONNREFUSED" }];
-  const gateways = {
-    list: () => [gateway],
-    drain: async () => ({ body: gateway }),
-    read: () => Promise.reject(new ConnectionLostError("Lost.", { cause: Object.assign(new Error(), causes.shift()) })),
+const lost = (code: string) => new ConnectionLostError("Lost.", { cause: Object.assign(new Error(), { code }) });
+const NOT_FOUND: unknown = Object.create(GatewayError.prototype, { code: { value: "NOT_FOUND" } });
+
+test.each([
+  ["confirms the drain after a broken connection", [lost("ECONNRESET"), true, lost("ECONNREFUSED")], "web has exited."],
+  ["is of a version that confirms nothing", [undefined, lost("ECONNREFUSED")], "web has exited."],
+  ["is killed", [false, lost("ECONNREFUSED")], "without confirming"],
+  ["is killed and started again", [NOT_FOUND], "without confirming"],
+])("drain reports a single gateway that %s", async (_, responses, expected) => {
+  const gateway = { id: "abcd1111", name: "web", address: null, isDrained: false };
+  const read = async () => {
+    const response = responses.shift();
+    if (typeof response === "object") throw response;
+    return { body: { isDrained: response } };
   };
-  const drain = COMMANDS.find(({ name }) => name === "drain");
-  const result = await drain?.run?.({ args: ["web"], options: { json: true }, rest: { gateways } } as never);
-  expect([result?.text, causes]).toEqual(["web has exited.", []]);
+  const gateways = { list: () => [gateway], drain: async () => ({ body: gateway }), read };
+  const drain = async () =>
+    COMMANDS.find(({ name }) => name === "drain")?.run?.({ args: ["web"], options: { json: true }, rest: { gateways } } as never);
+  if (expected.startsWith("web")) expect((await drain())?.text).toBe(expected);
+  else await expect(drain()).rejects.toThrow(expected);
+  expect(responses).toEqual([]);
 });
 
 test.each([
@@ -24,7 +34,7 @@ test.each([
   const gateways = {
     list: () => [gateway],
     drain: async () => ({ body: gateway }),
-    read: () => Promise.reject(Object.create(GatewayError.prototype, { code: { value: "NOT_FOUND" } })),
+    read: () => Promise.reject(NOT_FOUND),
     listTakeovers: () => [{ gateway, cause }],
   };
   const drain = async () =>

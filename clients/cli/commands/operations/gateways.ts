@@ -20,6 +20,7 @@ const TEXT_LENGTH = 300;
 const PROGRESS_MS = 500;
 /** Number of failed requests in a row after which the progress of a drain is given up. */
 const ATTEMPTS = 20;
+const UNCONFIRMED = "The gateway has ended without confirming its drain. It may have been killed or stopped. Check its log.";
 
 export const COMMANDS = [
   command({
@@ -142,27 +143,36 @@ export const COMMANDS = [
 /**
  * Waits until a gateway has ended. Returns the sessions with changes that are only on its disk.
  *
- * @throws CommandError if it keeps running because of them, it was lost, or no other gateway can report its end
+ * @throws CommandError if it keeps running because of them, it has ended before it was drained, or no other gateway can report its end
  */
 async function whenEnded(
   gateways: Gateways,
-  { id, address }: GatewayStatus,
+  status: GatewayStatus,
   acceptsLoss: boolean,
   onTurns: (turns: number) => void,
 ): Promise<string[]> {
+  const { id, address } = status;
+  let { isDrained } = status;
   let reported = 0;
   for (let failures = 0; failures < ATTEMPTS; await delay(PROGRESS_MS)) {
     try {
-      const { runningTurns = 0, isDrainBlocked, unstoredSessions = [] } = (await gateways.read({ gatewayId: id })).body;
+      const { body } = await gateways.read({ gatewayId: id });
+      const { runningTurns = 0, isDrainBlocked, unstoredSessions = [] } = body;
+      isDrained = body.isDrained;
       if (isDrainBlocked && !acceptsLoss) throw new CommandError(drainLossText(unstoredSessions, false));
       if (runningTurns > 0 && runningTurns !== reported) onTurns(runningTurns);
       reported = runningTurns;
       failures = 0;
     } catch (error) {
-      if (error instanceof GatewayError && error.code === "NOT_FOUND") return leftUnstored(gateways, id);
+      const isUnlisted = error instanceof GatewayError && error.code === "NOT_FOUND";
+      // Only a closed port counts, because a gateway that still runs can lose a connection.
+      if (address === null && (isUnlisted || unsentOf(error)?.kind === "connection")) {
+        if (isDrained === false) throw new CommandError(UNCONFIRMED);
+        if (isDrained === undefined) process.stderr.write("This version of the gateway does not report whether it was drained.\n");
+        return [];
+      }
+      if (isUnlisted) return leftUnstored(gateways, id);
       const isLost = error instanceof ConnectionLostError;
-      // A gateway that still runs can lose a connection, too.
-      if (address === null && unsentOf(error)?.kind === "connection") return [];
       if (!isLost && !(error instanceof GatewayError && error.retryable)) throw error;
       failures++;
     }
@@ -178,7 +188,7 @@ async function leftUnstored(gateways: Gateways, gatewayId: string): Promise<stri
     const loss = unstoredSessions.length > 0 ? ` ${drainLossText(unstoredSessions, true)}` : "";
     throw new CommandError(`The gateway was killed, or lost the database, before it was drained.${loss}`);
   }
-  return [];
+  throw new CommandError(UNCONFIRMED);
 }
 
 /** @throws CommandError unless the text names exactly one running gateway */
