@@ -9,7 +9,10 @@ namespace Diminuendo;
 model SessionPage is Page<Session>;
 
 /** A page of a session's messages, in chronological order. The first page contains the newest messages. */
-model MessagePage is Page<HistoryMessage>;
+model MessagePage is Page<HistoryMessage> {
+  /** The last loss of files in the part of the log that this page covers; the first page reaches to its end. Absent if there is none. */
+  filesLost?: FilesLost;
+}
 
 /** A page of a session's event log. */
 model EventPage {

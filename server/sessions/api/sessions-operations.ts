@@ -96,8 +96,11 @@ export class SessionsOperations implements rest.SessionsOperations<SessionCall> 
 
   async messages({ limit, cursor }: rest.SessionsMessagesInput, call: SessionCall) {
     const [before] = cursor === undefined ? [undefined] : decodeCursor<[number]>(cursor, ["number"]);
-    const { messages, nextBeforeSeq } = await this.#options.history.messages(call.session, before, limit);
-    return { status: 200, body: { items: messages, nextCursor: nextBeforeSeq === null ? null : encodeCursor([nextBeforeSeq]) } } as const;
+    const { history } = this.#options;
+    const { messages, nextBeforeSeq } = await history.messages(call.session, before, limit);
+    const filesLost = await history.lastLoss(call.session, nextBeforeSeq ?? 0, before);
+    const nextCursor = nextBeforeSeq === null ? null : encodeCursor([nextBeforeSeq]);
+    return { status: 200, body: { items: messages, nextCursor, ...omitUndefined({ filesLost }) } } as const;
   }
 
   async runTurn({ sessionId, body }: rest.SessionsRunTurnInput, call: SessionCall) {

@@ -86,3 +86,11 @@ test("exports of several pages have each message and each event once", async () 
   expect(lines.map((line) => (JSON.parse(line) as { seq: number }).seq)).toEqual(seqs);
   expect(Math.max(...chunks.map(({ length }) => length))).toBeLessThan(300_000);
 });
+
+test("the last loss of files in a part of the log is found, however many events follow it", async () => {
+  const log = new Log();
+  log.add({ type: "files_lost", afterSeq: 0 }, { type: "files_lost", afterSeq: 1 }, started("t1", "go"));
+  for (let count = 0; count < 150; count++) log.add(delta("t1", "a"));
+  const seqOf = async (afterSeq: number, beforeSeq?: number) => (await serviceOf(log).lastLoss(log.session, afterSeq, beforeSeq))?.seq;
+  expect([await seqOf(0), await seqOf(0, 2), await seqOf(2)]).toEqual([2, 1, undefined]);
+});

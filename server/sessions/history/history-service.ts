@@ -1,6 +1,6 @@
 import type { GetEventsReceived, GetHistoryReceived, HistoryHandlers } from "../../../generated/gateway/handlers.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { ConversationStarted, DurableEvent, HistoryMessage } from "../../../generated/gateway/types.ts";
+import type { ConversationStarted, DurableEvent, FilesLost, HistoryMessage } from "../../../generated/gateway/types.ts";
 import { payloads } from "../../../packages/event-log/text-frame.ts";
 import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import type { Call, SessionRef } from "../../core/request/call.ts";
@@ -13,6 +13,7 @@ import {
   readConversationStarts,
   readHistoryAfter,
   readHistoryBefore,
+  readLastLoss,
   readRewound,
   readTurnEnd,
   readTurnStartAt,
@@ -45,6 +46,11 @@ export class HistoryService implements HistoryHandlers<SessionCall> {
   ): Promise<{ messages: HistoryMessage[]; nextBeforeSeq: number | null }> {
     if (session.log.committedSeq === 0) return { messages: [], nextBeforeSeq: null };
     return readHistoryBefore(await this.#upToDate(session), beforeSeq, limit);
+  }
+
+  /** See `readLastLoss`. */
+  async lastLoss(session: SessionRef, afterSeq: number, beforeSeq: number | undefined): Promise<FilesLost | undefined> {
+    return session.log.committedSeq === 0 ? undefined : readLastLoss(await this.#upToDate(session), afterSeq, beforeSeq);
   }
 
   /** Returns the final event of a turn; null if the turn has not ended. */

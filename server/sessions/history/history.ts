@@ -2,6 +2,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type {
   ConversationStarted,
   DurableEvent,
+  FilesLost,
   HistoryMessage,
   HistoryToolCall,
   Steered,
@@ -129,6 +130,12 @@ export async function readConversationStart(query: Query, afterSeq = 0): Promise
 export async function readConversationStarts(query: Query, { afterSeq, untilSeq }: LogRange): Promise<ConversationStarted[]> {
   const sql = `SELECT json FROM ${CONVERSATION} WHERE seq > ? AND seq <= ? AND type = 'conversation.started' ORDER BY seq`;
   return parse<ConversationStarted>(await query(sql, [afterSeq, untilSeq]));
+}
+
+/** Returns the last loss of files between two events; undefined if there is none. */
+export async function readLastLoss(query: Query, afterSeq: number, beforeSeq = Number.MAX_SAFE_INTEGER): Promise<FilesLost | undefined> {
+  const sql = "SELECT json FROM events WHERE seq BETWEEN ? AND ? AND type = 'files_lost' ORDER BY seq DESC LIMIT 1";
+  return parse<FilesLost>(await query(sql, [afterSeq + 1, beforeSeq - 1]))[0];
 }
 
 /** Counts the messages before an event, and after `afterSeq`. */

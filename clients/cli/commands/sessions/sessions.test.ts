@@ -5,8 +5,7 @@ test("show warns of files that the session has lost lately", async () => {
   const session = { id: "s", name: "Cart", status: "ready", agentType: "echo", createdBy: "ada", lastSeq: 3, usage: { cost: null } };
   const sessions = {
     read: async () => ({ body: session }),
-    messages: async () => ({ body: { items: [] } }),
-    events: () => [{ type: "files_lost", storedAt: new Date(2030, 0, 31, 9, 58).getTime() }, { type: "session_state" }],
+    messages: async () => ({ body: { items: [], filesLost: { storedAt: new Date(2030, 0, 31, 9, 58).getTime() } } }),
   };
   const rest = { sessions, activity: { list: () => [] }, members: { list: () => [] } };
   const result = await COMMANDS.find(({ name }) => name === "sessions show")?.run?.({ args: ["s"], rest } as never);

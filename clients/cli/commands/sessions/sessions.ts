@@ -27,8 +27,6 @@ import { harmless, oneLine } from "../../style.ts";
 
 const DEFAULT_LIMIT = 20;
 const SHOWN_MESSAGES = 10;
-/** Number of the latest events among which a loss of files is reported. */
-const RECENT_EVENTS = 100;
 const NAME_LENGTH = 80;
 
 export const COMMANDS = [
@@ -141,12 +139,10 @@ export const COMMANDS = [
         ["Usage", `${inputTokens} tokens in, ${outputTokens} out${cost === null ? "" : `, ${moneyText(cost)}`}`],
       ]);
       const text = `${style("bold", oneLine(session.name, NAME_LENGTH))}\n${facts}\n\n${formatHistory(page.items, style, session.cwd)}`;
-      const recent = rest.sessions.events({ sessionId, afterSeq: Math.max(0, session.lastSeq - RECENT_EVENTS), limit: RECENT_EVENTS });
-      const loss = (await Array.fromAsync(recent)).findLast((event) => event.type === "files_lost");
       return {
         json: { ...session, messages: page.items },
         text,
-        ...(loss && { warning: lossText(loss) }),
+        ...(page.filesLost && { warning: lossText(page.filesLost) }),
         ...(session.hasUnstoredFiles && { footer: UNSTORED_WARNING }),
       };
     },
