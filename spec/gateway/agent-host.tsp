@@ -195,6 +195,9 @@ model HostWarning {
 
   /** Further information. */
   detail?: unknown;
+
+  /** Level of the entry; `warn` if absent. */
+  level?: "info" | "warn";
 }
 
 /** Services that agents of the host need. Sent whenever they change. */

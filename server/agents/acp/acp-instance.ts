@@ -25,7 +25,7 @@ import { AgentPrompts, PromptFailure } from "./agent-prompts.ts";
 import { AgentSignals } from "./agent-signals.ts";
 import { BackgroundTasks } from "./background-tasks.ts";
 import { PendingUpdates, requireTurn, showsActivity } from "./pending-updates.ts";
-import { AgentLog, STDERR_MESSAGE } from "./program/agent-log.ts";
+import { AgentLog } from "./program/agent-log.ts";
 import { AgentStream } from "./program/agent-stream.ts";
 import { ConfiguredSecrets } from "./program/configured-secrets.ts";
 import { LastOutput } from "./program/last-output.ts";
@@ -225,7 +225,8 @@ export class AcpInstance implements AgentInstance, RequestContext {
     });
     this.#stderrRead = readStderr(group.stderr, (line) => {
       if (this.known?.subagentLogEnvironment !== undefined && logged.read(line)) return;
-      this.#log.warn(STDERR_MESSAGE, line);
+      // Healthy agents also write to standard error, and a failure quotes the last lines.
+      this.#log.warn("agent wrote to standard error", line, "info");
       this.#lastOutput.push(line, performance.now());
     });
     this.exited = this.#watchExit();

@@ -274,9 +274,11 @@ export interface AgentContext {
    * @param output text written by the agent's program since the last call, without secrets
    */
   readonly starting: (elapsedMs: number, output?: string) => void;
-  /** Writes a warning to the gateway's log. */
-  readonly warn: (message: string, detail?: Record<string, unknown>) => void;
+  /** Writes to the gateway's log, by default a warning. */
+  readonly warn: (message: string, detail?: Record<string, unknown>, level?: AgentLogLevel) => void;
 }
+
+export type AgentLogLevel = "info" | "warn";
 
 /** Storage for a few bytes that survives restarts of the agent. */
 export interface AgentMemory {

@@ -2,7 +2,6 @@ import { randomUUID } from "node:crypto";
 import { bulkhead } from "cockatiel";
 import type { AgentCheck, AgentPricing, TurnUsage } from "../../../generated/gateway/types.ts";
 import { untilAborted } from "../../../packages/async/timeout.ts";
-import { levelOf } from "../../agents/acp/program/agent-log.ts";
 import type { Catalogues } from "../../agents/catalogue.ts";
 import { checkServers } from "../../agents/mcp/probe-servers.ts";
 import type { Sandbox } from "../../agents/process/sandbox.ts";
@@ -118,7 +117,7 @@ export class AgentChecks {
           hosts.withheld = notice;
         },
         // The caller does not see the causes of failures of the sandbox.
-        warn: (message, detail) => logger[levelOf(message)]({ detail }, message),
+        warn: (message, detail) => logger.warn({ detail }, message),
       });
       const context = checkContext({ sessionId: session.id, launchSettings: provided, sandbox, workspace, signal, settingsChanged });
       await untilAborted(test(runtime, context), signal, () => notReady(timeoutMs));

@@ -103,6 +103,6 @@ export function redactedContext(context: AgentContext, secrets: SecretValues): A
     titleChanged: (title) => context.titleChanged?.(secrets.remove(title)),
     starting: (elapsedMs, output) => context.starting(elapsedMs, output === undefined ? undefined : secrets.remove(output)),
     keepFile: (bytes) => context.keepFile(secrets.removeFromFile(bytes)),
-    warn: (message, detail) => context.warn(secrets.remove(message), secrets.removeFrom(detail)),
+    warn: (message, detail, level) => context.warn(secrets.remove(message), secrets.removeFrom(detail), level),
   };
 }

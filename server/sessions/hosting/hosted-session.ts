@@ -350,7 +350,7 @@ export class HostedSession {
       readConfig: (key) => this.#call("readConfig", [key]) as Promise<ConfigResponse>,
       isAllowed: (...args) => this.#call("isAllowed", args) as Promise<boolean>,
       keepFile: (bytes) => keepFileOfAgent(layout, sessionId, bytes, (message, error) => this.#warn(message, error)),
-      warn: (message, detail) => this.#options.send({ type: "warn", sessionId, message, detail }),
+      warn: (message, detail, level) => this.#options.send({ type: "warn", sessionId, message, detail, ...(level && { level }) }),
     };
   }
 

@@ -2,7 +2,6 @@ import { randomUUID } from "node:crypto";
 import { setImmediate as nextTick } from "node:timers/promises";
 import { expect, test, vi } from "vitest";
 import { EventLog } from "../../../packages/event-log/event-log.ts";
-import { STDERR_MESSAGE } from "../../agents/acp/program/agent-log.ts";
 import type { CaptureReport } from "../../files/workspace/versions/file-versions.ts";
 import type { FormerAgent } from "../hosting/agent-hosts.ts";
 import { SessionLog } from "../log/session-log.ts";
@@ -49,9 +48,12 @@ test.each([
   expect(Object.keys(await sent.promise)).toEqual([expected]);
 });
 
-test("the standard error of an agent is logged, but not as a warning", () => {
+test("an entry of the host is logged at its level, by default as a warning", () => {
   const logger = { info: vi.fn(), warn: vi.fn() };
   const driver = new RemoteDriver({ logger, log: { id: "session" }, loop: { state: {} } } as unknown as RemoteDriverOptions);
-  driver.receive([STDERR_MESSAGE, "other"].map((message) => ({ type: "warn", sessionId: "session", message })));
-  expect([logger.info, logger.warn].map(({ mock }) => mock.calls.map(([, message]) => message))).toEqual([[STDERR_MESSAGE], ["other"]]);
+  driver.receive([
+    { type: "warn", sessionId: "session", message: "stderr", level: "info" },
+    { type: "warn", sessionId: "session", message: "other" },
+  ]);
+  expect([logger.info, logger.warn].map(({ mock }) => mock.calls.map(([, message]) => message))).toEqual([["stderr"], ["other"]]);
 });

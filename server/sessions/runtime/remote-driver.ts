@@ -1,7 +1,6 @@
 import type { AgentConfig } from "../../../generated/gateway/types.ts";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
 import { isDelayed } from "../../../packages/event-log/storage-error.ts";
-import { levelOf } from "../../agents/acp/program/agent-log.ts";
 import { MISSING_AGENT } from "../../agents/driven-agent.ts";
 import type { PodiumAccess } from "../../agents/podium/podium.ts";
 import {
@@ -219,7 +218,7 @@ export class RemoteDriver implements SessionDriver, HostListener {
         this.#calls.settle(message.id, message.outcome);
         break;
       case "warn":
-        logger[levelOf(message.message)]({ error: message.detail }, message.message);
+        logger[message.level ?? "warn"]({ error: message.detail }, message.message);
         break;
     }
   }

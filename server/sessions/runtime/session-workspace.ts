@@ -1,6 +1,5 @@
 import { UNSTORED_WARNING } from "../../../packages/text-files/unstored-warnings.ts";
-import { levelOf } from "../../agents/acp/program/agent-log.ts";
-import type { AgentLaunchSettings } from "../../agents/runtime/agent-runtime.ts";
+import type { AgentLaunchSettings, AgentLogLevel } from "../../agents/runtime/agent-runtime.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
@@ -191,7 +190,7 @@ export class SessionWorkspace {
     services.checkpoints.besideStart(tenantId, session);
     // Without a baseline, the first turn reports the files as created.
     await files.prepareForAgent(signal).catch((error: unknown) => logger.warn({ error }, "storing the first versions of files failed"));
-    const warn = (message: string, error: unknown) => logger[levelOf(message)]({ error }, message);
+    const warn = (message: string, error: unknown, level: AgentLogLevel = "warn") => logger[level]({ error }, message);
     return {
       sessionId,
       tenantId,

@@ -1,18 +1,12 @@
 import { truncate } from "../../../core/security/error-message.ts";
 import { redactSecrets } from "../../../core/security/redact-secrets.ts";
-import type { AgentContext } from "../../runtime/agent-runtime.ts";
+import type { AgentContext, AgentLogLevel } from "../../runtime/agent-runtime.ts";
 
 /** Maximum number of log entries of an agent in a window. Further ones are only counted. */
 const NOTES_PER_WINDOW = 50;
 const WINDOW_MS = 10_000;
 /** Maximum length of a logged text, in code points. */
 const NOTE_LENGTH = 1000;
-export const STDERR_MESSAGE = "agent wrote to standard error";
-
-/** Returns the level of an agent's log message. Healthy agents also write to standard error, and a failure quotes the last lines. */
-export function levelOf(message: string): "info" | "warn" {
-  return message === STDERR_MESSAGE ? "info" : "warn";
-}
 
 /** Writes the output of an agent to the gateway's log, with limited rate and without secrets. */
 export class AgentLog {
@@ -28,7 +22,7 @@ export class AgentLog {
     this.#clean = clean;
   }
 
-  warn(message: string, text: string): void {
+  warn(message: string, text: string, level?: AgentLogLevel): void {
     const now = performance.now();
     if (now - this.#windowStart >= WINDOW_MS) {
       this.flush();
@@ -37,7 +31,7 @@ export class AgentLog {
     }
     if (this.#written < NOTES_PER_WINDOW) {
       this.#written++;
-      this.#write(message, { text: truncate(this.#clean(text), NOTE_LENGTH) });
+      this.#write(message, { text: truncate(this.#clean(text), NOTE_LENGTH) }, level);
     } else {
       this.#leftOut++;
     }
