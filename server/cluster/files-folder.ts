@@ -6,14 +6,12 @@ import { dirname, join } from "node:path";
 import { withTimeout } from "../../packages/async/timeout.ts";
 import { StorageError } from "../../packages/event-log/storage-error.ts";
 import type { Logger } from "../core/observability/logger.ts";
-import { Layout } from "../core/storage/data-folder/layout.ts";
+import { CLUSTER_FILE, Layout } from "../core/storage/data-folder/layout.ts";
 import { syncUpTo } from "../core/util/files.ts";
 import type { S3Store } from "../files/uploads/objects/s3-store.ts";
 import { nullIfMissing } from "../files/workspace/workspace-path.ts";
 import type { Query } from "./database/database.ts";
 
-/** File in the shared folder with the ID of its cluster. */
-export const CLUSTER_FILE = "cluster-id";
 /** Folder of a bucket with an empty object whose name is the hash of that ID. No tenant can have this name. */
 const NO_TENANT = ".cluster";
 /** Lists the mark of a new cluster like an object before its upload. While it is listed, a bucket without a mark may get it. */

@@ -1,6 +1,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { ClusterConfig } from "../core/config/cluster.ts";
+import { GATEWAY_FILE } from "../core/storage/data-folder/layout.ts";
 import type { Claim } from "../core/util/gateways.ts";
 import { nullIfMissing } from "../files/workspace/workspace-path.ts";
 import type { HostLink } from "../sessions/hosting/host-link.ts";
@@ -27,11 +28,9 @@ export interface InheritedState {
   readonly claims: readonly Claim[];
 }
 
-const ID_FILE = "gateway-id";
-
 /** Returns the ID of the last gateway of a data folder. */
 export async function readFormerId(dataDir: string): Promise<string | undefined> {
-  return (await readFile(join(dataDir, ID_FILE), "utf8").catch(nullIfMissing))?.trim();
+  return (await readFile(join(dataDir, GATEWAY_FILE), "utf8").catch(nullIfMissing))?.trim();
 }
 
 /**
@@ -39,7 +38,7 @@ export async function readFormerId(dataDir: string): Promise<string | undefined>
  * agents that live in hosts, unless another gateway has declared it gone first. Ends all others.
  */
 export async function succeedFormer({ id, config, dataDir, query, membership }: SuccessionOptions): Promise<InheritedState> {
-  const file = join(dataDir, ID_FILE);
+  const file = join(dataDir, GATEWAY_FILE);
   const formerId = (await readFormerId(dataDir)) ?? id;
   // Its guard may have been killed with it.
   if (formerId !== id) killProcessesOf(formerId);

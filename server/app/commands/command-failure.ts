@@ -1,6 +1,7 @@
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { writeProblemOf } from "../../../packages/event-log/folder-access.ts";
+import { CLUSTER_FILE, GATEWAY_FILE } from "../../core/storage/data-folder/layout.ts";
 
 /** A command cannot be carried out. The message explains why, and what to do. */
 export class CommandFailure extends Error {
@@ -31,7 +32,7 @@ export function expectWritable(dataDir: string, { creates = false } = {}): void 
 
 /** Rejects the folder of a cluster, for a command that runs without `DATABASE_URL`. @throws CommandFailure */
 export function expectSingleGateway(dataDir: string): void {
-  if (!["gateway-id", "cluster-id"].some((name) => existsSync(join(dataDir, name)))) return;
+  if (![GATEWAY_FILE, CLUSTER_FILE].some((name) => existsSync(join(dataDir, name)))) return;
   throw new CommandFailure(`${dataDir} belongs to a cluster. Set DATABASE_URL, and OBJECTS_URL or FILES_DIR, as for its gateways.`);
 }
 

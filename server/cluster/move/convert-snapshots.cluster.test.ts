@@ -3,7 +3,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { createLogger } from "../../core/observability/logger.ts";
-import { Layout } from "../../core/storage/data-folder/layout.ts";
+import { CLUSTER_FILE, Layout } from "../../core/storage/data-folder/layout.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { openForWriting } from "../../core/storage/sqlite/database-files.ts";
 import { MIGRATIONS as FILE_MIGRATIONS } from "../../features/migrations.ts";
@@ -11,7 +11,6 @@ import { apiOf, OPERATOR, whenPurged } from "../../features/tenants/testing/test
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { Database } from "../database/database.ts";
 import { type Conversion, MIGRATIONS, migrate } from "../database/schema.ts";
-import { CLUSTER_FILE } from "../files-folder.ts";
 import { connectionName, JOIN } from "../membership/membership.ts";
 import type { SnapshotEntry } from "../snapshots/stored-snapshots.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";

@@ -25,7 +25,6 @@ import {
   OPEN_DATABASES,
   STATEMENT_MS,
   sessionsOf,
-  tenantsIn,
   whileStopped,
 } from "./move.ts";
 import { findLaggingSessions, recordLosses, unstoredIds } from "./unstored-files.ts";
@@ -104,7 +103,7 @@ export async function exportSnapshot(options: MoveOptions, signal: AbortSignal):
 async function exportDatabases(query: Query, options: MoveOptions): Promise<MovedCounts> {
   const layout = new Layout(options.dataDir);
   await unloadTables(query, layout);
-  const tenantIds = tenantsIn(layout);
+  const tenantIds = layout.tenantIds();
   const pool = new DatabasePool({ layout, migrations: MIGRATIONS, capacity: OPEN_DATABASES, readonly: false });
   let sessions = 0;
   try {

@@ -13,7 +13,7 @@ import { insertSections, type NumberedSection } from "../logs/log-table.ts";
 import { sessionSections } from "../logs/session-sections.ts";
 import { copyFiles, reportLeft, syncTarget } from "./copy-files.ts";
 import { loadTables } from "./copy-tables.ts";
-import { DATA_PARTS, inMove, type MovedCounts, type MoveOptions, OPEN_DATABASES, sessionsOf, tenantsIn } from "./move.ts";
+import { DATA_PARTS, inMove, type MovedCounts, type MoveOptions, OPEN_DATABASES, sessionsOf } from "./move.ts";
 
 /** Number of bytes from which sections are sent to PostgreSQL. */
 const INSERT_BYTES = 1024 * 1024;
@@ -61,7 +61,7 @@ export async function importDatabases(query: Query, { dataDir, report }: MoveOpt
   try {
     const [fault] = applier.recover().faults;
     if (fault !== undefined) throw damaged(fault.sessionId, fault.error);
-    const tenantIds = tenantsIn(layout);
+    const tenantIds = layout.tenantIds();
     const mayHaveLostEvents = await readCrashedLogs(layout.openLogs);
     const sessions = await importSessions(query, { pool, applier, mayHaveLostEvents }, tenantIds);
     pool.close();

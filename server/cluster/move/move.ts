@@ -1,6 +1,6 @@
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
-import { identityFolder, type Layout } from "../../core/storage/data-folder/layout.ts";
+import { identityFolder } from "../../core/storage/data-folder/layout.ts";
 import type { DatabasePool } from "../../core/storage/sqlite/database-pool.ts";
 import { ConnectError } from "../../core/util/postgres/open-connection.ts";
 import { READ_EPOCHS } from "../../sessions/session-store.ts";
@@ -104,10 +104,6 @@ export function abortable(query: Query, signal: AbortSignal): Query {
     signal.throwIfAborted();
     return query(sql, params);
   };
-}
-
-export function tenantsIn(layout: Layout): string[] {
-  return existsSync(layout.tenants) ? readdirSync(layout.tenants).filter((name) => existsSync(layout.registry(name))) : [];
 }
 
 export function sessionsOf(pool: DatabasePool, tenantId: string): { id: string; epoch: string }[] {

@@ -2,9 +2,9 @@ import { access } from "node:fs/promises";
 import { join } from "node:path";
 import type { Metrics } from "../../core/observability/metrics.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { CLUSTER_FILE } from "../../core/storage/data-folder/layout.ts";
 import { CoalescedTask } from "../../core/util/queues.ts";
 import type { Cluster } from "../cluster.ts";
-import { CLUSTER_FILE } from "../files-folder.ts";
 import { countWaiting } from "../placement/choose-worker.ts";
 
 /** Age of the last stored heartbeat from which on PostgreSQL is asked again, in ms. */

@@ -180,8 +180,7 @@ export class Storage {
 
   /** Lists the tenants that have a registry. */
   async registries(): Promise<string[]> {
-    const names = existsSync(this.layout.tenants) ? await readdir(this.layout.tenants) : [];
-    return names.filter((name) => this.hasRegistry(name));
+    return this.layout.tenantIds();
   }
 
   /** Like `hasRegistry`, for any text. The spelling must be exact, also on a file system that ignores case. */

@@ -3,11 +3,12 @@ import { join } from "node:path";
 import { checkDatabase } from "../../../cluster/database/checks/check-database.ts";
 import type { Database, Query } from "../../../cluster/database/database.ts";
 import { pendingMigrations } from "../../../cluster/database/schema.ts";
-import { CLUSTER_FILE, checkFileStore, IN_BUCKET, readStore } from "../../../cluster/files-folder.ts";
+import { checkFileStore, IN_BUCKET, readStore } from "../../../cluster/files-folder.ts";
 import { withConnection } from "../../../cluster/operators/with-database.ts";
 import type { ClusterConfig } from "../../../core/config/cluster.ts";
 import type { BucketConfig } from "../../../core/config/objects.ts";
 import type { Finding } from "../../../core/observability/finding.ts";
+import { CLUSTER_FILE } from "../../../core/storage/data-folder/layout.ts";
 import { checkDisk } from "./check-disk.ts";
 
 const HAS_TABLES = "SELECT FROM pg_tables WHERE schemaname = current_schema() AND tablename = 'gateways'";

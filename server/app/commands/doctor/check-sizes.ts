@@ -4,7 +4,6 @@ import { sizeText } from "../../../core/config/sizes.ts";
 import type { Finding } from "../../../core/observability/finding.ts";
 import { sessionBytes, sharedBytes, totalOf } from "../../../core/storage/data-folder/folder-sizes.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
-import { namesIn } from "../../../core/util/files.ts";
 import { READ_EPOCHS } from "../../../sessions/session-store.ts";
 import { withDatabase } from "../backup/database-copies.ts";
 
@@ -36,15 +35,9 @@ export async function checkSizes({ dataDir, cluster }: Pick<Config, "dataDir" | 
   }
 }
 
-/** Returns the tenants that have a registry in a data folder. */
-export async function localTenantIds(layout: Layout): Promise<string[]> {
-  return (await namesIn(layout.tenants)).filter((tenantId) => existsSync(layout.registry(tenantId)));
-}
-
-async function localSessionIds(layout: Layout): Promise<SessionIds> {
-  const tenantIds = await localTenantIds(layout);
+function localSessionIds(layout: Layout): SessionIds {
   const read = (tenantId: string) => withDatabase(layout.registry(tenantId), (registry) => registry.prepare(READ_EPOCHS).pluck().all());
-  return new Map(tenantIds.map((tenantId) => [tenantId, read(tenantId) as string[]]));
+  return new Map(layout.tenantIds().map((tenantId) => [tenantId, read(tenantId) as string[]]));
 }
 
 function measure(layout: Layout, sessionIds: SessionIds, deadline: number): Finding[] {

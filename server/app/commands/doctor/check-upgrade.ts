@@ -4,7 +4,6 @@ import type { Finding } from "../../../core/observability/finding.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { MIGRATIONS } from "../../../features/migrations.ts";
 import { withDatabase } from "../backup/database-copies.ts";
-import { localTenantIds } from "./check-sizes.ts";
 
 /** An upgrade note of the changelog, with the rows of a registry that show that it concerns a tenant. */
 interface UpgradeNote {
@@ -112,7 +111,7 @@ async function findNotes({ pending, tenantsWith }: Registries, hasBucket: boolea
 async function localRegistries(layout: Layout): Promise<Registries> {
   const read = (tenantId: string, sql: string) =>
     withDatabase(layout.registry(tenantId), (registry) => registry.prepare(sql).pluck().get());
-  const tenantIds = (await localTenantIds(layout)).sort();
+  const tenantIds = layout.tenantIds().sort();
   const byVersion = Map.groupBy(tenantIds, (tenantId) => Number(read(tenantId, "PRAGMA user_version")));
   const newest = byVersion.size === 0 ? MIGRATIONS.registry.length : Math.max(...byVersion.keys());
   return {

@@ -3,7 +3,7 @@ import { join, resolve } from "node:path";
 import Database from "better-sqlite3";
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
 import type { PlatformDatabase } from "../../../core/platform/platform-database.ts";
-import { identityFolder, Layout } from "../../../core/storage/data-folder/layout.ts";
+import { GATEWAY_FILE, identityFolder, Layout } from "../../../core/storage/data-folder/layout.ts";
 import type { SqlValue, Statement } from "../../../core/storage/requests.ts";
 import { runStatements } from "../../../core/storage/sqlite/apply-changes.ts";
 import type { OpenDatabase } from "../../../core/storage/sqlite/database-pool.ts";
@@ -54,7 +54,7 @@ export function openHost(dataDir: string): Host {
 
 function openPlatform(layout: Layout): OpenDatabase {
   if (!existsSync(layout.platform)) {
-    if (existsSync(join(layout.root, "gateway-id"))) {
+    if (existsSync(join(layout.root, GATEWAY_FILE))) {
       throw new CommandFailure(`${layout.root} belongs to a gateway of a cluster. Set DATABASE_URL and PEER_KEY as it has them.`);
     }
     throw new CommandFailure(

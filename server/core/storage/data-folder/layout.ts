@@ -1,11 +1,16 @@
 import { createHash } from "node:crypto";
-import { existsSync, lstatSync, realpathSync } from "node:fs";
+import { existsSync, lstatSync, readdirSync, realpathSync } from "node:fs";
 import { join, resolve } from "node:path";
 
 /** The data folder; for a gateway of a cluster, the folder of its databases and the folder that all gateways share. */
 export type Folders =
   | string
   | { readonly root: string; readonly shared: { readonly root: string; readonly gatewayId: string; readonly isCopy?: boolean } };
+
+/** File in the shared folder with the ID of its cluster. */
+export const CLUSTER_FILE = "cluster-id";
+/** File in the data folder of a cluster's gateway with the ID of the last gateway that has used it. */
+export const GATEWAY_FILE = "gateway-id";
 
 /** Paths of all files of a gateway. */
 export class Layout {
@@ -66,6 +71,11 @@ export class Layout {
 
   get tenants(): string {
     return join(this.root, "tenants");
+  }
+
+  /** Lists the tenants that have a registry in this folder. */
+  tenantIds(): string[] {
+    return existsSync(this.tenants) ? readdirSync(this.tenants).filter((name) => existsSync(this.registry(name))) : [];
   }
 
   /** Folder with the databases of a tenant. */
