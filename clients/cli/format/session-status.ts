@@ -7,13 +7,17 @@ import { trueStatus } from "../../shared/true-status.ts";
 import { harmless, oneLine } from "../style.ts";
 
 const TEXT_LENGTH = 200;
+/** Time for which a list waits for the sessions at work, in ms. */
+const ACTIVITY_MS = 3000;
 
 /** Returns the activity of a session. */
 export type ActivityReader = (session: Session) => SessionActivity;
 
-/** Lists the sessions at work; none if that fails, as it does while a gateway of a cluster is unreachable. */
+/** Lists the sessions at work; none if that fails or takes long, as it does during a takeover in a cluster. */
 export function sessionsAtWork(rest: RestClient): Promise<SessionActivity[]> {
-  return collect(rest.activity.list({ limit: 100 }), Number.POSITIVE_INFINITY).catch(() => []);
+  return collect(rest.activity.list({ limit: 100 }, { signal: AbortSignal.timeout(ACTIVITY_MS) }), Number.POSITIVE_INFINITY).catch(
+    () => [],
+  );
 }
 
 /** Reads the sessions at work. Any other session counts as idle. */

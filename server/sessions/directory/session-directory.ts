@@ -20,6 +20,14 @@ const NO_TURNS = { queued: [], withdrawn: [], hadTurns: false, hasRunTurns: fals
 /** Finds and creates sessions, and keeps those in use in memory. */
 export class SessionDirectory {
   readonly recovery: RestartRecovery;
+  /**
+   * The sessions in memory for lists, without those that a gateway of a cluster is still loading. A takeover restores their files first,
+   * which can take minutes. Watchers receive the activity of those at work afterwards.
+   */
+  readonly arrived: Pick<SessionDirectory, "loaded" | "ofTenant"> = {
+    loaded: (tenantId, sessionId) => this.#memory.get(tenantId, sessionId, true),
+    ofTenant: (tenantId) => this.#memory.list(tenantId, true),
+  };
   readonly #services: DirectoryServices;
   readonly #tenants = new Map<string, Promise<void>>();
   readonly #loader: SessionLoader;

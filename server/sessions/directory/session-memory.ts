@@ -1,4 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
+import { isAtWork } from "../runtime/session-activity.ts";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { DirectoryServices } from "../session-hooks.ts";
 
@@ -17,6 +18,8 @@ export class SessionMemory {
   readonly #keepers: ((sessionId: string) => boolean)[] = [];
   /** Least recently used first. */
   readonly #sessions = new Map<string, Promise<SessionRuntime>>();
+  /** In a cluster: those of them that are still being loaded. */
+  readonly #arriving = new WeakSet<Promise<SessionRuntime>>();
   /** In a cluster: sessions that are being created, handed over or released. Requests for them wait. */
   readonly #changing = new Map<string, Promise<unknown>>();
   /** In a cluster: time at which each session was last found, on the clock of `performance.now()`. */
@@ -45,7 +48,13 @@ export class SessionMemory {
     }
     const loading = load();
     this.add(tenantId, sessionId, loading);
-    loading.catch(() => this.release(tenantId, sessionId));
+    if (this.#services.owners !== undefined) this.#arriving.add(loading);
+    loading.then(
+      (session) => {
+        if (this.#arriving.delete(loading) && isAtWork(session.activity())) this.#services.onActivity(tenantId, session);
+      },
+      () => this.release(tenantId, sessionId),
+    );
     return loading;
   }
 
@@ -55,14 +64,19 @@ export class SessionMemory {
     if (this.#sessions.size > MAX_CACHED_SESSIONS && ++this.#added >= SWEEP_SESSIONS) void this.#dropIdleSessions();
   }
 
-  get(tenantId: string, sessionId: string): Promise<SessionRuntime> | undefined {
-    return this.#sessions.get(sessionKey(tenantId, sessionId));
+  /** @param skipsArriving see `SessionDirectory.arrived` */
+  get(tenantId: string, sessionId: string, skipsArriving = false): Promise<SessionRuntime> | undefined {
+    const session = this.#sessions.get(sessionKey(tenantId, sessionId));
+    return skipsArriving && session !== undefined && this.#arriving.has(session) ? undefined : session;
   }
 
   /** Returns the sessions of a tenant, by default those of all. */
-  async list(tenantId?: string): Promise<SessionRuntime[]> {
+  async list(tenantId?: string, skipsArriving = false): Promise<SessionRuntime[]> {
     const prefix = tenantId === undefined ? "" : sessionKey(tenantId, "");
-    const settled = await Promise.allSettled([...this.#sessions].flatMap(([key, session]) => (key.startsWith(prefix) ? [session] : [])));
+    const selected = [...this.#sessions].filter(
+      ([key, session]) => key.startsWith(prefix) && !(skipsArriving && this.#arriving.has(session)),
+    );
+    const settled = await Promise.allSettled(selected.map(([, session]) => session));
     return settled.flatMap((session) => (session.status === "fulfilled" ? [session.value] : []));
   }
 

@@ -1,12 +1,12 @@
 import { computed, signal } from "@preact/signals";
-import { ActivityWatch, type LandingStatus, type PendingRequest, type Session, type SessionActivity } from "#sdk";
+import { ActivityWatch, type LandingStatus, type PendingRequest, type RestClient, type Session, type SessionActivity } from "#sdk";
 import { idle } from "#sdk/gateway/activity-watch";
 import { isReviewer } from "../../../shared/review-terms.ts";
 import { oncePerFrame } from "../page/frames.ts";
 import { discardFiles } from "./attachments.ts";
 import { client } from "./client.ts";
 import { automationOf, groupSessions } from "./session-groups.ts";
-import { SessionPages } from "./session-pages.ts";
+import { type SessionPage, SessionPages } from "./session-pages.ts";
 
 /** Number of sessions that are loaded at once. */
 export const PAGE = 50;
@@ -32,14 +32,21 @@ export function pauseOf(sessionId: string): SessionActivity["pause"] {
 /** The sessions of the list, in its groups. */
 export const groups = computed(() => groupSessions([...(sessions.value?.values() ?? [])]));
 
+/** Reads a page of sessions. Uses REST, because on the WebSocket it would queue behind a message that waits for a takeover. */
+export async function listSessions(filter: Parameters<RestClient["sessions"]["list"]>[0]): Promise<SessionPage> {
+  const { rest } = await import("./rest.ts");
+  const { items, nextCursor } = (await rest.sessions.list(filter)).body;
+  return { sessions: items, nextCursor };
+}
+
 /** Sessions that were changed before those that the gateway has sent. Skips further runs of a listed automation. */
 export const older = new SessionPages(
-  (cursor) => client.listSessions({ limit: PAGE, ...(cursor === undefined ? {} : { cursor }) }),
+  (cursor) => listSessions({ limit: PAGE, ...(cursor === undefined ? {} : { cursor }) }),
   (session) => !sessions.peek()?.has(session.id) && !isListedAutomation(automationOf(session)),
 );
 /** Archived sessions. The gateway lists them among all others. */
 export const archived = new SessionPages(
-  (cursor) => client.listSessions({ limit: 4 * PAGE, includeArchived: true, ...(cursor === undefined ? {} : { cursor }) }),
+  (cursor) => listSessions({ limit: 4 * PAGE, includeArchived: true, ...(cursor === undefined ? {} : { cursor }) }),
   (session) => session.archived && !isReviewer(session),
 );
 /** Whether the gateway has sent as many sessions as it sends without being asked, so that there may be older ones. */

@@ -1,7 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import type { SessionActivity } from "#sdk";
-import { client } from "../gateway/client.ts";
-import { addSessions, groups, PAGE } from "../gateway/sessions.ts";
+import { addSessions, groups, listSessions, PAGE } from "../gateway/sessions.ts";
 import { containsWords } from "../ui/contains-words.ts";
 
 /** Time without a key after which the gateway is asked, in ms. */
@@ -36,7 +35,7 @@ export function useFoundSessions(search: string): FoundSessions {
       if (isCurrent) setAnswer(next);
     };
     const ask = async () => {
-      const { sessions } = await client.listSessions({ query, limit: PAGE, includeArchived: true });
+      const { sessions } = await listSessions({ query, limit: PAGE, includeArchived: true });
       addSessions(sessions);
       show({ search: query, ids: new Set(sessions.map(({ id }) => id)), problem: null });
     };
