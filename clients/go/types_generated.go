@@ -2306,6 +2306,8 @@ type MessagePage struct {
 	Items []HistoryMessage `json:"items" zero:"[]"`
 	// Pass it as `cursor` to get the next page. Null on the last page.
 	NextCursor *string `json:"nextCursor"`
+	// The last loss of files in the part of the log that this page covers; the first page reaches to its end. Absent if there is none.
+	FilesLost *FilesLost `json:"filesLost,omitzero"`
 }
 
 // HistoryMessage: A message of the conversation.
@@ -2376,6 +2378,38 @@ type HistoryToolCall struct {
 	// As in `tool_result`: true if the call has only started work that continues in the background.
 	InBackground *bool `json:"inBackground,omitzero"`
 }
+
+// FilesLost: The session has lost its worker, which may have had changes that were not stored yet, or its database. It continues with what was stored.
+// File versions and checkpoints of the events between `afterSeq` and this one may be missing. No event is lost, unless there is `lostEvents`.
+// A session also reports this if it was restored from a backup that lacks such changes.
+//
+// A worker stores changes before a turn ends, before it answers a request that changes files, and before it releases or archives the
+// session. It also does so every 30 seconds during a turn, every 10 seconds while a terminal runs, and otherwise every minute. It never
+// stores owners, extended attributes, git's locks, paths above 3,500 bytes, or files above 1 GiB that are 99 % holes. Hard links become
+// copies.
+//
+// If the effect of a request was lost, such as a commit or a rewind, repeating its `Idempotency-Key` executes it again, and can fail.
+type FilesLost struct {
+	// Always `files_lost`.
+	Type string `json:"type" zero:"files_lost"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+	// The files include the effects of all events up to this one.
+	AfterSeq int64 `json:"afterSeq"`
+	// The files include all changes before this time. Absent if nothing was stored.
+	StoredAt *int64 `json:"storedAt,omitzero"`
+	// Number of events after `afterSeq` that are lost, because the database of the session was missing or was replaced by an older copy. The
+	// log then has a new `epoch`, and the files may be missing, older or newer than the log.
+	LostEvents *int64 `json:"lostEvents,omitzero"`
+}
+
+func (v *FilesLost) GetType() string { return v.Type }
+
+func (v *FilesLost) GetSeq() int64 { return v.Seq }
 
 // NewTurn: Request body for running a turn. The fields are those of the message `run_turn`.
 type NewTurn struct {
@@ -4101,38 +4135,6 @@ type CheckpointFailed struct {
 func (v *CheckpointFailed) GetType() string { return v.Type }
 
 func (v *CheckpointFailed) GetSeq() int64 { return v.Seq }
-
-// FilesLost: The session has lost its worker, which may have had changes that were not stored yet, or its database. It continues with what was stored.
-// File versions and checkpoints of the events between `afterSeq` and this one may be missing. No event is lost, unless there is `lostEvents`.
-// A session also reports this if it was restored from a backup that lacks such changes.
-//
-// A worker stores changes before a turn ends, before it answers a request that changes files, and before it releases or archives the
-// session. It also does so every 30 seconds during a turn, every 10 seconds while a terminal runs, and otherwise every minute. It never
-// stores owners, extended attributes, git's locks, paths above 3,500 bytes, or files above 1 GiB that are 99 % holes. Hard links become
-// copies.
-//
-// If the effect of a request was lost, such as a commit or a rewind, repeating its `Idempotency-Key` executes it again, and can fail.
-type FilesLost struct {
-	// Always `files_lost`.
-	Type string `json:"type" zero:"files_lost"`
-	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
-	SessionID string `json:"sessionId"`
-	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
-	Seq int64 `json:"seq"`
-	// Time of the event, in Unix milliseconds.
-	Ts int64 `json:"ts"`
-	// The files include the effects of all events up to this one.
-	AfterSeq int64 `json:"afterSeq"`
-	// The files include all changes before this time. Absent if nothing was stored.
-	StoredAt *int64 `json:"storedAt,omitzero"`
-	// Number of events after `afterSeq` that are lost, because the database of the session was missing or was replaced by an older copy. The
-	// log then has a new `epoch`, and the files may be missing, older or newer than the log.
-	LostEvents *int64 `json:"lostEvents,omitzero"`
-}
-
-func (v *FilesLost) GetType() string { return v.Type }
-
-func (v *FilesLost) GetSeq() int64 { return v.Seq }
 
 // FilesUnstored: Changes to the session's files are only on the disk of its worker, because the bucket has failed or has not answered in time. Work
 // continues, and the worker keeps trying. The event precedes the end of each turn, and the reply to each change, whose files are not stored.
@@ -6274,7 +6276,8 @@ type ChangedFile struct {
 	Personal *string `json:"personal,omitzero"`
 }
 
-// UnpushedCommits: Commits of a folder that a session builds on, and that the folder's remote lacked when it was last fetched. A push publishes them.
+// UnpushedCommits: Commits of a folder that a session builds on, and that the folder's remote lacked when it was last fetched. A push publishes them. Those
+// that the session's last push has published do not count.
 type UnpushedCommits struct {
 	// Number of the commits.
 	Count int64 `json:"count"`
@@ -6394,7 +6397,7 @@ type DeliveryReceipt struct {
 	Commit *string `json:"commit,omitzero"`
 	// True if the folder already had the work, so that nothing has changed. Absent otherwise.
 	Unchanged *bool `json:"unchanged,omitzero"`
-	// Reason why the hook `post-merge` of the folder did not run, or has failed. The merge is complete.
+	// Warning that the session's pull request stays open, or that the hook `post-merge` did not run or has failed. The merge is complete.
 	Warning *string `json:"warning,omitzero"`
 }
 
@@ -9327,7 +9330,7 @@ type Job struct {
 	Attempts int64 `json:"attempts"`
 	// Finished share of the work, from 0 to 1.
 	Progress float64 `json:"progress"`
-	// Current step of the work. Absent if the job reports none.
+	// Current step of the work, or the reason why the job waits. Absent if there is none.
 	Message *string `json:"message,omitzero"`
 	// Reason for which the last attempt failed. Absent if it did not fail.
 	Error *string `json:"error,omitzero"`
@@ -10374,6 +10377,9 @@ type GatewayStatus struct {
 	UnstoredSessions []string `json:"unstoredSessions,omitzero"`
 	// True if `DRAIN_TIME` is over, and it keeps running because of `unstoredSessions`; absent otherwise.
 	IsDrainBlocked *bool `json:"isDrainBlocked,omitzero"`
+	// Whether the drain of a gateway without `DATABASE_URL` is complete. The gateway then exits within 2 seconds, so poll more often than
+	// that. Absent for version 0.3.0 and earlier, and in a cluster, where the takeovers show how a gateway has ended.
+	IsDrained *bool `json:"isDrained,omitzero"`
 }
 
 // ClaimCount: Number of the things of one kind that a gateway owns.

@@ -753,7 +753,9 @@ export function serializeSession(value: Session): string {
 }
 
 export function serializeMessagePage(value: MessagePage): string {
-  return "{\"items\":" + `[${value.items.map(serializeHistoryMessage).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+  let json = "{\"items\":" + `[${value.items.map(serializeHistoryMessage).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor));
+  if (value.filesLost !== undefined) json += ",\"filesLost\":" + serializeFilesLost(value.filesLost);
+  return json + "}";
 }
 
 export function serializeTurnReceipt(value: TurnReceipt): string {
@@ -1630,6 +1632,7 @@ export function serializeGatewayStatus(value: GatewayStatus): string {
   if (value.load !== undefined) json += ",\"load\":" + serializeGatewayLoad(value.load);
   if (value.unstoredSessions !== undefined) json += ",\"unstoredSessions\":" + (JSON.stringify(value.unstoredSessions) ?? "null");
   if (value.isDrainBlocked !== undefined) json += ",\"isDrainBlocked\":" + value.isDrainBlocked;
+  if (value.isDrained !== undefined) json += ",\"isDrained\":" + value.isDrained;
   return json + "}";
 }
 
@@ -2156,6 +2159,13 @@ export function serializeSessionSource(value: SessionSource): string {
 
 export function serializeChangeTotals(value: ChangeTotals): string {
   return "{\"files\":" + jsonNumber(value.files) + ",\"additions\":" + jsonNumber(value.additions) + ",\"deletions\":" + jsonNumber(value.deletions) + "}";
+}
+
+export function serializeFilesLost(value: Untyped<FilesLost>): string {
+  let json = "{\"type\":\"files_lost\",\"sessionId\":\"" + value.sessionId + "\",\"seq\":" + jsonNumber(value.seq) + ",\"ts\":" + jsonNumber(value.ts) + ",\"afterSeq\":" + jsonNumber(value.afterSeq);
+  if (value.storedAt !== undefined) json += ",\"storedAt\":" + jsonNumber(value.storedAt);
+  if (value.lostEvents !== undefined) json += ",\"lostEvents\":" + jsonNumber(value.lostEvents);
+  return json + "}";
 }
 
 export function serializeTurnFile(value: TurnFile): string {

@@ -2600,7 +2600,7 @@ export interface DeliveryReceipt {
   commit?: GitObjectId;
   /** True if the folder already had the work, so that nothing has changed. Absent otherwise. */
   unchanged?: boolean;
-  /** Reason why the hook `post-merge` of the folder did not run, or has failed. The merge is complete. */
+  /** Warning that the session's pull request stays open, or that the hook `post-merge` did not run or has failed. The merge is complete. */
   warning?: ErrorMessage;
 }
 
@@ -3635,6 +3635,11 @@ export interface GatewayStatus {
   unstoredSessions?: SessionId[];
   /** True if `DRAIN_TIME` is over, and it keeps running because of `unstoredSessions`; absent otherwise. */
   isDrainBlocked?: boolean;
+  /**
+   * Whether the drain of a gateway without `DATABASE_URL` is complete. The gateway then exits within 2 seconds, so poll more often than
+   * that. Absent for version 0.3.0 and earlier, and in a cluster, where the takeovers show how a gateway has ended.
+   */
+  isDrained?: boolean;
 }
 
 /** Returns events of the session's log, oldest first. */
@@ -4407,7 +4412,7 @@ export interface Job {
   attempts: Count;
   /** Finished share of the work, from 0 to 1. */
   progress: number;
-  /** Current step of the work. Absent if the job reports none. */
+  /** Current step of the work, or the reason why the job waits. Absent if there is none. */
   message?: string;
   /** Reason for which the last attempt failed. Absent if it did not fail. */
   error?: string;
@@ -5862,6 +5867,8 @@ export interface MessagePage {
   items: HistoryMessage[];
   /** Pass it as `cursor` to get the next page. Null on the last page. */
   nextCursor: Cursor | null;
+  /** The last loss of files in the part of the log that this page covers; the first page reaches to its end. Absent if there is none. */
+  filesLost?: FilesLost;
 }
 
 /**
@@ -11223,7 +11230,10 @@ export interface UnfinishedOperation {
 /** Unix time in milliseconds. */
 export type UnixMillis = number;
 
-/** Commits of a folder that a session builds on, and that the folder's remote lacked when it was last fetched. A push publishes them. */
+/**
+ * Commits of a folder that a session builds on, and that the folder's remote lacked when it was last fetched. A push publishes them. Those
+ * that the session's last push has published do not count.
+ */
 export interface UnpushedCommits {
   /** Number of the commits. */
   count: Count;
@@ -11468,6 +11478,9 @@ export interface WaitingTurnCount {
  * follows, with one `session_activity` for each session: first those that wait for an answer, then the others whose turn is running,
  * queued, or was interrupted by the end of the gateway, or that have work in the background or a pause, then the most recently updated
  * ones. `activity_synced` ends it, and live changes follow. No change is lost in between.
+ *
+ * In a cluster, the current state does not wait for a gateway that is silent, or for a session that is being taken over. Such sessions
+ * appear as they are stored if they are among the most recently updated ones, and their activity follows as a live change.
  *
  * Send the message again after a reconnect, or at any time, to receive the current state again. New, renamed, archived and deleted
  * sessions are reported to every connection of the tenant, as `session_created`, `session_updated`, `session_archived`,

@@ -5043,7 +5043,9 @@ class CommitSummary(TypedDict):
 
 
 class UnpushedCommits(TypedDict):
-    """Commits of a folder that a session builds on, and that the folder's remote lacked when it was last fetched. A push publishes them."""
+    """Commits of a folder that a session builds on, and that the folder's remote lacked when it was last fetched. A push publishes them. Those
+    that the session's last push has published do not count.
+    """
 
     count: Count
     """Number of the commits."""
@@ -5788,7 +5790,7 @@ class DeliveryReceipt(TypedDict):
     unchanged: NotRequired[bool]
     """True if the folder already had the work, so that nothing has changed. Absent otherwise."""
     warning: NotRequired[ErrorMessage]
-    """Reason why the hook `post-merge` of the folder did not run, or has failed. The merge is complete."""
+    """Warning that the session's pull request stays open, or that the hook `post-merge` did not run or has failed. The merge is complete."""
 
 
 class DeliveryWays(TypedDict):
@@ -6671,6 +6673,10 @@ class GatewayStatus(TypedDict):
     """Sessions with changes that are only on its disk, because the bucket fails; the first 1,000 by ID. Absent if there are none."""
     isDrainBlocked: NotRequired[bool]
     """True if `DRAIN_TIME` is over, and it keeps running because of `unstoredSessions`; absent otherwise."""
+    isDrained: NotRequired[bool]
+    """Whether the drain of a gateway without `DATABASE_URL` is complete. The gateway then exits within 2 seconds, so poll more often than
+    that. Absent for version 0.3.0 and earlier, and in a cluster, where the takeovers show how a gateway has ended.
+    """
 
 
 class GatewayPage(TypedDict):
@@ -7395,7 +7401,7 @@ class Job(TypedDict):
     progress: float
     """Finished share of the work, from 0 to 1."""
     message: NotRequired[str]
-    """Current step of the work. Absent if the job reports none."""
+    """Current step of the work, or the reason why the job waits. Absent if there is none."""
     error: NotRequired[str]
     """Reason for which the last attempt failed. Absent if it did not fail."""
     userId: NotRequired[UserId]
@@ -7969,6 +7975,8 @@ class MessagePage(TypedDict):
     """Items of this page."""
     nextCursor: Optional[Cursor]
     """Pass it as `cursor` to get the next page. Null on the last page."""
+    filesLost: NotRequired[FilesLost]
+    """The last loss of files in the part of the log that this page covers; the first page reaches to its end. Absent if there is none."""
 
 
 class ModelList(TypedDict):
@@ -11720,6 +11728,9 @@ class WatchSessions(TypedDict):
     follows, with one `session_activity` for each session: first those that wait for an answer, then the others whose turn is running,
     queued, or was interrupted by the end of the gateway, or that have work in the background or a pause, then the most recently updated
     ones. `activity_synced` ends it, and live changes follow. No change is lost in between.
+
+    In a cluster, the current state does not wait for a gateway that is silent, or for a session that is being taken over. Such sessions
+    appear as they are stored if they are among the most recently updated ones, and their activity follows as a live change.
 
     Send the message again after a reconnect, or at any time, to receive the current state again. New, renamed, archived and deleted
     sessions are reported to every connection of the tenant, as `session_created`, `session_updated`, `session_archived`,

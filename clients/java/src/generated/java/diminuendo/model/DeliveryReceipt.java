@@ -13,7 +13,7 @@ package diminuendo.model;
  * @param branch Branch of the folder that has the work now. Absent for {@code apply}. Optional.
  * @param commit Newest commit of that branch. Absent for {@code apply}. Optional.
  * @param unchanged True if the folder already had the work, so that nothing has changed. Absent otherwise. Optional.
- * @param warning Reason why the hook {@code post-merge} of the folder did not run, or has failed. The merge is complete. Optional.
+ * @param warning Warning that the session's pull request stays open, or that the hook {@code post-merge} did not run or has failed. The merge is complete. Optional.
  */
 public record DeliveryReceipt(
     String how,
@@ -47,7 +47,7 @@ public record DeliveryReceipt(
     public Builder commit(String value) { this.commit = value; return this; }
     /** True if the folder already had the work, so that nothing has changed. Absent otherwise. Optional. */
     public Builder unchanged(boolean value) { this.unchanged = value; return this; }
-    /** Reason why the hook {@code post-merge} of the folder did not run, or has failed. The merge is complete. Optional. */
+    /** Warning that the session's pull request stays open, or that the hook {@code post-merge} did not run or has failed. The merge is complete. Optional. */
     public Builder warning(String value) { this.warning = value; return this; }
 
     public DeliveryReceipt build() { return new DeliveryReceipt(how, branch, commit, unchanged, warning); }

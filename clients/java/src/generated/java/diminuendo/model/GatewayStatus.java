@@ -22,6 +22,8 @@ import java.util.List;
  * @param load Absent for a gateway without {@code DATABASE_URL}, for one that is starting, and for version 0.2.0. Optional.
  * @param unstoredSessions Sessions with changes that are only on its disk, because the bucket fails; the first 1,000 by ID. Absent if there are none. Optional.
  * @param isDrainBlocked True if {@code DRAIN_TIME} is over, and it keeps running because of {@code unstoredSessions}; absent otherwise. Optional.
+ * @param isDrained Whether the drain of a gateway without {@code DATABASE_URL} is complete. The gateway then exits within 2 seconds, so poll more often than
+ * that. Absent for version 0.3.0 and earlier, and in a cluster, where the takeovers show how a gateway has ended. Optional.
  */
 public record GatewayStatus(
     String id,
@@ -37,7 +39,8 @@ public record GatewayStatus(
     List<String> labels,
     GatewayLoad load,
     List<String> unstoredSessions,
-    Boolean isDrainBlocked) {
+    Boolean isDrainBlocked,
+    Boolean isDrained) {
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {
@@ -55,6 +58,7 @@ public record GatewayStatus(
     private GatewayLoad load;
     private List<String> unstoredSessions;
     private Boolean isDrainBlocked;
+    private Boolean isDrained;
 
     private Builder() {}
 
@@ -86,7 +90,12 @@ public record GatewayStatus(
     public Builder unstoredSessions(List<String> value) { this.unstoredSessions = value; return this; }
     /** True if {@code DRAIN_TIME} is over, and it keeps running because of {@code unstoredSessions}; absent otherwise. Optional. */
     public Builder isDrainBlocked(boolean value) { this.isDrainBlocked = value; return this; }
+    /**
+     * Whether the drain of a gateway without {@code DATABASE_URL} is complete. The gateway then exits within 2 seconds, so poll more often than
+     * that. Absent for version 0.3.0 and earlier, and in a cluster, where the takeovers show how a gateway has ended. Optional.
+     */
+    public Builder isDrained(boolean value) { this.isDrained = value; return this; }
 
-    public GatewayStatus build() { return new GatewayStatus(id, name, address, version, state, startedAt, lastBeatAt, owns, runningTurns, role, labels, load, unstoredSessions, isDrainBlocked); }
+    public GatewayStatus build() { return new GatewayStatus(id, name, address, version, state, startedAt, lastBeatAt, owns, runningTurns, role, labels, load, unstoredSessions, isDrainBlocked, isDrained); }
   }
 }

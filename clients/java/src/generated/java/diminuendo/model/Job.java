@@ -19,7 +19,7 @@ import java.time.Instant;
  * @param priority Urgency of a job. Of the jobs that are due, the more urgent ones run first. See {@link JobPriority}.
  * @param attempts Number of attempts that have begun.
  * @param progress Finished share of the work, from 0 to 1.
- * @param message Current step of the work. Absent if the job reports none. Optional.
+ * @param message Current step of the work, or the reason why the job waits. Absent if there is none. Optional.
  * @param error Reason for which the last attempt failed. Absent if it did not fail. Optional.
  * @param userId User on whose behalf the job runs. Absent if there is none. Optional.
  * @param runAt Time of the next attempt. Absent if there is none, or if it depends on the end of another job. Optional.
@@ -72,7 +72,7 @@ public record Job(
     public Builder attempts(long value) { this.attempts = value; return this; }
     /** Finished share of the work, from 0 to 1. */
     public Builder progress(double value) { this.progress = value; return this; }
-    /** Current step of the work. Absent if the job reports none. Optional. */
+    /** Current step of the work, or the reason why the job waits. Absent if there is none. Optional. */
     public Builder message(String value) { this.message = value; return this; }
     /** Reason for which the last attempt failed. Absent if it did not fail. Optional. */
     public Builder error(String value) { this.error = value; return this; }

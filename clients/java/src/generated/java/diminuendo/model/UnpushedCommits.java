@@ -5,7 +5,8 @@ package diminuendo.model;
 import java.util.List;
 
 /**
- * Commits of a folder that a session builds on, and that the folder's remote lacked when it was last fetched. A push publishes them.
+ * Commits of a folder that a session builds on, and that the folder's remote lacked when it was last fetched. A push publishes them. Those
+ * that the session's last push has published do not count.
  * @param count Number of the commits.
  * @param commits The newest of them, at most 100.
  * @param paths Files that they change, at most 100. The scope {@code push} has all of them.
