@@ -49,6 +49,20 @@ test("a fork has the ignored files and the edits that git hides, and they stay o
   expect(state).toBe("local\nlocal\nlocal\nsecret\n");
 });
 
+test("a fork warns if git cannot read what has changed since the last turn", async () => {
+  const { session, fork } = await begin(FIRST_COMMIT);
+  await session.turn("true");
+  sh(session.workspace, "echo later > a; git commit -qam Later; echo damaged > .git/index");
+  const { client, agents } = session.work;
+  const id = await fork({});
+  await client.join(id);
+  const ended = client.runTurn(id, "Go");
+  (await agents.next()).complete();
+  await ended;
+  const notices = client.eventsOf(id).filter(({ type }) => type === "agent.notice");
+  expect(notices).toMatchObject([{ severity: "warning", title: expect.stringContaining("may lack the commits and edits") }]);
+});
+
 test("the agent of a fork does not continue from a session that has later turns", async () => {
   const { session, sessionId, layout, fork, lastSeq } = await begin("true");
   await session.turn("true");

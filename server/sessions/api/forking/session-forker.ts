@@ -124,7 +124,8 @@ export class SessionForker {
     const { tenantId, userId } = call.membership;
     const { filesOnly, seq = filesOnly && 0, name, settings, source: wanted, agentType = source.record.agentType } = request;
     // Files may have changed since the last turn.
-    const present = seq === undefined && !source.isBusy ? await this.#takeCheckpoint(tenantId, source) : null;
+    const taken = seq === undefined && !source.isBusy ? await this.#takeCheckpoint(tenantId, source) : null;
+    const present = taken instanceof GitError ? null : taken;
     const asked = seq ?? source.log.committedSeq;
     const untilSeq = seq && seq < source.log.committedSeq ? await afterTerminalTurns(this.#options.storage, source.record.id, seq) : asked;
     if (untilSeq > source.log.committedSeq)
@@ -184,6 +185,9 @@ export class SessionForker {
       },
       keep,
     );
+    if (taken instanceof GitError) {
+      fork.warn(`This fork may lack the commits and edits since the last turn of the original session. ${taken.message}`);
+    }
     if (!filesOnly && !(await this.#options.configuration.copySession(tenantId, source.record.id, fork.record.id))) {
       fork.warn("The configuration of the original session could not be copied. If it has values, set them in this fork, or fork again.");
     }
@@ -239,12 +243,12 @@ export class SessionForker {
     return source;
   }
 
-  /** Returns the ID of a checkpoint of the present state; null if the workspace is not a repository, or git fails. */
-  async #takeCheckpoint(tenantId: string, source: SessionRuntime): Promise<string | null> {
+  /** Returns the ID of a checkpoint of the present state; null if the workspace is not a repository. */
+  async #takeCheckpoint(tenantId: string, source: SessionRuntime): Promise<string | GitError | null> {
     if ((await statWorkspaceEntry(workspaceOf(this.#options.storage.layout, source.record), ".git")) === null) return null;
     const checkpoint = await this.#options.git.checkpoints.take(tenantId, source).catch(returnGitError);
     await source.log.whenCommitted(source.log.lastSeq);
-    return checkpoint instanceof GitError ? null : (checkpoint?.id ?? null);
+    return checkpoint instanceof GitError ? checkpoint : (checkpoint?.id ?? null);
   }
 
   async #fill(
@@ -345,7 +349,7 @@ export class SessionForker {
       }
       // A new clone would have newer commits of the origin, which the files of the fork would seem to revert.
       const later = original.source === null ? null : await this.#takeCheckpoint(tenantId, source);
-      if (later !== null) await forkEarlierRepository(options, later, log.time);
+      if (typeof later === "string") await forkEarlierRepository(options, later, log.time);
       return null;
     } catch (error) {
       throw error instanceof GitError ? new GatewayError("CONFLICT", `The repository cannot be forked. ${error.message}`) : error;
