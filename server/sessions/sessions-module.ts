@@ -228,7 +228,7 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
     repositories,
   });
   const sharing = { storage, directory, records: parts.records, sessions, members: people.members };
-  const forSignIns = { catalogue, sandboxPolicy: parts.sandboxPolicy, homes, programs: needs.setup.programs, layout, logger };
+  const forSignIns = { catalogue, sandboxPolicy: parts.sandboxPolicy, homes, programs: needs.setup.programs, checks, layout, logger };
   const signIns = new AgentSignIns({ catalogue, run: (signIn) => runSignIn(forSignIns, signIn), keeper: signInKeeper, gateways, now });
   const hasProgram = askWorker(gateways, "agents.has-program", (command: string) => isProgram(command, process.env["PATH"] ?? ""));
   const prefersSignIn = askWorker(gateways, "agents.prefers-sign-in", async (agentType: string) => {

@@ -27,7 +27,9 @@ async function open(given: Partial<AgentSignInsOptions> = {}) {
     programs: { provide: async () => ({}) },
     logger: pino({ enabled: false }),
   };
-  const run: AgentSignInsOptions["run"] = (signIn) => runSignIn({ ...options, ...surroundings }, signIn);
+  const catalogues = testCatalogues(options.catalogue);
+  const checks = new AgentChecks({ ...options, catalogues, launchSettings: new LaunchSettings(), logger: surroundings.logger });
+  const run: AgentSignInsOptions["run"] = (signIn) => runSignIn({ ...options, ...surroundings, checks }, signIn);
   const keeper = { recordStart: async () => undefined, keep: async () => undefined };
   const signIns = new AgentSignIns({ ...options, run, keeper, gateways: ALONE, ...given });
   onTestFinished(() => void signIns.close());
@@ -37,14 +39,7 @@ async function open(given: Partial<AgentSignInsOptions> = {}) {
     const reaches = (state: object) => expect.poll(() => signIns.handle({ signInId, owner, action: "read" })).toMatchObject(state);
     return { signInId, reaches, enter: (code: string) => signIns.handle({ signInId, owner, action: "code", code }) };
   };
-  const check = () =>
-    new AgentChecks({
-      ...options,
-      catalogues: testCatalogues(options.catalogue),
-      launchSettings: new LaunchSettings(),
-      logger: surroundings.logger,
-    }).check("agent", ADA);
-  return { signIns, start, check, folder };
+  return { signIns, start, check: () => checks.check("agent", ADA), folder };
 }
 
 test.each(["terminal", "printed"])("an agent is ready after a sign-in by the method %s, and not before", async (methodId) => {
@@ -86,6 +81,13 @@ test("a personal sign-in fails if the agent keeps it outside of its home, and op
   await expect(signIns.handle({ signInId, owner: null, action: "read" })).rejects.toMatchObject({ code: "NOT_FOUND" });
   await enter("right-code");
   await reaches({ status: "failed", message: expect.stringContaining("cannot be personal") });
+});
+
+test("a sign-in fails if the agent reports success and stays signed out", async () => {
+  const { reaches, enter } = await (await open()).start("printed");
+  await reaches({ needsCode: true });
+  await enter("right-but-not-stored");
+  await reaches({ status: "failed", message: expect.stringContaining("stored no sign-in") });
 });
 
 test("a sign-in times out", async () => {

@@ -18,6 +18,7 @@ import type { Person } from "../../core/request/membership.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { removeSessionFiles } from "../../core/storage/data-folder/remove-tree.ts";
 import { createWorkspace } from "../../files/workspace/workspace.ts";
+import type { AgentChecks } from "../agent/agent-checks.ts";
 import { agentFailure } from "../agent/agent-failure.ts";
 import type { LaunchSettingsSource } from "../agent/launch-settings.ts";
 import { scratchSessionId } from "../agent/scratch-sessions.ts";
@@ -31,6 +32,7 @@ export interface SignInRunOptions extends Pick<ModuleContext, "logger"> {
   readonly homes: Pick<SessionHomes, "provide">;
   /** Installs the agent's program. Follows `homes`. */
   readonly programs: { readonly provide: LaunchSettingsSource };
+  readonly checks: Pick<AgentChecks, "check">;
   readonly layout: Layout;
 }
 
@@ -73,6 +75,7 @@ export async function runSignIn(options: SignInRunOptions, run: SignInRun): Prom
     await signInRuntime(runtime, { ...run, sandbox, workspace, environment, program }).finally(() => sandbox.close());
     const files = await scratch.signInFiles(entry);
     if (isPersonal && files.size === 0) throw notPrivate();
+    if (files.size === 0) await expectSignedIn(options, run);
     return files;
   } catch (error) {
     if (notice === "") throw error;
@@ -82,6 +85,14 @@ export async function runSignIn(options: SignInRunOptions, run: SignInRun): Prom
   } finally {
     await removeSessionFiles(layout, id).catch((error: unknown) => logger.warn({ error }, "removing the home of a sign-in failed"));
   }
+}
+
+/** Asks an agent that has written no files for its account, because it may have a keychain. @throws AgentError if it has none */
+async function expectSignedIn({ checks }: SignInRunOptions, { agentType, caller }: SignInRun): Promise<void> {
+  const { ready, account } = await checks.check(agentType, caller);
+  if (ready || account?.signedIn !== false) return;
+  const message = "The agent has reported success, but it has stored no sign-in that its sessions can use. Try again, or give it a key.";
+  throw new AgentError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
 }
 
 /** Prepares a home without keys and sign-ins. It has the caller's own package cache, which no other member can change. */

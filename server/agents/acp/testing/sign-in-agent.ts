@@ -29,7 +29,7 @@ function takeCode(code: string): void {
     return;
   }
   mkdirSync(dirname(FILE), { recursive: true });
-  writeFileSync(FILE, JSON.stringify({ code, access_token: "token-of-the-sign-in" }));
+  if (code !== "right-but-not-stored") writeFileSync(FILE, JSON.stringify({ code, access_token: "token-of-the-sign-in" }));
   if (isLogin) process.exit(0);
   send({ id: authenticateId, result: {} });
 }
