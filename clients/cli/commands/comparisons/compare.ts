@@ -149,7 +149,8 @@ export const COMMANDS = [
       const comparison = await findComparison(rest, given);
       const { sessionId, name } = findAttempt(comparison, attempt);
       const { body } = await rest.comparisons.keep({ comparisonId: comparison.id, body: { sessionId } });
-      const note = `Kept ${oneLine(name, NAME_LENGTH)}, and archived the others. Review it with: diminuendo sessions changes ${shortId(sessionId)}`;
+      // The response does not say whether the others are archived yet.
+      const note = `Kept ${oneLine(name, NAME_LENGTH)}. Review it with: diminuendo sessions changes ${shortId(sessionId)}`;
       return { json: body, note, text: sessionId };
     },
   }),
