@@ -220,7 +220,6 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/sessions/history/history.ts: WITH page",
       "server/sessions/history/history.ts: WITH calls",
       "server/sessions/history/history.ts: WITH pieces",
-      "server/sessions/history/history.ts: type = 'files_lost'",
       "server/sessions/history/history.ts: SELECT DISTINCT",
       "server/sessions/history/history.ts: AND seq <= ? ORDER BY seq DESC LIMIT 1",
       "server/sessions/history/history.ts: ORDER BY seq LIMIT ?",
