@@ -70,12 +70,12 @@ export async function verifyRelease(seed?: number): Promise<void> {
   for (const [index, batch] of batches.entries()) {
     const errors = run.errors.length;
     await run.run(`batch ${index + 1} of ${batches.length}: ${suiteOf(batch[0] ?? "")}`, batch);
+    // Do not save results of other code. Only the commands may rewrite files.
+    if (hashOfCheckout() !== code) return finish(progress.passed.length, [...run.failures, "The checkout has changed while tests ran."]);
     const results = batch.flatMap((path) => run.results.get(path) ?? []);
     // Any file of the batch can have caused an error outside of the tests.
     if (run.errors.length === errors) save(results.filter((result) => failuresOf(result).length === 0).map(({ path }) => path));
   }
-  // Before the commands, which may rewrite files.
-  if (hashOfCheckout() !== code) run.errors.push("The checkout has changed while the tests ran, so they passed on different code.");
   for (const command of commandsOf(progress.seed).filter((command) => !progress.passed.includes(command))) {
     const step = await runStep(`npm run ${command}`, ["npm", "run", ...command.split(" ")], { isLive: true });
     run.note([step]);
