@@ -47,3 +47,18 @@ test("a hidden page notifies of a request, and a tap on the notification opens i
   client.close();
   expect(complaints).toEqual([]);
 });
+
+test("quiet hours stay on if the gateway rejects their removal", async () => {
+  const gateway = await useGateway();
+  await gateway.request("PUT", "/api/v1/me/notifications", { body: { quietHours: { from: "22:00", to: "07:00" } } });
+  const { page } = await openConsole(await useBrowser(), `${gateway.url}/settings/notifications`);
+  const toggle = page.getByRole("switch", { name: "Quiet hours", checked: true });
+  await toggle.waitFor();
+  const json = { type: "about:blank", title: "Forbidden", status: 403, code: "FORBIDDEN", detail: "No." };
+  await page.route("**/me/notifications", (route) =>
+    route.request().method() === "PUT" ? route.fulfill({ status: 403, contentType: "application/problem+json", json }) : route.continue(),
+  );
+  await toggle.click();
+  await page.getByRole("alert").getByText("No.").waitFor();
+  expect(await toggle.count()).toBe(1);
+});

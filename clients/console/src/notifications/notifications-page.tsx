@@ -4,6 +4,7 @@ import type { NotificationChannel, NotificationChannels, NotificationSettings } 
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
+import { showProblem } from "../page/problems.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
@@ -113,8 +114,13 @@ function QuietHoursForm({ settings, onChange }: { settings: NotificationSettings
   const { from, to, exceptRequests } = settings.quietHours ?? DEFAULT_QUIET_HOURS;
   const zone = settings.quietHours === undefined ? OWN_ZONE : (settings.timeZone ?? OWN_ZONE);
   const toggle = async (next: boolean) => {
-    setOn(next);
-    if (!next && settings.quietHours !== undefined) await onChange({ quietHours: null });
+    try {
+      setOn(next);
+      if (!next && settings.quietHours !== undefined) await onChange({ quietHours: null });
+    } catch (error) {
+      setOn(true);
+      showProblem((error as Error).message);
+    }
   };
   return (
     <Section title="Quiet hours" description="Emails, push messages and webhooks wait until the quiet hours end.">
