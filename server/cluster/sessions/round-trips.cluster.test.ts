@@ -6,8 +6,8 @@ import { ADA, ask } from "../work/testing/two-gateways.ts";
 /** Statements that timers send: notifications, the readers of the journal, and the feed of the configuration. */
 const IN_BACKGROUND = /pg_notify|journal_readers|config_state/;
 
-/** Returns the median number of statements that a gateway sends for a request. Rarer work in the background falls into few repetitions. */
-async function usualStatements({ cluster: { database, changes } }: ClusterGateway, request: () => Promise<unknown>): Promise<number> {
+/** Returns the fewest statements that a gateway sends for a request. Timers add further ones, the more often the slower the machine is. */
+async function fewestStatements({ cluster: { database, changes } }: ClusterGateway, request: () => Promise<unknown>): Promise<number> {
   // A poll sends the same statement as a request, and a gateway that is alone needs none.
   changes.poll = () => undefined;
   const once = database.once.bind(database);
@@ -24,7 +24,7 @@ async function usualStatements({ cluster: { database, changes } }: ClusterGatewa
     counts.push(count);
   }
   database.once = once;
-  return counts.sort((one, other) => one - other)[counts.length / 2] ?? 0;
+  return Math.min(...counts);
 }
 
 test("a turn takes three round trips, one more to reserve credits, and a list of sessions two", async () => {
@@ -38,7 +38,7 @@ test("a turn takes three round trips, one more to reserve credits, and a list of
     const client = await gateway.connect(ADA);
     const sessionId = await client.createSession(agentType);
     await client.join(sessionId);
-    expect(await usualStatements(gateway, () => client.runTurn(sessionId, "Hello")), agentType).toBe(trips);
+    expect(await fewestStatements(gateway, () => client.runTurn(sessionId, "Hello")), agentType).toBe(trips);
     // The reply comes first, although one commit has the turn and its start.
     const types = client.heard.map(({ type }) => type).filter((type) => type === "ack" || type === "turn_started");
     expect(types.join(" ")).toMatch(/^(ack turn_started ?)+$/);
@@ -46,5 +46,5 @@ test("a turn takes three round trips, one more to reserve credits, and a list of
   expect(await ask(gateway, "GET", "/billing/balance")).toMatchObject({ available: "80" });
 
   const client = await gateway.connect(ADA);
-  expect(await usualStatements(gateway, () => client.request({ type: "list_sessions" }, "session_list"))).toBe(2);
+  expect(await fewestStatements(gateway, () => client.request({ type: "list_sessions" }, "session_list"))).toBe(2);
 });
