@@ -6,7 +6,7 @@ import ssl
 
 import httpx
 
-USER_AGENT = "diminuendo-python/0.3.0"
+USER_AGENT = "diminuendo-python/0.4.0"
 
 
 def http_client(limits: httpx.Limits, tls: ssl.SSLContext | None = None) -> httpx.AsyncClient:
