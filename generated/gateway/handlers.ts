@@ -350,9 +350,6 @@ export interface ActivityHandlers<Call> {
    * queued, or was interrupted by the end of the gateway, or that have work in the background or a pause, then the most recently updated
    * ones. `activity_synced` ends it, and live changes follow. No change is lost in between.
    *
-   * In a cluster, the current state does not wait for a gateway that is silent, or for a session that is being taken over. Such sessions
-   * appear as they are stored if they are among the most recently updated ones, and their activity follows as a live change.
-   *
    * Send the message again after a reconnect, or at any time, to receive the current state again. New, renamed, archived and deleted
    * sessions are reported to every connection of the tenant, as `session_created`, `session_updated`, `session_archived`,
    * `session_unarchived` and `session_deleted`.

@@ -55,8 +55,6 @@ export interface RemoteSessions {
    * @throws GatewayError OWNER_UNAVAILABLE
    */
   activities(tenantId: string, query: ActivityQuery): Promise<Activity[]>;
-  /** Like `activities`, but waits for no takeover. The activities that it leaves out follow as reports. */
-  promptActivities(tenantId: string, query: ActivityQuery): Promise<Activity[]>;
   /** Returns the current state of those sessions whose owners respond quickly. */
   current(tenantId: string, sessionIds: readonly string[]): Promise<Session[]>;
 }

@@ -30,6 +30,29 @@ test("a page shows its frame at once, grey lines while the gateway does not answ
   await page.getByRole("region", { name: "May the agent do this?" }).waitFor();
 });
 
+test("the list shows the stored sessions while their activity is late, and becomes live after a failed subscription", async () => {
+  const gateway = await useGateway();
+  const client = new DiminuendoClient({ url: gateway.url });
+  await client.connect();
+  const { session } = await client.createSession({ agentType: "echo", name: "Stored" });
+  const { page } = await openConsole(await useBrowser(), gateway.url);
+  let held: WebSocketRoute | undefined;
+  await page.routeWebSocket(/\/ws$/, (socket) => {
+    const server = socket.connectToServer();
+    server.onMessage((message) => {
+      if (held === undefined && String(message).includes('"activity_synced"')) held = socket;
+      else socket.send(message);
+    });
+  });
+  await page.reload();
+  await page.locator(".sidebar").getByRole("link", { name: "Stored" }).waitFor();
+  await expect.poll(() => held).toBeDefined();
+  held?.send(JSON.stringify({ type: "error", code: "OWNER_UNAVAILABLE", message: "Retry later.", messageType: "watch_sessions" }));
+  await client.renameSession({ sessionId: session.id, name: "Live" });
+  await page.locator(".sidebar").getByRole("link", { name: "Live" }).waitFor();
+  client.close();
+});
+
 test("a part of a conversation that cannot be drawn shows its raw text, and the rest of the page works", async () => {
   const gateway = await useGateway();
   const client = new DiminuendoClient({ url: gateway.url });

@@ -13,9 +13,6 @@ export const JOIN = `
   )
   INSERT INTO beats (gateway) SELECT id FROM joined`;
 
-/** Condition on the last heartbeat: a gateway counts as silent after a third of its takeover time, or 2 seconds if that is shorter. It has then missed four heartbeats. */
-export const IS_SILENT = "at < now() - least(takeover_ms / 3, 2000) * interval '1 ms'";
-
 /** Parameters: ID, role, labels, slots, ID of the former gateway on the same data folder. */
 const DESCRIBE = `
   UPDATE gateways SET role = $2, labels = $3, slots = $4, disk = coalesce((SELECT disk FROM gateways WHERE id::text = $5), id)

@@ -11,7 +11,6 @@ import { overdueOn } from "../bucket/sessions/unstored-claims.ts";
 import { LOCK } from "../claims/claims.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Member } from "../membership/member.ts";
-import { IS_SILENT } from "../membership/membership.ts";
 import { countWaiting } from "../placement/choose-worker.ts";
 
 /** This gateway, as other gateways ask it. */
@@ -42,9 +41,10 @@ const KIND = "split_part(key, '/', 1)";
 const SUBJECT = `${KIND} AS kind, substr(key, length(${KIND}) + 2) AS id, nullif(tenant_id, '') AS "tenantId"`;
 const IS_SHOWN = `key NOT LIKE '${LOCK}/%'`;
 
+/** A gateway counts as silent after a third of its takeover time, or 2 seconds if that is shorter: it has then missed four heartbeats. */
 const GATEWAYS = `
   SELECT id, ${gatewayNameSql("gateways")} AS name, address, version,
-    CASE WHEN ${IS_SILENT} THEN 'silent' WHEN draining THEN 'draining' ELSE 'serving' END AS state,
+    CASE WHEN at < now() - least(takeover_ms / 3, 2000) * interval '1 ms' THEN 'silent' WHEN draining THEN 'draining' ELSE 'serving' END AS state,
     ${instant("started_at")} AS "startedAt", ${instant("at")} AS "lastBeatAt", ${overdueOn("gateways.disk")} AS unstored
   FROM beats JOIN gateways ON id = gateway`;
 const COUNTS = `SELECT owner, ${KIND} AS kind, count(*) FROM claims WHERE ${IS_SHOWN} GROUP BY 1, 2 ORDER BY 2`;

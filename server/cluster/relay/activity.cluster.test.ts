@@ -2,7 +2,7 @@ import { expect, test, vi } from "vitest";
 import type { Session } from "../../../generated/gateway/types.ts";
 import { SseClient } from "../../test/fixtures/sse-client.ts";
 import type { TestClient } from "../../test/fixtures/test-client.ts";
-import { ADA, call, cuttable, startPair } from "./testing/test-gateways.ts";
+import { ADA, call, startPair } from "./testing/test-gateways.ts";
 
 const ALLOW = { optionId: "yes", name: "Allow", kind: "allow_once" } as const;
 
@@ -74,24 +74,11 @@ test("another gateway lists the failure of a turn until the next one starts", as
   await expect.poll(listed).toBeUndefined();
 });
 
-test("a watcher waits neither for an owner that does not respond, nor for the takeover, and receives the activity afterwards", async () => {
+test("a list does not wait for a takeover, but a watcher's state is complete only after it", async () => {
   const { cluster, agents, owner, other, direct, sessionId } = await startPair();
   await direct.join(sessionId);
   await direct.request({ type: "run_turn", sessionId, text: "go" }, "ack");
-  void (await agents.next()).output.requestPermission({ title: "git push", options: [ALLOW] });
-  await direct.next("permission_requested");
-  const watch = async () => {
-    const watcher = await other.connect(ADA);
-    await watcher.request({ type: "watch_sessions" }, "ack");
-    await watcher.next("activity_synced");
-    expect(reportsOf(watcher)[0]?.session.id).toBe(sessionId);
-    return watcher;
-  };
-
-  (await cuttable(cluster, owner)).cut();
-  const first = await watch();
-  await expect.poll(() => reportsOf(first).at(-1)?.pendingCount).toBe(1);
-
+  await agents.next();
   const [restoring, restored] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   vi.spyOn(other.cluster.storage.files.sessions, "afterRestore").mockImplementationOnce(() => {
     restoring.resolve();
@@ -99,6 +86,13 @@ test("a watcher waits neither for an owner that does not respond, nor for the ta
   });
   await cluster.declareGone(owner);
   await restoring.promise;
-  const second = await watch().finally(restored.resolve);
-  await expect.poll(() => reportsOf(second).at(-1)?.failure?.code).toBe("GATEWAY_RESTARTED");
+
+  const watcher = await other.connect(ADA);
+  await watcher.request({ type: "watch_sessions", recent: 0 }, "ack");
+  const list = await watcher.request({ type: "list_sessions" }, "session_list");
+  const early = watcher.heard.filter(({ type }) => type === "activity_synced");
+  restored.resolve();
+  expect([list.sessions.map(({ id }) => id), early]).toEqual([[sessionId], []]);
+  await watcher.next("activity_synced");
+  expect(reportsOf(watcher).at(-1)?.failure?.code).toBe("GATEWAY_RESTARTED");
 });

@@ -11,7 +11,6 @@ import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
 import { type Activity, type ActivityQuery, queryActivities } from "../../sessions/runtime/session-activity.ts";
 import type { ActivityReport, RemoteSessions } from "../../sessions/session-hooks.ts";
 import type { Cluster } from "../cluster.ts";
-import { IS_SILENT } from "../membership/membership.ts";
 import { SESSION } from "../sessions/session-ownership.ts";
 import { ownerUnavailable, type PeerAccess } from "./owner-search.ts";
 
@@ -23,7 +22,7 @@ const WATCH_SWEEP_MS = 30_000;
 export interface ClusterSessionsOptions {
   readonly peers: Pick<PeerAccess, "gateways" | "search">;
   readonly cluster: Pick<Cluster, "id" | "database">;
-  readonly directory: Pick<SessionDirectory, "ofTenant" | "arrived">;
+  readonly directory: Pick<SessionDirectory, "ofTenant">;
   readonly list: Pick<SessionList, "inMemory">;
   readonly feed: Pick<ActivityFeed, "changed" | "received" | "deletedElsewhere">;
   readonly broadcaster: Pick<Broadcaster, "watchers">;
@@ -34,14 +33,7 @@ interface Reports {
   readonly reports: readonly { readonly sessionId: string; readonly json: string; readonly readers?: Readers }[];
 }
 
-/** A gateway that owns sessions of a tenant. */
-interface Owner extends Peer {
-  readonly isSilent: boolean;
-}
-
 const REPORTS = "activity.reports";
-/** Asks some gateways to report their sessions of a tenant. Unlike a call, it reaches a silent one when that recovers. */
-const REPEAT = "activity.repeat";
 const DELETED = "activity.deleted";
 const ACTIVITIES = "activity.query";
 const CURRENT = "sessions.current";
@@ -52,7 +44,7 @@ const RETRY_MS = 500;
 
 /** Parameters: tenant, this gateway. */
 const OWNERS = `
-  SELECT id, address, EXISTS (SELECT FROM beats WHERE gateway = id AND ${IS_SILENT}) AS "isSilent" FROM gateways
+  SELECT id, address FROM gateways
   WHERE NOT gone AND id <> $2 AND EXISTS (SELECT FROM claims WHERE tenant_id = $1 AND owner = id AND key LIKE '${SESSION}/%')`;
 
 /** Exchanges the live state of sessions with the other gateways. */
@@ -66,12 +58,12 @@ export class ClusterSessions implements RemoteSessions {
     const { peers, directory, list, feed, broadcaster } = options;
     const { gateways } = peers;
     this.#options = options;
-    const catchUp = async (tenantId: string) => {
-      for (const session of await directory.arrived.ofTenant(tenantId)) feed.changed(tenantId, session);
-    };
-    this.#watched = new WatchedTenants({ gateways, broadcaster, catchUp });
-    gateways.subscribe<{ tenantId: string; ownerIds: string[] }>(REPEAT, ({ tenantId, ownerIds }) => {
-      if (ownerIds.includes(gateways.id)) void catchUp(tenantId);
+    this.#watched = new WatchedTenants({
+      gateways,
+      broadcaster,
+      catchUp: async (tenantId) => {
+        for (const session of await directory.ofTenant(tenantId)) feed.changed(tenantId, session);
+      },
     });
     gateways.subscribe<Reports>(REPORTS, ({ tenantId, reports }) => {
       if (broadcaster.watchers(tenantId).size === 0) return;
@@ -81,8 +73,8 @@ export class ClusterSessions implements RemoteSessions {
       );
     });
     gateways.subscribe<string>(DELETED, (sessionId) => feed.deletedElsewhere(sessionId));
-    gateways.serve<{ tenantId: string; query: ActivityQuery; isPrompt?: boolean }>(ACTIVITIES, async ({ tenantId, query, isPrompt }) => {
-      const activities = await queryActivities(await (isPrompt ? directory.arrived : directory).ofTenant(tenantId), query);
+    gateways.serve<{ tenantId: string; query: ActivityQuery }>(ACTIVITIES, async ({ tenantId, query }) => {
+      const activities = await queryActivities(await directory.ofTenant(tenantId), query);
       await this.#reported;
       return activities;
     });
@@ -133,29 +125,19 @@ export class ClusterSessions implements RemoteSessions {
     throw ownerUnavailable();
   }
 
-  async promptActivities(tenantId: string, query: ActivityQuery): Promise<Activity[]> {
-    const { gateways } = this.#options.peers;
-    const owners = await this.#ownersOf(tenantId);
-    const answers = await this.#ask<Activity>(owners, ACTIVITIES, { tenantId, query, isPrompt: true }, LIST_TIMEOUT_MS);
-    const ownerIds = owners.filter((_, index) => answers[index] === null).map(({ id }) => id);
-    if (ownerIds.length > 0) void gateways.publish(REPEAT, { tenantId, ownerIds });
-    if (answers.length > 0) await gateways.sync();
-    return answers.flatMap((answer) => answer ?? []);
-  }
-
   async current(tenantId: string, sessionIds: readonly string[]): Promise<Session[]> {
     const answers = await this.#ask<Session>(await this.#ownersOf(tenantId), CURRENT, { tenantId, sessionIds }, LIST_TIMEOUT_MS);
     return answers.flatMap((answer) => answer ?? []);
   }
 
   /** Lists the other gateways that own sessions of a tenant. */
-  #ownersOf(tenantId: string): Promise<readonly Owner[]> {
+  #ownersOf(tenantId: string): Promise<readonly Peer[]> {
     const { cluster } = this.#options;
-    return cluster.database.query<Owner>(OWNERS, [tenantId, cluster.id]);
+    return cluster.database.query<Peer>(OWNERS, [tenantId, cluster.id]);
   }
 
-  /** Calls several gateways. Returns null for each one that does not respond, and at once for a silent one. */
-  #ask<Item>(owners: readonly Owner[], name: string, request: object, timeoutMs: number): Promise<(Item[] | null)[]> {
+  /** Calls several gateways. Returns null for each one that does not respond. */
+  #ask<Item>(owners: readonly Peer[], name: string, request: object, timeoutMs: number): Promise<(Item[] | null)[]> {
     const { gateways, search } = this.#options.peers;
     const ask = (owner: Peer) =>
       search
@@ -164,7 +146,7 @@ export class ClusterSessions implements RemoteSessions {
           if (error instanceof Unreachable) return null;
           throw error;
         });
-    return Promise.all(owners.map((owner) => (owner.isSilent ? null : ask(owner))));
+    return Promise.all(owners.map(ask));
   }
 }
 

@@ -73,7 +73,7 @@ test("sessions that change or are deleted while a reader receives the state are 
   const feed = new ActivityFeed({
     hooks: { remoteSessions: () => null },
     broadcaster,
-    directory: stub({ arrived: { ofTenant: async () => [], loaded: find } }),
+    directory: stub({ ofTenant: async () => [], loaded: find }),
     list: stub({
       landing: async () => [],
       page: async () => ({ sessions: Array.from({ length: 53 }, (_, index) => sessionOf(`${index}`)) }),
@@ -97,7 +97,7 @@ test("a session that is renamed while the commit of another one is awaited is re
   const feed = new ActivityFeed({
     hooks: { remoteSessions: () => null },
     broadcaster,
-    directory: stub({ arrived: { ofTenant: async () => [], loaded: () => undefined } }),
+    directory: { ofTenant: async () => [], loaded: () => undefined },
     list: stub({}),
   });
   const reader = new SteppedReader();

@@ -20,7 +20,7 @@ import type { SessionList } from "./session-list.ts";
 
 export interface ActivityFeedOptions {
   broadcaster: Broadcaster;
-  directory: Pick<SessionDirectory, "ofTenant" | "arrived">;
+  directory: Pick<SessionDirectory, "ofTenant" | "loaded">;
   list: Pick<SessionList, "page" | "landing">;
   hooks: Pick<SessionHooks, "remoteSessions">;
 }
@@ -126,10 +126,10 @@ export class ActivityFeed {
     const stored = recent === 0 ? [] : (await list.page(caller, { limit: recent, includeArchived: false })).sessions;
     // A held landing waits for a person, however old its session is.
     if (recent > 0 && stored.length === recent) stored.push(...(await list.landing(caller)));
-    const elsewhere = (await remote?.promptActivities(tenantId, { userId, including: stored.map(({ id }) => id) })) ?? [];
+    const elsewhere = (await remote?.activities(tenantId, { userId, including: stored.map(({ id }) => id) })) ?? [];
     const reports = new Map(elsewhere.map((activity) => [activity.session.id, activityReport(activity)]));
     const atWork = [
-      ...(await directory.arrived.ofTenant(tenantId)).map((session) => ({ activity: session.activity(), entry: session })),
+      ...(await directory.ofTenant(tenantId)).map((session) => ({ activity: session.activity(), entry: session })),
       ...elsewhere.map((activity) => ({ activity, entry: reports.get(activity.session.id) ?? null })),
     ].filter(({ activity }) => isAtWork(activity));
     atWork.sort((left, right) => Math.sign(right.activity.pendingCount) - Math.sign(left.activity.pendingCount));
@@ -168,7 +168,7 @@ export class ActivityFeed {
     if ("record" in session) return encode(session);
     if ("frame" in session) return session;
     // It may have changed since it was read.
-    const loaded = await this.#options.directory.arrived.loaded(tenantId, session.id)?.catch(() => undefined);
+    const loaded = await this.#options.directory.loaded(tenantId, session.id)?.catch(() => undefined);
     return loaded === undefined ? activityReport(idleActivity(session)) : encode(loaded);
   }
 

@@ -20,14 +20,6 @@ const NO_TURNS = { queued: [], withdrawn: [], hadTurns: false, hasRunTurns: fals
 /** Finds and creates sessions, and keeps those in use in memory. */
 export class SessionDirectory {
   readonly recovery: RestartRecovery;
-  /**
-   * The sessions in memory for lists, without those that a gateway of a cluster is still loading. A takeover restores their files first,
-   * which can take minutes. Watchers receive the activity of those at work afterwards.
-   */
-  readonly arrived: Pick<SessionDirectory, "loaded" | "ofTenant"> = {
-    loaded: (tenantId, sessionId) => this.#memory.get(tenantId, sessionId, true),
-    ofTenant: (tenantId) => this.#memory.list(tenantId, true),
-  };
   readonly #services: DirectoryServices;
   readonly #tenants = new Map<string, Promise<void>>();
   readonly #loader: SessionLoader;
@@ -230,6 +222,11 @@ export class SessionDirectory {
   /** The session if it is in memory; does not load it. */
   loaded(tenantId: string, sessionId: string): Promise<SessionRuntime> | undefined {
     return this.#memory.get(tenantId, sessionId);
+  }
+
+  /** Like `loaded`, but not while a gateway of a cluster loads the session. A takeover restores its files, which can take minutes. */
+  arrived(tenantId: string, sessionId: string): Promise<SessionRuntime> | undefined {
+    return this.#memory.arrived(tenantId, sessionId);
   }
 
   /** All sessions in memory. */

@@ -84,7 +84,7 @@ export class SessionList {
 
   /** Returns the committed state of those of some sessions that are in memory. */
   async inMemory(tenantId: string, sessionIds: readonly string[]): Promise<Session[]> {
-    const loaded = await Promise.all(sessionIds.map((id) => this.#sessions.arrived.loaded(tenantId, id)?.catch(() => undefined)));
+    const loaded = await Promise.all(sessionIds.map((id) => this.#sessions.arrived(tenantId, id)?.catch(() => undefined)));
     const present = async ({ record, log }: SessionRuntime) => {
       const seen = toSession(record);
       await log.whenCommitted(seen.lastSeq);
@@ -95,19 +95,18 @@ export class SessionList {
 
   /** Returns the current state of sessions, whose rows may lag behind their owners, or wait for their recovery after a restart. */
   async present(tenantId: string, rows: readonly SessionRecord[]): Promise<Session[]> {
-    const idle = rows.filter(({ id, status }) => hasIdleAgent(status) && !this.#sessions.arrived.loaded(tenantId, id)).map(({ id }) => id);
+    const idle = rows.filter(({ id, status }) => hasIdleAgent(status) && !this.#sessions.arrived(tenantId, id)).map(({ id }) => id);
     const ended = new Set(await this.#sessions.recovery.withoutAgent(idle));
     const sessions = await Promise.all(
       rows.map(async (row) => {
-        const session = await this.#sessions.arrived.loaded(tenantId, row.id)?.catch(() => undefined);
+        const session = await this.#sessions.arrived(tenantId, row.id)?.catch(() => undefined);
         if (session !== undefined) return committedSession(session, () => row);
         return toSession(ended.has(row.id) ? { ...row, status: "inactive" } : row);
       }),
     );
     const remote = this.#hooks.remoteSessions();
     if (remote === null) return sessions;
-    const isInDoubt = (session: Session) =>
-      (isChanging(session) || ended.has(session.id)) && !this.#sessions.arrived.loaded(tenantId, session.id);
+    const isInDoubt = (session: Session) => (isChanging(session) || ended.has(session.id)) && !this.#sessions.arrived(tenantId, session.id);
     const ids = sessions.filter(isInDoubt).map(({ id }) => id);
     if (ids.length === 0) return sessions;
     const current = new Map((await remote.current(tenantId, ids)).map((session) => [session.id, session]));

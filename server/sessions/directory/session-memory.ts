@@ -1,5 +1,4 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { isAtWork } from "../runtime/session-activity.ts";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { DirectoryServices } from "../session-hooks.ts";
 
@@ -50,9 +49,7 @@ export class SessionMemory {
     this.add(tenantId, sessionId, loading);
     if (this.#services.owners !== undefined) this.#arriving.add(loading);
     loading.then(
-      (session) => {
-        if (this.#arriving.delete(loading) && isAtWork(session.activity())) this.#services.onActivity(tenantId, session);
-      },
+      () => this.#arriving.delete(loading),
       () => this.release(tenantId, sessionId),
     );
     return loading;
@@ -64,19 +61,20 @@ export class SessionMemory {
     if (this.#sessions.size > MAX_CACHED_SESSIONS && ++this.#added >= SWEEP_SESSIONS) void this.#dropIdleSessions();
   }
 
-  /** @param skipsArriving see `SessionDirectory.arrived` */
-  get(tenantId: string, sessionId: string, skipsArriving = false): Promise<SessionRuntime> | undefined {
-    const session = this.#sessions.get(sessionKey(tenantId, sessionId));
-    return skipsArriving && session !== undefined && this.#arriving.has(session) ? undefined : session;
+  get(tenantId: string, sessionId: string): Promise<SessionRuntime> | undefined {
+    return this.#sessions.get(sessionKey(tenantId, sessionId));
+  }
+
+  /** See `SessionDirectory.arrived`. */
+  arrived(tenantId: string, sessionId: string): Promise<SessionRuntime> | undefined {
+    const session = this.get(tenantId, sessionId);
+    return session !== undefined && this.#arriving.has(session) ? undefined : session;
   }
 
   /** Returns the sessions of a tenant, by default those of all. */
-  async list(tenantId?: string, skipsArriving = false): Promise<SessionRuntime[]> {
+  async list(tenantId?: string): Promise<SessionRuntime[]> {
     const prefix = tenantId === undefined ? "" : sessionKey(tenantId, "");
-    const selected = [...this.#sessions].filter(
-      ([key, session]) => key.startsWith(prefix) && !(skipsArriving && this.#arriving.has(session)),
-    );
-    const settled = await Promise.allSettled(selected.map(([, session]) => session));
+    const settled = await Promise.allSettled([...this.#sessions].flatMap(([key, session]) => (key.startsWith(prefix) ? [session] : [])));
     return settled.flatMap((session) => (session.status === "fulfilled" ? [session.value] : []));
   }
 

@@ -10,14 +10,21 @@ import { type SessionPage, SessionPages } from "./session-pages.ts";
 
 /** Number of sessions that are loaded at once. */
 export const PAGE = 50;
+/** Time after which the list shows sessions without their activity, in ms. In a cluster, the activity waits for a takeover. */
+const ACTIVITY_MS = 3000;
 
 /** Sessions at work or updated recently, by ID. Null until the gateway has sent them. */
 const watched = signal<ReadonlyMap<string, SessionActivity> | null>(null);
+/** The first page of sessions, while their activity is late. */
+const stored = signal<ReadonlyMap<string, SessionActivity> | null>(null);
 /** Sessions that were opened, found by a search or loaded further down the list. */
 const others = signal<ReadonlyMap<string, SessionActivity>>(new Map());
 
 /** All known sessions by ID. Null until the gateway has sent them. */
-export const sessions = computed(() => (watched.value === null ? null : new Map([...others.value, ...watched.value])));
+export const sessions = computed(() => {
+  const recent = watched.value ?? stored.value;
+  return recent === null ? null : new Map([...others.value, ...recent]);
+});
 
 /** Returns the pending background work of a session; undefined if there is none. */
 export function backgroundOf(sessionId: string): SessionActivity["background"] {
@@ -64,6 +71,10 @@ export function watchSessions(): void {
     if (watch.sessions.size >= PAGE) isFull.value = true;
     if (before !== null) reportRequests(before, watch.sessions);
   });
+  client.on("state", ({ state }) => state === "open" && setTimeout(() => void showStored().catch(() => undefined), ACTIVITY_MS));
+  client.on("error", ({ code, messageType }) => {
+    if (code === "OWNER_UNAVAILABLE" && messageType === "watch_sessions") client.watchSessions({ recent: PAGE }).catch(() => undefined);
+  });
   client.on("session_archived", ({ session }) => put(session));
   client.on("session_updated", ({ session }) => session.archived && put(session));
   client.on("session_unarchived", ({ session }) => put(session));
@@ -72,6 +83,12 @@ export function watchSessions(): void {
     if (rest.delete(sessionId)) others.value = rest;
     discardFiles(sessionId);
   });
+}
+
+async function showStored(): Promise<void> {
+  if (watched.value !== null) return;
+  const page = await listSessions({ limit: PAGE });
+  stored.value = new Map(page.sessions.map((session) => [session.id, idle(session)]));
 }
 
 function isListedAutomation(automationId: unknown): boolean {

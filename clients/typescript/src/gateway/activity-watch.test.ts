@@ -82,14 +82,3 @@ test("a rejected subscription is reported", async () => {
   connection.refuse(await connection.next("watch_sessions"), "FORBIDDEN");
   expect(await failed.promise).toMatchObject({ code: "FORBIDDEN" });
 });
-
-test("the subscription precedes a join, which may wait for a takeover", async () => {
-  const gateway = await ScriptedGateway.start();
-  const client = testClient(gateway.url);
-  void client.connect();
-  client.join(SESSION_ID).catch(() => undefined);
-  new ActivityWatch(client);
-  const connection = await gateway.open();
-  await expect(connection.next("watch_sessions")).resolves.toBeDefined();
-  await connection.next("join_session");
-});

@@ -126,9 +126,6 @@ export class PendingCalls {
     this.#pacer = pacer;
     const inputs = new Pacer(LIMITS.processInputsPerWindow);
     this.#ownPacers = { trigger: new Pacer(LIMITS.triggersPerWindow), write_process: inputs, resize_process: inputs };
-    // The gateway handles messages in order, and one for a session may wait for a takeover.
-    const isWatch = ({ type }: PendingCall) => Number(type === "watch_sessions" || type === "unwatch_sessions");
-    this.#waiting.sort((one, other) => isWatch(other) - isWatch(one));
     this.sendWaiting();
   }
 
