@@ -202,8 +202,8 @@ test.each(["role", "membership", "API key", "session"])("a job approves nothing 
 test("a list omits a session that has become private since its row was written", async () => {
   const { storage } = await openTestStorage();
   const record = await registerSession(storage);
-  const loaded = async () => ({ record: { ...record, visibility: "private" }, log: { whenPersisted: async () => undefined } });
-  const list = new SessionList(stub({ storage, now: Date.now }), stub({ loaded, recovery: { withoutAgent: async () => [] } }), NO_HOOKS);
+  const arrived = async () => ({ record: { ...record, visibility: "private" }, log: { whenPersisted: async () => undefined } });
+  const list = new SessionList(stub({ storage, now: Date.now }), stub({ arrived, recovery: { withoutAgent: async () => [] } }), NO_HOOKS);
   const listedFor = async (userId: string) =>
     (await list.page({ tenantId: "acme", userId }, { limit: 10, includeArchived: false })).sessions.map(({ id }) => id);
   expect([await listedFor("bob"), await listedFor("ada")]).toEqual([[], [record.id]]);

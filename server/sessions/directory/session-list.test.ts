@@ -18,7 +18,7 @@ async function open() {
   const { storage } = await openTestStorage();
   const clock = { time: 1000 * HOUR };
   const logger = { warn: vi.fn() };
-  const directory = stub({ loaded: () => undefined, recovery: { withoutAgent: async () => [] } });
+  const directory = stub({ arrived: () => undefined, recovery: { withoutAgent: async () => [] } });
   /** Each page is read by another `SessionList`, as by another gateway. */
   const page = async (filter: Partial<SessionFilter>, tenantId = "acme") => {
     const list = new SessionList({ storage, now: () => clock.time, logger }, directory, NO_HOOKS);
