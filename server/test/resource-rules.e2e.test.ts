@@ -62,6 +62,8 @@ const UNRECORDED: Readonly<Record<string, readonly string[]>> = {
 
 /** Writes that add an entry for each key of their example. */
 const RECORDED_BY_KEY = ["Me.updatePreferences", "TenantSettings.update"];
+/** Writes that also record their request, because its effect at a host can outlast it. */
+const RECORDED_BEFORE = ["SessionPullRequests.merge"];
 
 const UUID = /[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/g;
 
@@ -278,6 +280,6 @@ test.each(WRITES)(
     expect(
       entries.map((entry) => entry.actor),
       entries.map(({ type }) => type).join(),
-    ).toEqual(Array(count).fill(actor));
+    ).toEqual(Array(count + Number(RECORDED_BEFORE.includes(endpoint.key))).fill(actor));
   },
 );
