@@ -51,7 +51,7 @@ test("a person browses the workspace by keys, downloads, and edits a file that t
   await keys("Enter");
   await page.getByRole("heading", { name: "Shop", exact: true }).waitFor();
   await page.reload();
-  await page.getByRole("link", { name: "src/a.py" }).click();
+  await page.locator(".unsaved-files").getByRole("link", { name: "src/a.py" }).click();
   await editor.getByText("# mine").waitFor();
   await work.turn(() => Promise.all([work.write("src/a.py", `\ufeff${lines}# agent\r\n`), work.write("src/b.py", "")]));
   await item("b.py").waitFor();
