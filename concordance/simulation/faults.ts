@@ -27,6 +27,8 @@ export class Faults {
   #votedTerm = 0;
   /** The node whose data folder was replaced by an older copy. */
   #replaced: Host | null = null;
+  /** The latest planned end of a pause. */
+  #pausesEnd = 0;
   #stopped = false;
 
   constructor(cluster: Cluster, scenario: Scenario) {
@@ -36,8 +38,12 @@ export class Faults {
     if (scenario.faults.length > 0) this.#plan();
   }
 
-  /** Ends all faults: restores the network and restarts all nodes. */
-  stop(): void {
+  /**
+   * Ends all faults: restores the network and restarts all nodes.
+   *
+   * @returns the time at which the last effect ends. What a pause has postponed, such as a timer, still arrives at its planned end.
+   */
+  stop(): number {
     this.#stopped = true;
     this.#early = [];
     this.#voters = 0;
@@ -49,6 +55,12 @@ export class Faults {
       host.disk.heal();
       if (!host.isUp) this.#cluster.start(host);
     }
+    return Math.max(timeline.now, this.#pausesEnd);
+  }
+
+  #pause(host: Host): void {
+    host.pausedUntil = this.#cluster.around.timeline.now + this.#downTime();
+    this.#pausesEnd = Math.max(this.#pausesEnd, host.pausedUntil);
   }
 
   /** Whether a node crashes at this moment. */
@@ -145,10 +157,10 @@ export class Faults {
         for (const host of up) this.#cluster.crash(host, this.#downTime());
         break;
       case "pause":
-        any.pausedUntil = timeline.now + this.#downTime();
+        this.#pause(any);
         break;
       case "pause_leader":
-        leader.pausedUntil = timeline.now + this.#downTime();
+        this.#pause(leader);
         break;
       case "slow_disk":
         any.disk.slowUntil = timeline.now + this.#downTime();

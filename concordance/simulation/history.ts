@@ -104,9 +104,9 @@ class Lifetimes {
     if (lag > LIMITS.expiryTolerance) throw new Violation("entries expire", `${request} could find one ${Math.round(lag)} ms too late`);
   }
 
-  /** Called when all faults are over. */
-  calm(now: number): void {
-    this.#calmSince = now;
+  /** Sets the time from which no fault has an effect. */
+  calm(from: number): void {
+    this.#calmSince = from;
   }
 
   /** Checks a state long after the last write. @throws Violation */

@@ -21,6 +21,10 @@ test("a disk that was filled just before the end of the faults crashes no node a
   expect(simulate(789818058).broken).toBeNull();
 });
 
+test("an expiry may wait for the timer of a leader that was paused until the end of the faults", () => {
+  expect(simulate(73519490).broken).toBeNull();
+});
+
 test.each([7, 77])("seed %i is reproducible", (seed) => {
   const lines: string[][] = [[], []];
   const outcomes = lines.map((into) => simulate(seed, { log: (line) => into.push(line) }));

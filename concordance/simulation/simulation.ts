@@ -97,7 +97,8 @@ export function simulate(seed: number, { flaw, faults: only, log }: RunOptions =
     expireRegularly(cluster);
     faults = new Faults(cluster, scenario);
     timeline.runUntil(scenario.durationMs);
-    faults.stop();
+    const calmFrom = faults.stop();
+    if (canCatchUp(scenario)) history.lifetimes.calm(calmFrom);
     checkSettled(cluster, clients, history, canCatchUp(scenario));
     checkRestores(cluster);
     // With its own random numbers, like the poller.
@@ -132,7 +133,6 @@ function expireRegularly(cluster: Cluster): void {
  */
 function checkSettled(cluster: Cluster, clients: readonly Client[], { lifetimes }: History, isBusy: boolean): void {
   const { timeline } = cluster.around;
-  if (isBusy) lifetimes.calm(timeline.now);
   const end = timeline.now + REST_MS / 2;
   if (isBusy) writeUntil(end, cluster);
   timeline.runUntil(end);
