@@ -8,7 +8,7 @@ import httpx
 import pytest
 from websockets.asyncio.server import ServerConnection, serve
 
-from diminuendo import Backoff, ConnectionLostError, GatewayClient, GatewayError, JoinedRoom, RestClient
+from diminuendo import ActivityWatch, Backoff, ConnectionLostError, GatewayClient, GatewayError, JoinedRoom, RestClient
 from diminuendo._generated.gateway.sockets import PROTOCOL_VERSION
 from diminuendo.gateway.pacer import Pacer
 from diminuendo.gateway.pending_calls import PendingCalls
@@ -82,6 +82,26 @@ async def test_events_for_a_room_wait_until_it_is_joined_again() -> None:
             room = await JoinedRoom.join(client, "room")
             assert (await room.trigger("message"))["seq"] == 1
     assert received == ["join_room", "trigger", "join_room", "join_room", "trigger"]
+
+
+async def test_a_watch_that_fails_with_owner_unavailable_starts_again() -> None:
+    failure = {"type": "error", "code": "OWNER_UNAVAILABLE", "message": "No answer.", "messageType": "watch_sessions"}
+    outcomes = [failure, {"type": "activity_synced"}]
+
+    async def answer(socket: ServerConnection) -> None:
+        await socket.send(json.dumps({"type": "welcome", "protocolVersion": PROTOCOL_VERSION, "requiresAuth": False}))
+        await socket.send(json.dumps({"type": "authenticated", "identity": {}}))
+        async for text in socket:
+            message = json.loads(text)
+            await socket.send(json.dumps({"type": "ack", "ref": message["ref"], "messageType": message["type"]}))
+            if message["type"] == "watch_sessions":
+                await socket.send(json.dumps(outcomes.pop(0)))
+
+    async with serve(answer, "127.0.0.1", 0) as server:
+        port = next(iter(server.sockets)).getsockname()[1]
+        async with GatewayClient(f"http://127.0.0.1:{port}") as client, ActivityWatch(client) as watch, asyncio.timeout(60):
+            await watch.changed()
+    assert outcomes == []
 
 
 async def test_a_stream_that_ends_with_owner_unavailable_is_opened_again() -> None:

@@ -72,9 +72,6 @@ export function watchSessions(): void {
     if (before !== null) reportRequests(before, watch.sessions);
   });
   client.on("state", ({ state }) => state === "open" && setTimeout(() => void showStored().catch(() => undefined), ACTIVITY_MS));
-  client.on("error", ({ code, messageType }) => {
-    if (code === "OWNER_UNAVAILABLE" && messageType === "watch_sessions") client.watchSessions({ recent: PAGE }).catch(() => undefined);
-  });
   client.on("session_archived", ({ session }) => put(session));
   client.on("session_updated", ({ session }) => session.archived && put(session));
   client.on("session_unarchived", ({ session }) => put(session));

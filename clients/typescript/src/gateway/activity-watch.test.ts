@@ -82,3 +82,17 @@ test("a rejected subscription is reported", async () => {
   connection.refuse(await connection.next("watch_sessions"), "FORBIDDEN");
   expect(await failed.promise).toMatchObject({ code: "FORBIDDEN" });
 });
+
+test("a subscription that fails after its reply starts again if a gateway was unavailable, and is otherwise reported", async () => {
+  const gateway = await ScriptedGateway.start();
+  const client = testClient(gateway.url);
+  const failed = Promise.withResolvers<Error>();
+  new ActivityWatch(client, { onError: failed.resolve });
+  void client.connect();
+  const connection = await gateway.open();
+  for (const code of ["OWNER_UNAVAILABLE", "INTERNAL"]) {
+    connection.ack(await connection.next("watch_sessions"));
+    connection.send({ type: "error", code, message: "Failed.", messageType: "watch_sessions" });
+  }
+  expect(await failed.promise).toMatchObject({ name: "GatewayError", code: "INTERNAL" });
+});

@@ -1,4 +1,5 @@
-import type { Session, SessionActivity } from "../generated/types.ts";
+import type { ErrorEvent, Session, SessionActivity } from "../generated/types.ts";
+import { GatewayError } from "../shared/errors.ts";
 import type { DiminuendoClient } from "./client.ts";
 
 /** Options of an ActivityWatch. */
@@ -7,7 +8,7 @@ export interface ActivityWatchOptions {
   readonly recent?: number;
   /** Called after every change, and when the sessions are first known. */
   readonly onChange?: (sessions: ReadonlyMap<string, SessionActivity>) => void;
-  /** Called if the gateway rejects the subscription. */
+  /** Called if the gateway rejects the subscription, or ends it with an error. */
   readonly onError?: (error: Error) => void;
 }
 
@@ -32,6 +33,7 @@ export class ActivityWatch {
       client.on("state", ({ state }) => state === "open" && this.#start()),
       client.on("session_activity", (activity) => this.#set(activity)),
       client.on("activity_synced", () => this.#synced()),
+      client.on("error", (event) => this.#failed(event)),
       client.on("session_created", renew),
       client.on("session_updated", renew),
       client.on("session_unarchived", renew),
@@ -60,6 +62,14 @@ export class ActivityWatch {
       // A lost connection is replaced, and the subscription is renewed then.
       if (this.#client.state === "open") onError?.(error);
     });
+  }
+
+  /** Handles an error that follows the reply, while the gateway reads the current state. It has ended the subscription. */
+  #failed(event: ErrorEvent): void {
+    if (event.messageType !== "watch_sessions" || event.ref !== undefined) return;
+    // The gateway has already waited for a takeover, so no delay is needed.
+    if (event.code === "OWNER_UNAVAILABLE") this.#start();
+    else this.#options.onError?.(new GatewayError(event));
   }
 
   #known(sessionId: string): SessionActivity | undefined {

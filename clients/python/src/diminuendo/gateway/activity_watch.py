@@ -35,6 +35,7 @@ class ActivityWatch:
             client.on("state", self._state_changed),
             client.on("session_activity", self._set),
             client.on("activity_synced", self._synced),
+            client.on("error", self._failed),
             client.on("session_created", self._renew),
             client.on("session_updated", self._renew),
             client.on("session_unarchived", self._renew),
@@ -68,6 +69,11 @@ class ActivityWatch:
 
     def _state_changed(self, change: StateChange) -> None:
         if change.state == "open":
+            self._start()
+
+    def _failed(self, error: Any) -> None:
+        # This error follows the reply. The gateway has already waited for a takeover, so no delay is needed.
+        if error.get("messageType") == "watch_sessions" and error["code"] == "OWNER_UNAVAILABLE" and error.get("ref") is None:
             self._start()
 
     def _start(self) -> None:
