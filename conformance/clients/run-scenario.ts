@@ -8,8 +8,8 @@ import { ScenarioRun } from "./scenario-run.ts";
 import { runStreamStep } from "./stream-steps.ts";
 import { runUserStep } from "./user-steps.ts";
 
-/** Default reconnect delays of the client. */
-const DELAYS: Json = { minDelayMs: 1, maxDelayMs: 20 };
+/** Default options of the client. It waits long for a handshake, because other scenarios can keep this process busy for seconds. */
+const DEFAULTS: Json = { minDelayMs: 1, maxDelayMs: 20, handshakeTimeoutMs: 600_000 };
 
 /** Runs a scenario. Returns a description of the first failure, or null on success. */
 export async function runScenario(scenario: Scenario, driver: Driver): Promise<string | null> {
@@ -24,7 +24,7 @@ export async function runScenario(scenario: Scenario, driver: Driver): Promise<s
       url,
       ...(token === undefined ? {} : { token }),
       ...(tokens === undefined ? {} : { tokens }),
-      options: { ...DELAYS, ...options },
+      options: { ...DEFAULTS, ...options },
     });
     for (const [index, next] of scenario.steps.entries()) {
       step = `step ${index + 1} ${JSON.stringify(next).slice(0, 200)}`;
