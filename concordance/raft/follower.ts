@@ -4,7 +4,7 @@ import { repeatForwarded } from "./reads.ts";
 import { becomeFollower, resetElectionDeadline } from "./roles.ts";
 import { truncatesConflicts } from "./rules.ts";
 import { sendWhenDurable } from "./send.ts";
-import { isLogFull } from "./snapshots/compaction.ts";
+import { compactLog, isLogFull } from "./snapshots/compaction.ts";
 import type { RaftState } from "./state.ts";
 
 /** Records a sign of life from the leader of this term. */
@@ -17,8 +17,10 @@ export function onLeaderMessage(raft: RaftState, { from, term }: Message): void 
 
 export function onAppendRequest(raft: RaftState, request: AppendRequest): void {
   onLeaderMessage(raft, request);
+  const { log, options } = raft;
+  // A crash can undo a compaction.
+  if (log.bytes >= options.maxLogBytes) compactLog(raft);
   if (request.entries.length > 0 && isLogFull(raft)) return;
-  const { log } = raft;
   // Compacted entries were committed, so the leader has the same ones.
   const known = Math.max(0, log.baseIndex - request.prevIndex);
   const fits = known > 0 || log.termAt(request.prevIndex) === request.prevTerm;

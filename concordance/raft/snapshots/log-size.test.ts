@@ -98,3 +98,14 @@ test("a follower ignores appends while its log is full and its disk is behind th
   appendCommitted();
   expect(log.lastIndex).toBe(11);
 });
+
+test("a follower whose log is full deletes the entries before its snapshot that a crash has left", () => {
+  const lab = new TestCluster([], { options });
+  const restored = withLog(1);
+  const entries = large(10).map((payload, at) => ({ index: at + 1, term: 1, kind: "command", payload }) as const);
+  const { log } = lab.start("a", { ...restored, entries, snapshot: { ...restored.snapshot, index: 9, term: 1 } });
+  const request = { kind: "append_request", prevIndex: 10, prevTerm: 1, entries: [], commit: 9 } as const;
+  lab.input("a", { kind: "message", message: { cluster: "lab", from: "b", to: "a", term: 1, ...request } });
+  expect(lab.outputsOf("a", "compact")).toMatchObject([{ index: 9 }]);
+  expect(log.bytes).toBe(1_128);
+});
