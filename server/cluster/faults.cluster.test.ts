@@ -112,7 +112,10 @@ testWith("prlimit")(
       },
       async ({ gateway }) => {
         limitFiles(gateway.pid, 0);
-        await until("the disk is full", async () => (await fetch(`${gateway.url}/ready`)).status === 503);
+        const isUnready = async () => (await fetch(`${gateway.url}/ready`).catch(() => null))?.status === 503;
+        await until("the disk is full", () => gateway.hasEnded || isUnready());
+        // It may have missed its heartbeats, but must not crash.
+        if (gateway.hasEnded) return expect(await gateway.ended(), gateway.errors).toBe(EXIT_RESTART);
         limitFiles(gateway.pid, "unlimited");
         await progress();
       },

@@ -39,10 +39,13 @@ class Work {
   readonly id: string;
   readonly #api: ReturnType<typeof apiOf>;
   readonly #events: DurableEvent[] = [];
+  readonly #onWaiting: () => void;
 
-  constructor(api: ReturnType<typeof apiOf>, id: string) {
+  /** @param onWaiting is called while a turn waits for a worker */
+  constructor(api: ReturnType<typeof apiOf>, id: string, onWaiting: () => void) {
     this.#api = api;
     this.id = id;
+    this.#onWaiting = onWaiting;
   }
 
   async events(): Promise<DurableEvent[]> {
@@ -59,7 +62,12 @@ class Work {
     if (body.turnId === undefined) return null;
     const isEnd = (event: DurableEvent) =>
       /^turn_(complete|error|stopped)$/.test(event.type) && "turnId" in event && event.turnId === body.turnId;
-    const end = await eventually(async () => (await this.events()).find(isEnd) ?? expect.fail("The turn has not ended."));
+    const end = await eventually(async () => {
+      const events = await this.events();
+      const last = events.at(-1);
+      if (last?.type === "agent.starting" && last.isWaiting) this.#onWaiting();
+      return events.find(isEnd) ?? expect.fail("The turn has not ended.");
+    });
     return end.type === "turn_complete" ? end.finalText : null;
   }
 
@@ -97,10 +105,14 @@ test("acknowledged turns, saves and commits survive kills, lost disks, outages, 
   const startWorker = () => cluster.spawn({ ...ofWorker, HOST: "127.0.0.1" });
   const workers = await Promise.all([startWorker(), startWorker()]);
   const location = await server.add("acme/shop");
+  /** A session waits for its lost disk for as long as the bucket is absent. */
+  const endAbsence = () => {
+    if (bucket.state === "absent") bucket.state = "working";
+  };
   const begin = async (token: string) => {
     const [api, { id: repositoryId }] = [apiOf(front.url, token), await registerRepository(front, { kind: "git", location }, token)];
     await expect.poll(async () => (await api("GET", `repositories/${repositoryId}`)).body.state).toBe("ready");
-    const work = new Work(api, (await api("POST", "sessions", { agentType: "shell", source: { repositoryId } })).body.id);
+    const work = new Work(api, (await api("POST", "sessions", { agentType: "shell", source: { repositoryId } })).body.id, endAbsence);
     expect(await work.run("echo ready")).toBe("ready\n");
     return work;
   };
@@ -110,9 +122,9 @@ test("acknowledged turns, saves and commits survive kills, lost disks, outages, 
   const replace = async (worker: GatewayProcess) => {
     await cluster.declareGone(worker);
     await rm(worker.dataDir, { recursive: true, force: true, maxRetries: 5 });
-    // Sessions wait for their disk for 30 seconds, and for as long as the bucket is absent.
+    // Sessions wait for their disk for 30 seconds.
     await cluster.query("UPDATE gateways SET last_beat_at = now() - interval '1 minute' WHERE gone");
-    if (bucket.state === "absent") bucket.state = "working";
+    endAbsence();
     workers[workers.indexOf(worker)] = await startWorker();
   };
   const faults = {
