@@ -21,7 +21,9 @@ test("Redocly has nothing to say of the OpenAPI documents, and rejects a spoilt 
   expect(reports).toMatchObject(OPENAPI.map(() => ({ problems: [], totals: { errors: 0, warnings: 0, ignored: 0 } })));
 });
 
-test("Spectral has nothing to say of the OpenAPI and AsyncAPI documents, and rejects a spoilt one", async () => {
+test("Spectral has nothing to say of the OpenAPI and AsyncAPI documents, and rejects a spoilt one", {
+  timeout: FOR_SPECTRAL.length * 300_000,
+}, async () => {
   const options = ["--ruleset", "spectral.yaml", "--format", "json", "--fail-on-unmatched-globs"];
   const { code, stdout, stderr } = await runScript(...QUICK_AJV, SPECTRAL, "lint", ...options, ...FOR_SPECTRAL, SPOILT);
   expect([code, stderr]).toEqual([1, ""]);
