@@ -169,7 +169,7 @@ async function untilStarted<Started>(start: () => Promise<Started>): Promise<Sta
     try {
       return await start();
     } catch (error) {
-      if (!/left (its|the) cluster/.test(String(error))) throw error;
+      if (!/(left|cannot join) (its|the) cluster/.test(String(error))) throw error;
     }
   }
 }
