@@ -1,4 +1,4 @@
-import type { ErrorEvent, Session, SessionActivity } from "../generated/types.ts";
+import type { Error as ErrorEvent, Session, SessionActivity } from "../generated/types.ts";
 import { GatewayError } from "../shared/errors.ts";
 import type { DiminuendoClient } from "./client.ts";
 
