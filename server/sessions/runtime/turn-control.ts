@@ -8,8 +8,8 @@ import type { Approval, Approvers, StandingApprovals } from "../approvers.ts";
 import { sessionInTerminal } from "../errors.ts";
 import type { SessionLog } from "../log/session-log.ts";
 import type { SessionRecord } from "../session-record.ts";
-import { type OpenRequest, SYSTEM_USER, userOfTurn } from "../state/session-state.ts";
-import { checkAnswer, controlRejection, isApproval } from "../state/turn-checks.ts";
+import { SYSTEM_USER, userOfTurn } from "../state/session-state.ts";
+import { checkAnswer, controllableTurn, isApproval } from "../state/turn-checks.ts";
 import type { SessionLoop } from "./session-loop.ts";
 
 /** The `SessionHooks` that approvals need. */
@@ -41,7 +41,7 @@ export class TurnControl {
    */
   async stop(userId: string, responseFor: ResponseFor<string> = noResponse): Promise<string> {
     const { loop, log } = this.#options;
-    const turnId = loop.state.awaited ?? this.#controllableTurn();
+    const turnId = loop.state.awaited ?? this.#controllableTurn() ?? (await this.#refuseControl());
     loop.dispatch({ kind: "stop", userId });
     log.storeResponse(responseFor(turnId));
     await log.whenPersisted();
@@ -55,7 +55,7 @@ export class TurnControl {
    */
   async steer(content: string, userId: string, responseFor: ResponseFor<string> = noResponse): Promise<string> {
     const { loop, log } = this.#options;
-    const turnId = this.#controllableTurn();
+    const turnId = this.#controllableTurn() ?? (await this.#refuseControl());
     log.assertNotStalled();
     this.releaseForeignHost(turnId, userId);
     loop.dispatch({ kind: "steer", content, userId });
@@ -71,16 +71,17 @@ export class TurnControl {
    */
   async answer(requestId: string, answer: RequestAnswer, userId: string, responseFor: ResponseFor<string> = noResponse): Promise<void> {
     const { record, loop, log, hooks } = this.#options;
-    if (isApproval(this.#openRequest(requestId), answer)) {
+    const asked = loop.state.requests.get(requestId);
+    if (asked !== undefined && isApproval(asked, answer)) {
       await this.admitAnswer(requestId, answer, userId);
-      const approved = this.#openRequest(requestId);
-      if (approved.type === "permission_requested" && answer.optionId !== undefined) {
+      const approved = loop.state.requests.get(requestId);
+      if (approved?.type === "permission_requested" && answer.optionId !== undefined) {
         log.assertNotStalled();
         await hooks.standingApprovals().keep({ tenantId: log.tenantId, userId }, record, approved, answer.optionId);
       }
     }
     // Somebody else may have answered meanwhile.
-    const request = this.#openRequest(requestId);
+    const request = loop.state.requests.get(requestId) ?? (await log.refuse(questionNotFound()));
     checkAnswer(request, answer);
     log.assertNotStalled();
     if (!answer.dismissed) this.releaseForeignHost(request.turnId, userId);
@@ -152,17 +153,18 @@ export class TurnControl {
     return approvers.admit({ ...users, tenantId: log.tenantId, creator: record.createdBy, action: "approve requests" });
   }
 
-  #openRequest(requestId: string): OpenRequest {
-    const request = this.#options.loop.state.requests.get(requestId);
-    if (request !== undefined) return request;
-    throw new GatewayError("QUESTION_NOT_FOUND", "No open question or permission request has this ID. It may have been answered already.");
+  #controllableTurn(): string | null {
+    const { loop, record } = this.#options;
+    return record.isInTerminal ? null : controllableTurn(loop.state);
   }
 
-  #controllableTurn(): string {
-    const { loop, record } = this.#options;
-    if (record.isInTerminal) throw sessionInTerminal("NO_ACTIVE_TURN");
-    const rejection = controlRejection(loop.state);
-    if (rejection !== null || loop.state.active === null) throw new GatewayError("NO_ACTIVE_TURN", "No turn is running in this session.");
-    return loop.state.active.turn.turnId;
+  #refuseControl(): Promise<never> {
+    const { log, record } = this.#options;
+    if (record.isInTerminal) return log.refuse(sessionInTerminal("NO_ACTIVE_TURN"));
+    return log.refuse(new GatewayError("NO_ACTIVE_TURN", "No turn is running in this session."));
   }
+}
+
+function questionNotFound(): GatewayError {
+  return new GatewayError("QUESTION_NOT_FOUND", "No open question or permission request has this ID. It may have been answered already.");
 }

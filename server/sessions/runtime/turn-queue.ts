@@ -62,12 +62,14 @@ export class TurnQueue {
    * @throws GatewayError TURN_NOT_QUEUED
    */
   async change(turnId: string, change: TurnChange, userId: string): Promise<number> {
-    this.#check(this.positionOf(turnId) > 0);
+    const { loop, log, control } = this.#options;
+    if (this.positionOf(turnId) === 0) await log.refuse(turnNotQueued());
+    log.assertNotStalled();
     // An agent must not execute the words of one user on the machine of another.
-    if (change.text !== undefined) this.#options.control.releaseForeignHost(turnId, userId);
-    this.#options.loop.dispatch({ kind: "change_turn", turnId, change, userId });
+    if (change.text !== undefined) control.releaseForeignHost(turnId, userId);
+    loop.dispatch({ kind: "change_turn", turnId, change, userId });
     const position = this.positionOf(turnId);
-    await this.#options.log.whenPersisted();
+    await log.whenPersisted();
     return position;
   }
 
@@ -77,9 +79,11 @@ export class TurnQueue {
    * @throws GatewayError TURN_NOT_QUEUED
    */
   async withdraw(turnId: string, userId: string): Promise<void> {
-    this.#check(this.has(turnId));
-    this.#options.loop.dispatch({ kind: "withdraw", turnId, userId });
-    await this.#options.log.whenPersisted();
+    const { loop, log } = this.#options;
+    if (!this.has(turnId)) await log.refuse(turnNotQueued());
+    log.assertNotStalled();
+    loop.dispatch({ kind: "withdraw", turnId, userId });
+    await log.whenPersisted();
   }
 
   /** Whether a turn is queued, or will continue the work after a pause. */
@@ -90,25 +94,26 @@ export class TurnQueue {
   /** Returns the pause of the session. @throws GatewayError INVALID_STATE if it has none */
   assertPaused(): SessionPause {
     const { pause } = this.#options.loop.state;
-    if (pause === null) throw new GatewayError("INVALID_STATE", "The session is not paused. It may have continued already.");
+    if (pause === null) throw notPaused();
     return pause.shown;
   }
 
   /** Ends the pause. Resolves once the change is committed. @throws as `assertPaused` */
   async endPause(input: Extract<Input, { kind: "end_pause" | "stop_pause" }>): Promise<void> {
     const { loop, log } = this.#options;
-    this.assertPaused();
+    if (loop.state.pause === null) await log.refuse(notPaused());
     log.assertNotStalled();
     loop.dispatch(input);
     await log.whenPersisted();
   }
+}
 
-  #check(isQueued: boolean): void {
-    if (!isQueued) {
-      throw new GatewayError("TURN_NOT_QUEUED", "No queued turn has this ID. It may have started, ended or been withdrawn already.");
-    }
-    this.#options.log.assertNotStalled();
-  }
+function turnNotQueued(): GatewayError {
+  return new GatewayError("TURN_NOT_QUEUED", "No queued turn has this ID. It may have started, ended or been withdrawn already.");
+}
+
+function notPaused(): GatewayError {
+  return new GatewayError("INVALID_STATE", "The session is not paused. It may have continued already.");
 }
 
 /** Converts an accepted turn to the representation sent to clients. */

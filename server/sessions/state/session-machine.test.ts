@@ -16,7 +16,7 @@ import {
 } from "../testing/machine-inputs.ts";
 import type { Input } from "./session-machine.ts";
 import { initialState } from "./session-state.ts";
-import { controlRejection, turnRejection } from "./turn-checks.ts";
+import { controllableTurn, turnRejection } from "./turn-checks.ts";
 
 test("a turn starts before its agent is activated, and is prompted when the agent is ready", () => {
   const { types, effects, state } = play(running);
@@ -446,9 +446,9 @@ test("a turn is accepted, queued or rejected depending on running and queued tur
 });
 
 test("only a running turn can be stopped or steered", () => {
-  expect(controlRejection(initialState())).toBe("NO_ACTIVE_TURN");
-  expect(controlRejection(play(running).state)).toBeNull();
-  expect(controlRejection(play([...running, { kind: "stop", userId: "bob" }]).state)).toBe("NO_ACTIVE_TURN");
+  expect(controllableTurn(initialState())).toBeNull();
+  expect(controllableTurn(play(running).state)).toBe("t1");
+  expect(controllableTurn(play([...running, { kind: "stop", userId: "bob" }]).state)).toBeNull();
 });
 
 test("a deleted session stays closed, also if a racing request archives or reopens it", () => {

@@ -24,9 +24,9 @@ export function turnRejection(state: SessionState, whenBusy: "reject" | "queue" 
   return before - Number(state.pause === null || state.active !== null) >= LIMITS.queuedTurns ? "QUEUE_FULL" : null;
 }
 
-/** Returns the error code if there is no turn that can be stopped or steered, otherwise null. */
-export function controlRejection(state: SessionState): ErrorCode | null {
-  return state.active === null || state.active.phase === "stopping" ? "NO_ACTIVE_TURN" : null;
+/** Returns the ID of the turn that can be stopped or steered; null if there is none. */
+export function controllableTurn({ active }: SessionState): string | null {
+  return active === null || active.phase === "stopping" ? null : active.turn.turnId;
 }
 
 /**
