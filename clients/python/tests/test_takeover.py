@@ -84,9 +84,12 @@ async def test_events_for_a_room_wait_until_it_is_joined_again() -> None:
     assert received == ["join_room", "trigger", "join_room", "join_room", "trigger"]
 
 
-async def test_a_watch_that_fails_with_owner_unavailable_starts_again() -> None:
+async def test_a_watch_starts_again_after_owner_unavailable_and_reports_another_error() -> None:
     failure = {"type": "error", "code": "OWNER_UNAVAILABLE", "message": "No answer.", "messageType": "watch_sessions"}
-    outcomes = [failure, {"type": "activity_synced"}]
+    outcomes = [failure, {**failure, "code": "INTERNAL"}]
+    loop = asyncio.get_running_loop()
+    reported: asyncio.Future[GatewayError] = loop.create_future()
+    loop.set_exception_handler(lambda _, context: reported.set_result(context["exception"]))
 
     async def answer(socket: ServerConnection) -> None:
         await socket.send(json.dumps({"type": "welcome", "protocolVersion": PROTOCOL_VERSION, "requiresAuth": False}))
@@ -99,8 +102,8 @@ async def test_a_watch_that_fails_with_owner_unavailable_starts_again() -> None:
 
     async with serve(answer, "127.0.0.1", 0) as server:
         port = next(iter(server.sockets)).getsockname()[1]
-        async with GatewayClient(f"http://127.0.0.1:{port}") as client, ActivityWatch(client) as watch, asyncio.timeout(60):
-            await watch.changed()
+        async with GatewayClient(f"http://127.0.0.1:{port}") as client, ActivityWatch(client), asyncio.timeout(60):
+            assert (await reported).code == "INTERNAL"
     assert outcomes == []
 
 

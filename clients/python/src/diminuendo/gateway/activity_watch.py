@@ -7,7 +7,7 @@ from typing import Any, Self
 
 from .._generated.gateway.types import Session, SessionActivity
 from .._link import StateChange
-from ..errors import DiminuendoError
+from ..errors import DiminuendoError, GatewayError
 from .client import GatewayClient
 
 
@@ -15,7 +15,8 @@ class ActivityWatch:
     """The sessions of the tenant that are at work or were updated recently, by ID, with what they wait for. Stays up to date, also
     across reconnects, without joining the sessions. `client.answer_question` answers a request.
 
-    Use it as a context manager, or call `close` at the end.
+    Use it as a context manager, or call `close` at the end. If the gateway rejects or ends the subscription, the exception handler of
+    the event loop gets a `GatewayError`, and the next connection subscribes again.
     """
 
     def __init__(self, client: GatewayClient, *, recent: int | None = None) -> None:
@@ -72,9 +73,13 @@ class ActivityWatch:
             self._start()
 
     def _failed(self, error: Any) -> None:
-        # This error follows the reply. The gateway has already waited for a takeover, so no delay is needed.
-        if error.get("messageType") == "watch_sessions" and error["code"] == "OWNER_UNAVAILABLE" and error.get("ref") is None:
-            self._start()
+        """Handles an error that follows the reply, while the gateway reads the current state. It has ended the subscription."""
+        if error.get("messageType") != "watch_sessions" or error.get("ref") is not None:
+            return
+        if error["code"] != "OWNER_UNAVAILABLE":
+            raise GatewayError(error)
+        # The gateway has already waited for a takeover, so no delay is needed.
+        self._start()
 
     def _start(self) -> None:
         self._incoming = {}
