@@ -18,7 +18,7 @@ export function onLeaderMessage(raft: RaftState, { from, term }: Message): void 
 export function onAppendRequest(raft: RaftState, request: AppendRequest): void {
   onLeaderMessage(raft, request);
   const { log, options } = raft;
-  // A crash can undo a compaction.
+  // A crash can undo a compaction, and a former leader has kept entries for its followers.
   if (log.bytes >= options.maxLogBytes) compactLog(raft);
   if (request.entries.length > 0 && isLogFull(raft)) return;
   // Compacted entries were committed, so the leader has the same ones.
