@@ -55,6 +55,6 @@ export interface RemoteSessions {
    * @throws GatewayError OWNER_UNAVAILABLE
    */
   activities(tenantId: string, query: ActivityQuery): Promise<Activity[]>;
-  /** Returns the current state of those sessions whose owners respond quickly. */
-  current(tenantId: string, sessionIds: readonly string[]): Promise<Session[]>;
+  /** Returns the current state of those sessions whose owners respond quickly, and whether all owners have responded. */
+  current(tenantId: string, sessionIds: readonly string[]): Promise<{ sessions: Session[]; isComplete: boolean }>;
 }

@@ -1,5 +1,6 @@
 import { expect, test, vi } from "vitest";
 import type { Session } from "../../../generated/gateway/types.ts";
+import { Unreachable } from "../../core/util/gateways.ts";
 import { SseClient } from "../../test/fixtures/sse-client.ts";
 import type { TestClient } from "../../test/fixtures/test-client.ts";
 import { ADA, call, startPair } from "./testing/test-gateways.ts";
@@ -74,11 +75,26 @@ test("another gateway lists the failure of a turn until the next one starts", as
   await expect.poll(listed).toBeUndefined();
 });
 
+test("a session stays running in a list while its owner does not answer", async () => {
+  const { agents, other, direct, sessionId } = await startPair();
+  await direct.join(sessionId);
+  await direct.request({ type: "run_turn", sessionId, text: "go" }, "ack");
+  const turn = await agents.next();
+  await direct.next("session_state", ({ status }) => status === "running");
+  const asked = vi.spyOn(other.cluster, "call").mockRejectedValue(new Unreachable("No answer."));
+  const listed = async () => (await call(other, ADA, "GET", "sessions")).body["items"];
+  await expect.poll(listed).toMatchObject([{ id: sessionId, status: "running" }]);
+  expect(asked).toHaveBeenCalled();
+  asked.mockRestore();
+  turn.complete();
+});
+
 test("a list does not wait for a takeover, but a watcher's state is complete only after it", async () => {
   const { cluster, agents, owner, other, direct, sessionId } = await startPair();
   await direct.join(sessionId);
   await direct.request({ type: "run_turn", sessionId, text: "go" }, "ack");
   await agents.next();
+  await direct.next("session_state", ({ status }) => status === "running");
   const [restoring, restored] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   vi.spyOn(other.cluster.storage.files.sessions, "afterRestore").mockImplementationOnce(() => {
     restoring.resolve();
@@ -92,7 +108,7 @@ test("a list does not wait for a takeover, but a watcher's state is complete onl
   const list = await watcher.request({ type: "list_sessions" }, "session_list");
   const early = watcher.heard.filter(({ type }) => type === "activity_synced");
   restored.resolve();
-  expect([list.sessions.map(({ id }) => id), early]).toEqual([[sessionId], []]);
+  expect([list.sessions, early]).toMatchObject([[{ id: sessionId, status: "inactive" }], []]);
   await watcher.next("activity_synced");
   expect(reportsOf(watcher).at(-1)?.failure?.code).toBe("GATEWAY_RESTARTED");
 });

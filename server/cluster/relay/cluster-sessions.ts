@@ -125,9 +125,9 @@ export class ClusterSessions implements RemoteSessions {
     throw ownerUnavailable();
   }
 
-  async current(tenantId: string, sessionIds: readonly string[]): Promise<Session[]> {
+  async current(tenantId: string, sessionIds: readonly string[]): ReturnType<RemoteSessions["current"]> {
     const answers = await this.#ask<Session>(await this.#ownersOf(tenantId), CURRENT, { tenantId, sessionIds }, LIST_TIMEOUT_MS);
-    return answers.flatMap((answer) => answer ?? []);
+    return { sessions: answers.flatMap((answer) => answer ?? []), isComplete: !answers.includes(null) };
   }
 
   /** Lists the other gateways that own sessions of a tenant. */

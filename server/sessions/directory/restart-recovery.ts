@@ -104,9 +104,14 @@ export class RestartRecovery {
    * @param sessionIds sessions that are not in memory, and whose rows show an idle agent
    */
   async withoutAgent(sessionIds: readonly string[]): Promise<string[]> {
-    const { hosts, owners } = this.#options;
-    const ids = sessionIds.filter((id) => !hosts.has(id));
+    const { owners } = this.#options;
+    const ids = sessionIds.filter((id) => !this.hasInheritedAgent(id));
     return owners === undefined || ids.length === 0 ? ids : owners.withoutSteadyOwner(ids);
+  }
+
+  /** Whether the agent of a session has outlived an earlier process of this gateway. */
+  hasInheritedAgent(sessionId: string): boolean {
+    return this.#options.hosts.hasInherited(sessionId);
   }
 
   #later(tenantId: string, sessionIds: readonly string[]): void {

@@ -82,8 +82,9 @@ export class SessionList {
     return found.flat().sort((one, other) => other.updatedAt - one.updatedAt || (one.id < other.id ? 1 : -1));
   }
 
-  /** Returns the committed state of those of some sessions that are in memory. */
-  async inMemory(tenantId: string, sessionIds: readonly string[]): Promise<Session[]> {
+  /** Returns the committed state of those of some sessions that are in memory; null while one with an inherited agent is being loaded. */
+  async inMemory(tenantId: string, sessionIds: readonly string[]): Promise<Session[] | null> {
+    if (sessionIds.some((id) => this.#sessions.recovery.hasInheritedAgent(id) && !this.#sessions.arrived(tenantId, id))) return null;
     const loaded = await Promise.all(sessionIds.map((id) => this.#sessions.arrived(tenantId, id)?.catch(() => undefined)));
     const present = async ({ record, log }: SessionRuntime) => {
       const seen = toSession(record);
@@ -109,8 +110,12 @@ export class SessionList {
     const isInDoubt = (session: Session) => (isChanging(session) || ended.has(session.id)) && !this.#sessions.arrived(tenantId, session.id);
     const ids = sessions.filter(isInDoubt).map(({ id }) => id);
     if (ids.length === 0) return sessions;
-    const current = new Map((await remote.current(tenantId, ids)).map((session) => [session.id, session]));
-    return sessions.map((session) => current.get(session.id) ?? session);
+    const notInherited = new Set(ids.filter((id) => !this.#sessions.recovery.hasInheritedAgent(id)));
+    const { sessions: answered, isComplete } = await remote.current(tenantId, ids);
+    const current = new Map(answered.map((session) => [session.id, session]));
+    // A turn that no gateway runs has ended with its gateway. The takeover records that only after it has restored the files.
+    const hasEnded = ({ id, status }: Session) => isComplete && notInherited.has(id) && (status === "running" || status === "waiting");
+    return sessions.map((session) => current.get(session.id) ?? (hasEnded(session) ? { ...session, status: "inactive" } : session));
   }
 }
 

@@ -49,6 +49,8 @@ export class AgentHosts {
   readonly #sockets: HostSockets;
   readonly #keeper: HostKeeper | undefined;
   readonly #logger: Logger | undefined;
+  /** Sessions that have taken their agents, until `discardRest`. */
+  readonly #taken = new Set<string>();
   /** By the name of the socket. */
   readonly #links = new Map<string, HostLink>();
   readonly #onProcesses: ProcessListener;
@@ -82,6 +84,11 @@ export class AgentHosts {
     return this.#linkOf(sessionId) !== undefined;
   }
 
+  /** Like `has`, but until `discardRest` also if the session has taken the agent, because it may still be loading. */
+  hasInherited(sessionId: string): boolean {
+    return this.has(sessionId) || this.#taken.has(sessionId);
+  }
+
   /**
    * Returns the agent of a session that has outlived its gateway, once; null if there is none.
    *
@@ -92,6 +99,7 @@ export class AgentHosts {
     const agent = link?.former.get(sessionId);
     if (link === undefined || agent === undefined) return null;
     link.former.delete(sessionId);
+    this.#taken.add(sessionId);
     // Other agent hosts can only have the remains of earlier agents.
     this.discard(sessionId);
     const isCurrent = entry !== null && agent.entry === entryDigest(entry, process.env) && agent.isolation === isolationDigest(isolation);
@@ -106,6 +114,7 @@ export class AgentHosts {
   /** Ends the agents that no session has taken. */
   discardRest(): void {
     this.#isTakingOver = false;
+    this.#taken.clear();
     for (const link of this.#links.values()) for (const sessionId of link.former.keys()) link.discard(sessionId);
   }
 
