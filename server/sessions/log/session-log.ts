@@ -78,7 +78,7 @@ export class SessionLog extends Log {
    * Rejects with an error that follows from the state in memory, once the events of that state are committed. A client that then reads
    * the session finds the reason, such as the end of a turn. A full disk does not hold the error back.
    */
-  async refuse(error: Error): Promise<never> {
+  async reject(error: Error): Promise<never> {
     await this.whenPersisted().catch(() => undefined);
     throw error;
   }

@@ -7,18 +7,18 @@ import { TurnControl } from "./turn-control.ts";
 import { TurnQueue } from "./turn-queue.ts";
 
 /** An idle session whose last event is not committed yet. */
-function justEnded(commit) {
+function justEnded(commit: typeof stored) {
   const ignore = async () => undefined;
   const events = new EventLog({ target: { commit, isRemote: true }, publish: ignore, onStall: ignore, now: Date.now });
   const log = new SessionLog(events, "acme", "one", 0);
   log.append({ type: "session_state", status: "ready", previous: "running" });
-  const parts = { log, loop: { state: initialState() }, record: { isInTerminal: false } };
+  const parts = { log, loop: { state: initialState() }, record: { isInTerminal: false } } as never;
   return { log, turn: new TurnControl(parts), queue: new TurnQueue(parts) };
 }
 
-const stored = async (drafts) => drafts.map(() => Buffer.alloc(0));
+const stored = async (drafts: readonly unknown[]) => drafts.map(() => Buffer.alloc(0));
 
-test.each([
+test.each<[string, string, (session: ReturnType<typeof justEnded>) => Promise<unknown>]>([
   ["a stop", "NO_ACTIVE_TURN", ({ turn }) => turn.stop("ada")],
   ["guidance", "NO_ACTIVE_TURN", ({ turn }) => turn.steer("Be brief", "ada")],
   ["an answer", "QUESTION_NOT_FOUND", ({ turn }) => turn.answer("q1", { dismissed: true }, "ada")],

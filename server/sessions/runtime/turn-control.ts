@@ -41,7 +41,7 @@ export class TurnControl {
    */
   async stop(userId: string, responseFor: ResponseFor<string> = noResponse): Promise<string> {
     const { loop, log } = this.#options;
-    const turnId = loop.state.awaited ?? this.#controllableTurn() ?? (await this.#refuseControl());
+    const turnId = loop.state.awaited ?? this.#controllableTurn() ?? (await this.#rejectControl());
     loop.dispatch({ kind: "stop", userId });
     log.storeResponse(responseFor(turnId));
     await log.whenPersisted();
@@ -55,7 +55,7 @@ export class TurnControl {
    */
   async steer(content: string, userId: string, responseFor: ResponseFor<string> = noResponse): Promise<string> {
     const { loop, log } = this.#options;
-    const turnId = this.#controllableTurn() ?? (await this.#refuseControl());
+    const turnId = this.#controllableTurn() ?? (await this.#rejectControl());
     log.assertNotStalled();
     this.releaseForeignHost(turnId, userId);
     loop.dispatch({ kind: "steer", content, userId });
@@ -81,7 +81,7 @@ export class TurnControl {
       }
     }
     // Somebody else may have answered meanwhile.
-    const request = loop.state.requests.get(requestId) ?? (await log.refuse(questionNotFound()));
+    const request = loop.state.requests.get(requestId) ?? (await log.reject(questionNotFound()));
     checkAnswer(request, answer);
     log.assertNotStalled();
     if (!answer.dismissed) this.releaseForeignHost(request.turnId, userId);
@@ -158,10 +158,10 @@ export class TurnControl {
     return record.isInTerminal ? null : controllableTurn(loop.state);
   }
 
-  #refuseControl(): Promise<never> {
+  #rejectControl(): Promise<never> {
     const { log, record } = this.#options;
-    if (record.isInTerminal) return log.refuse(sessionInTerminal("NO_ACTIVE_TURN"));
-    return log.refuse(new GatewayError("NO_ACTIVE_TURN", "No turn is running in this session."));
+    if (record.isInTerminal) return log.reject(sessionInTerminal("NO_ACTIVE_TURN"));
+    return log.reject(new GatewayError("NO_ACTIVE_TURN", "No turn is running in this session."));
   }
 }
 

@@ -63,7 +63,7 @@ export class TurnQueue {
    */
   async change(turnId: string, change: TurnChange, userId: string): Promise<number> {
     const { loop, log, control } = this.#options;
-    if (this.positionOf(turnId) === 0) await log.refuse(turnNotQueued());
+    if (this.positionOf(turnId) === 0) await log.reject(turnNotQueued());
     log.assertNotStalled();
     // An agent must not execute the words of one user on the machine of another.
     if (change.text !== undefined) control.releaseForeignHost(turnId, userId);
@@ -80,7 +80,7 @@ export class TurnQueue {
    */
   async withdraw(turnId: string, userId: string): Promise<void> {
     const { loop, log } = this.#options;
-    if (!this.has(turnId)) await log.refuse(turnNotQueued());
+    if (!this.has(turnId)) await log.reject(turnNotQueued());
     log.assertNotStalled();
     loop.dispatch({ kind: "withdraw", turnId, userId });
     await log.whenPersisted();
@@ -101,7 +101,7 @@ export class TurnQueue {
   /** Ends the pause. Resolves once the change is committed. @throws as `assertPaused` */
   async endPause(input: Extract<Input, { kind: "end_pause" | "stop_pause" }>): Promise<void> {
     const { loop, log } = this.#options;
-    if (loop.state.pause === null) await log.refuse(notPaused());
+    if (loop.state.pause === null) await log.reject(notPaused());
     log.assertNotStalled();
     loop.dispatch(input);
     await log.whenPersisted();
