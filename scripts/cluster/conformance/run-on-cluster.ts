@@ -32,11 +32,11 @@ const EXPECTED = new URL("../../../conformance/expected-failures.json", import.m
 /** Checks that need a connection for longer than a gateway lives while they are replaced, beside those that mostly wait. */
 const OUTLASTING = ["acp-v1/http/idle"];
 /**
- * A drain rejects requests, closes connections, and stops idle agents. The repetition shows whether a failure had another cause.
+ * A drain rejects requests, closes connections, and ends idle agents and sign-ins. The repetition shows whether there was another cause.
  * `OUTCOME_UNKNOWN` does not indicate that: the spec reserves it for a gateway that fails.
  */
 const SIGNS_OF_DRAIN =
-  /\b(server_shutdown|SHUTTING_DOWN|GATEWAY_RESTARTED|1001|503|inactive|connection (was )?(closed|stopped)|did not answer|hang up|ECONNRESET)\b/;
+  /\b(server_shutdown|SHUTTING_DOWN|GATEWAY_RESTARTED|1001|503|inactive|connection (was )?(closed|stopped)|did not answer|hang up|ECONNRESET|gateway has ended)\b/;
 /** Steps that need a process of an earlier request. It ends when its session moves (docs/guides/terminals.md), and REST shows no sign. */
 const NEED_PROCESS = [
   "rest-v2/processes/life.ndjson:4",
