@@ -71,3 +71,20 @@ test("a person browses the workspace by keys, downloads, and edits a file that t
   expect(await findingsInBothThemes(page)).toEqual([]);
   expect(complaints).toEqual([]);
 });
+
+test("an edit stays unsaved if the gateway rejects it", async () => {
+  const work = await Work.begin(useGateway);
+  await work.turn(() => work.write("a.py", "value = 1\n"));
+  const { page } = await openConsole(await useBrowser(), `${work.gateway.url}/s/${work.sessionId}/files/a.py`);
+  const json = { type: "about:blank", title: "Forbidden", status: 403, code: "FORBIDDEN", detail: "No." };
+  await page.route(/\/files\/raw\?/, (route) =>
+    route.request().method() === "PUT" ? route.fulfill({ status: 403, contentType: "application/problem+json", json }) : route.continue(),
+  );
+  await page.getByRole("button", { name: "Edit", exact: true }).click();
+  await page.getByRole("textbox", { name: "Text of a.py" }).and(page.locator(":focus")).waitFor();
+  await page.keyboard.type("# mine\n");
+  await page.getByRole("button", { name: "Save", exact: true }).click();
+  await page.getByRole("alert").getByText("The file is not saved. No.").waitFor();
+  expect(await page.locator(".edit-state").textContent()).toBe("Not saved");
+  expect(await page.getByText("Saved", { exact: true }).count()).toBe(0);
+});

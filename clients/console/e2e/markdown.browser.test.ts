@@ -71,3 +71,20 @@ test("formulas, diagrams, alerts, footnotes and the workspace's files are shown 
   expect(page.url()).toBe(`${gateway.url}/s/${id}/files/report.txt?line=2`);
   expect(complaints).toEqual([]);
 });
+
+test("code is not reported as copied if the browser rejects both ways to copy it", async () => {
+  const gateway = await startTestGateway({ catalogue: shellAgents() });
+  const client = await gateway.connect();
+  const id = await client.createSession("shell");
+  await client.join(id);
+  await runShell(client, id, `echo ${Buffer.from("```\nls\n```\n").toString("base64")} | base64 -d`);
+  const { page } = await openConsole(await useBrowser(), `${gateway.url}/s/${id}`);
+  await page.evaluate(() => {
+    navigator.clipboard.writeText = () => Promise.reject(new DOMException("Denied", "NotAllowedError"));
+    document.execCommand = () => false;
+  });
+  const button = page.locator(".turn .prose").last().locator(".code").getByRole("button");
+  await button.click();
+  await page.getByRole("alert").getByText("This browser does not let the page copy.").waitFor();
+  expect(await button.textContent()).toBe("Copy");
+});

@@ -70,7 +70,8 @@ async function show({ tag, closed, title, text, subject, answerPath, choices = [
 /** Sends the answer of a button. Opens the page if the gateway does not accept it. */
 async function answer(target: NotificationTarget, choice: string): Promise<void> {
   const url = new URL(target.answerPath ?? "", worker.registration.scope);
-  const answered = await fetch(url, { method: "POST", body: new URLSearchParams({ choice }) }).catch(() => null);
+  // A redirect, as to the sign-in page of a proxy, would end with the status 200 although the gateway has received nothing.
+  const answered = await fetch(url, { method: "POST", body: new URLSearchParams({ choice }), redirect: "error" }).catch(() => null);
   if (answered?.ok !== true) await openPage(target);
 }
 

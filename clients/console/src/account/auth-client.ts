@@ -29,7 +29,11 @@ export async function auth<Answer>(path: string, body?: object): Promise<Answer>
     await new Promise((resolve) => setTimeout(resolve, seconds * 1000));
     response = await send();
   }
-  const answer = (await response.json().catch(() => ({}))) as Partial<Record<"code" | "message" | "detail" | "error_description", string>>;
+  const answer = (await response.json().catch(() => {
+    // Every success of the gateway is JSON. The sign-in page of a proxy also has the status 200.
+    if (response.ok) throw new AuthError("UNEXPECTED_RESPONSE", "The gateway has not confirmed this. Reload the page, and try again.");
+    return {};
+  })) as Partial<Record<"code" | "message" | "detail" | "error_description", string>>;
   if (response.ok) return answer as Answer;
   // The message refers to a link, and that of the sign-up may have expired.
   if (answer.code === "EMAIL_NOT_VERIFIED") await auth("send-verification-email", { email: (await signedInUser())?.email });
