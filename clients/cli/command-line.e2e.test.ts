@@ -1,5 +1,7 @@
-import { execFileSync } from "node:child_process";
-import { expect, test } from "vitest";
+import { execFileSync, spawnSync } from "node:child_process";
+import { open } from "node:fs/promises";
+import { devNull } from "node:os";
+import { expect, onTestFinished, test } from "vitest";
 import { testWith } from "../../scripts/test/needs.ts";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
 import { checkUrl } from "./arguments.ts";
@@ -7,6 +9,7 @@ import { type CommandLine, readCommandLine } from "./command-line.ts";
 import { COMMANDS } from "./commands.ts";
 import { UsageError } from "./errors.ts";
 import { helpHint, helpOf, helpOfAll, overview } from "./help.ts";
+import { DIMINUENDO } from "./testing/bridge-process.ts";
 
 const ID = "126cc517-ba80-4473-b59d-b0de11420f13";
 
@@ -105,4 +108,11 @@ testWith("bash")("the example of each command is a valid command line of it", as
     // Concordance parses its own arguments.
     if (name !== "concordance") expect(read(name, ...words)).not.toBeNull();
   }
+});
+
+test("a command fails if its output cannot be written", async () => {
+  const readOnly = await open(devNull, "r");
+  onTestFinished(() => readOnly.close());
+  const result = spawnSync(process.execPath, [DIMINUENDO, "--help"], { stdio: ["ignore", readOnly.fd, "pipe"], encoding: "utf8" });
+  expect([result.status, result.stderr]).toEqual([1, expect.stringContaining("The output cannot be written: EBADF")]);
 });

@@ -21,6 +21,15 @@ test("only a complete download replaces a file, and no partial file remains", as
   expect((await stat(path)).mode & 0o777).toBe(0o600);
 });
 
+test("a download follows a link, and keeps the mode of the file", async () => {
+  const folder = await temporaryFolder();
+  const [path, link] = [join(folder, "secret"), join(folder, "link")];
+  await writeFile(path, "earlier", { mode: 0o600 });
+  await symlink(path, link);
+  await saveDownload(download("whole"), link);
+  expect([await readFile(path, "utf8"), (await stat(path)).mode & 0o777, await readlink(link)]).toEqual(["whole", 0o600, path]);
+});
+
 test("a download to a device does not replace it", async () => {
   // With a symlink, a failure of this test cannot replace the device itself.
   const path = join(await temporaryFolder(), "device");

@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { createWriteStream } from "node:fs";
-import { open, rename, rm, stat } from "node:fs/promises";
+import { open, realpath, rename, rm, stat } from "node:fs/promises";
 import { basename, resolve } from "node:path";
 import { pipeline } from "node:stream/promises";
 import type { Attachment, RestClient, UploadedFile, UploadOptions, UploadSource } from "#sdk";
@@ -57,14 +57,20 @@ export async function uploadLocalFile(rest: RestClient, file: LocalFile, options
   }
 }
 
-/** Writes a download to a file. One that fails leaves an existing file unchanged. */
-export async function saveDownload(content: AsyncIterable<Uint8Array>, path: string, mode = 0o666): Promise<void> {
+/**
+ * Writes a download to a file. One that fails leaves an existing file unchanged.
+ *
+ * @param mode default: that of the existing file
+ */
+export async function saveDownload(content: AsyncIterable<Uint8Array> | Uint8Array[], path: string, mode?: number): Promise<void> {
+  const existing = await stat(path).catch(() => null);
   // A device or a pipe must not be replaced.
-  if ((await stat(path).catch(() => null))?.isFile() === false) return pipeline(content, createWriteStream(path));
-  const temporary = `${path}.${randomUUID().slice(0, 8)}.part`;
+  if (existing?.isFile() === false) return pipeline(content, createWriteStream(path));
+  const target = existing === null ? path : await realpath(path);
+  const temporary = `${target}.${randomUUID().slice(0, 8)}.part`;
   try {
-    await pipeline(content, createWriteStream(temporary, { flags: "wx", mode }));
-    await rename(temporary, path);
+    await pipeline(content, createWriteStream(temporary, { flags: "wx", mode: mode ?? existing?.mode }));
+    await rename(temporary, target);
   } finally {
     await rm(temporary, { force: true });
   }

@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
@@ -55,4 +55,17 @@ test("logout keeps the login unless the gateway has ended its session", async ()
     await failed;
   }
   expect(file.get(gateway.url)).toEqual(OLD);
+});
+
+test("logout fails if the file of logins cannot be written", async () => {
+  const folder = await mkdtemp(join(tmpdir(), "logins-"));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  vi.stubEnv("XDG_CONFIG_HOME", folder);
+  const gateway = await ScriptedHttpGateway.start();
+  new LoginFile(process.env).set(gateway.url, OLD);
+  // A folder takes the name of the temporary file.
+  await mkdir(join(folder, "diminuendo", `logins.json.${process.pid}`));
+  const failed = expect(logout(gateway.url)).rejects.toThrow("EISDIR");
+  (await gateway.next()).answer(200, { ended: 1 });
+  await failed;
 });

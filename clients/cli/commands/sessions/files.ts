@@ -1,8 +1,8 @@
-import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { command } from "../../command.ts";
 import { CommandError } from "../../errors.ts";
 import { formatFiles } from "../../format/listings.ts";
+import { saveDownload } from "../../local-file.ts";
 import { OUTPUT_OPTION, SESSION } from "../../options/shared-options.ts";
 import { printable, styleOf } from "../../output.ts";
 
@@ -47,7 +47,7 @@ export const COMMANDS = [
       const { body } = await (iteration === undefined ? sessionFiles.content(place) : sessionFiles.at({ ...place, iteration }));
       const content = Buffer.from(body.content, body.encoding);
       const file = options.output;
-      if (file !== undefined) await writeFile(file, content);
+      if (file !== undefined) await saveDownload([content], file);
       else if (options.json) return { json: body };
       else if (body.encoding === "utf8") process.stdout.write(printable(body.content));
       else if (process.stdout.isTTY) throw new CommandError("The file is not text. Write it to a file with --output FILE.");

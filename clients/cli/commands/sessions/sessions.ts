@@ -1,7 +1,3 @@
-import { createWriteStream } from "node:fs";
-import { Readable } from "node:stream";
-import { pipeline } from "node:stream/promises";
-import type { ReadableStream } from "node:stream/web";
 import type { Session } from "#sdk";
 import { columns } from "../../../../packages/text-files/columns.ts";
 import { UNSTORED_WARNING } from "../../../../packages/text-files/unstored-warnings.ts";
@@ -18,6 +14,7 @@ import { memberNames } from "../../format/member-names.ts";
 import { sessionList, sessionTable } from "../../format/session-list.ts";
 import { activityReader, statusRows } from "../../format/session-status.ts";
 import { settingsTable } from "../../format/settings-table.ts";
+import { saveDownload } from "../../local-file.ts";
 import { noteMissingSandbox, readSettings, SETTING_OPTIONS } from "../../options/agent-settings.ts";
 import { NEW_SESSION_OPTIONS, newSession } from "../../options/new-session.ts";
 import { readSource } from "../../options/repository-options.ts";
@@ -166,7 +163,7 @@ export const COMMANDS = [
       const { body } = await rest.sessions.export({ sessionId, format });
       const file = options.output;
       if (file === undefined) await printBody(body);
-      else if (body.body !== null) await pipeline(Readable.fromWeb(body.body as ReadableStream), createWriteStream(file));
+      else await saveDownload((body.body ?? []) as AsyncIterable<Uint8Array>, file);
       return {};
     },
   }),
