@@ -16,6 +16,8 @@ const server = Bun.serve({
 });
 console.log(JSON.stringify({ port: server.port }));
 for await (const line of console) {
+  // Bun yields an empty line at the end of the input.
+  if (line === "") break;
   const { events, perTick, payload } = JSON.parse(line);
   for (let sent = 0; sent < events; ) {
     for (let count = 0; count < perTick && sent < events; count++, sent++) server.publish("all", payload);
