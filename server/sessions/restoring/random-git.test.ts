@@ -17,7 +17,8 @@ const OPERATIONS = {
   link: 'put "$p" x; rm "$p"; ln -s "nowhere-$w" "$p"',
   linkToFolder: "rm -rf link; ln -s d link",
   folder: 'put "$p" x; rm "$p"; put "$p/inner" "$w"',
-  rename: 'git mv "$p" "$q" || mv "$p" "$q"',
+  // A rewind keeps a file that has left an ignored folder, because no other copy exists. `rewind-service.test.ts` tests that.
+  rename: 'test "$p" = ./out/x || git mv "$p" "$q" || mv "$p" "$q"',
   stage: 'git add "$p"',
   partlyStage: 'put "$p" "$w"; git add "$p"; echo more >> "$p"',
   unstage: 'git rm -rq --cached "$p"',
