@@ -10,8 +10,9 @@ import { RELEASED } from "./releases.ts";
 const FORMATS = (await readdir(RELEASED)).filter((name) => name.startsWith("backup-"));
 
 test.each(FORMATS)("%s is restored with its session, workspace, configuration and room", async (format) => {
-  const { dataDir } = await restored(fileURLToPath(new URL(`${format}/backup.tar.gz`, RELEASED)));
-  const gateway = await startTestGateway({ dataDir });
+  const { dataDir, manifest } = await restored(fileURLToPath(new URL(`${format}/backup.tar.gz`, RELEASED)));
+  // The room has no history, so a later sweep would remove its event.
+  const gateway = await startTestGateway({ dataDir, now: () => Date.parse(manifest.createdAt) });
   const itemsOf = async (path: string) =>
     ((await (await gateway.request("GET", `/api/v1/${path}`)).json()) as { items: { id: string }[] }).items;
   const sessions = await itemsOf("sessions");
