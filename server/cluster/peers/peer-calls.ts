@@ -2,6 +2,7 @@ import { once } from "node:events";
 import { Agent, type IncomingMessage, type ServerResponse, request as send } from "node:http";
 import { text } from "node:stream/consumers";
 import type { ErrorCode } from "../../../generated/gateway/types.ts";
+import { LeftClusterError } from "../../../packages/event-log/storage-error.ts";
 import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Logger } from "../../core/observability/logger.ts";
@@ -103,14 +104,19 @@ export class PeerCalls {
     const { id, sync, logger } = this.#options;
     const closed = new AbortController();
     response.once("close", () => closed.abort());
+    const refuse = () => void response.writeHead(503, { connection: "close" }).end();
+    let hasBegun = false;
     let body: string;
     try {
       const answer = this.#answers.get(decodeURIComponent(request.url?.slice(CALLS.length) ?? ""));
-      if (answer === undefined || request.headers[TO_HEADER] !== id) return void response.writeHead(503, { connection: "close" }).end();
+      if (answer === undefined || request.headers[TO_HEADER] !== id) return refuse();
       const [sent] = await Promise.all([text(request).then(parseExact), sync()]);
+      hasBegun = true;
       body = JSON.stringify({ result: await answer((sent as { request: never }).request, closed.signal) });
     } catch (error) {
       if (closed.signal.aborted) return;
+      // The call has had no effect, so its caller can go on without this gateway.
+      if (!hasBegun && error instanceof LeftClusterError) return refuse();
       body = JSON.stringify(failedOutcome(error, logger));
     }
     response.writeHead(200, { "content-type": "application/json" }).end(body);
