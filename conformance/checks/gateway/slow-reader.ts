@@ -55,6 +55,8 @@ export const SLOW_READER_CHECKS: readonly Check[] = [
       for (let turns = fewest; turns <= max && !wasClosedAsSlow; turns += 1) {
         const slow = await context.connect();
         await join(slow, sessionId, seen.length, "WS-SLOW-1");
+        // What an earlier round has lost is replayed before the pause, and is not buffered.
+        const replayed = durableEvents(context, slow.frames, sessionId).length;
         slow.peer.pause();
         await floodBeside(context, active, sessionId, turns);
         slow.peer.resume();
@@ -63,7 +65,7 @@ export const SLOW_READER_CHECKS: readonly Check[] = [
         wasClosedAsSlow = code === 4408;
         verify(code === null || code === 4408 || code === 1006, "WS-SLOW-1", "Wrong close code.", code);
         const got = durableEvents(context, slow.frames, sessionId);
-        const bytes = got.reduce((sum, event) => sum + Buffer.byteLength(JSON.stringify(event)), 0);
+        const bytes = got.slice(replayed).reduce((sum, event) => sum + Buffer.byteLength(JSON.stringify(event)), 0);
         verify(bytes < context.limit("sendBufferBytes") + KERNELS_BYTES, "WS-SLOW-1", "More data was buffered than allowed.", bytes);
         verify(
           turns > fewest || code === null,
