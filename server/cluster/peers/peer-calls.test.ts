@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { LeftClusterError } from "../../../packages/event-log/storage-error.ts";
 import { createLogger } from "../../core/observability/logger.ts";
 import { Unreachable } from "../../core/util/gateways.ts";
-import { PeerCalls } from "./peer-calls.ts";
+import { PeerCalls, type PeerCallsOptions } from "./peer-calls.ts";
 
 test("calls to a gateway that hangs fail once it is gone, also those that begin afterwards", async () => {
   const hanging = createServer().listen(0, "127.0.0.1");
@@ -30,10 +30,10 @@ test.each([
 ])("a gateway that leaves the cluster %s", async (_, failing, expected) => {
   const listener = createServer().listen(0, "127.0.0.1");
   await once(listener, "listening");
-  const step = (name) => async () => {
+  const step = (name: string) => async () => {
     if (name === failing) throw new LeftClusterError();
   };
-  const server = { headers: {}, relay: (_path, { request }) => void listener.on("request", request) };
+  const server: PeerCallsOptions["server"] = { headers: {}, relay: (_path, { request }) => request && listener.on("request", request) };
   const calls = new PeerCalls({ id: "own", server, sync: step("sync"), logger: createLogger("silent") });
   onTestFinished(() => {
     calls.close();

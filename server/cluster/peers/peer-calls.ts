@@ -115,7 +115,7 @@ export class PeerCalls {
       body = JSON.stringify({ result: await answer((sent as { request: never }).request, closed.signal) });
     } catch (error) {
       if (closed.signal.aborted) return;
-      // The call has had no effect, so its caller can go on without this gateway.
+      // The call has had no effect, so its caller can continue without this gateway.
       if (!hasBegun && error instanceof LeftClusterError) return refuse();
       body = JSON.stringify(failedOutcome(error, logger));
     }
