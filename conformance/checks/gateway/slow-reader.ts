@@ -2,13 +2,13 @@ import type { Check } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { type Connection, verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
 import type { JsonObject } from "../../trace/format.ts";
+import { SOCKET_BUFFER_BYTES } from "../../wire/peer.ts";
 import { createSession, durableEvents, join, runTurn, TURN_MS, waitForTurnEnd } from "./session-steps.ts";
 
 /** Text of a turn in KiB, which fits into one event. It is sent twice: in chunks, and again in the last event. */
 const TURN_KIB = 700;
 const TURN_BYTES = 2 * TURN_KIB * 1024;
-/** Upper bound for the socket buffers of both sides, in addition to the server's send buffer. */
-const KERNELS_BYTES = 16 * 1024 * 1024;
+const MAX_ROUNDS = 20;
 /** Maximum response time for other clients while one does not read. */
 const PROMPT_MS = 5000;
 
@@ -48,11 +48,12 @@ export const SLOW_READER_CHECKS: readonly Check[] = [
       await join(active, sessionId);
       const seen: JsonObject[] = [];
       const fewest = Math.floor(context.limit("sendBufferBytes") / TURN_BYTES);
-      const max = Math.ceil((context.limit("sendBufferBytes") + KERNELS_BYTES) / TURN_BYTES);
+      const maxBytes = context.limit("sendBufferBytes") + SOCKET_BUFFER_BYTES;
+      let turns = fewest;
       let wasClosedAsSlow = false;
-      // The size of the socket buffers is unknown. Send slightly more in each round to find the point at which the server closes the
-      // connection, so that the client can still read the close code before the server gives up sending it.
-      for (let turns = fewest; turns <= max && !wasClosedAsSlow; turns += 1) {
+      // The socket buffers differ between connections. Search for the point at which the server closes the connection, so that the
+      // client can still read the close code before the server gives up sending it.
+      for (let round = 0; round < MAX_ROUNDS && !wasClosedAsSlow; round += 1) {
         const slow = await context.connect();
         await join(slow, sessionId, seen.length, "WS-SLOW-1");
         // What an earlier round has lost is replayed before the pause, and is not buffered.
@@ -66,7 +67,7 @@ export const SLOW_READER_CHECKS: readonly Check[] = [
         verify(code === null || code === 4408 || code === 1006, "WS-SLOW-1", "Wrong close code.", code);
         const got = durableEvents(context, slow.frames, sessionId);
         const bytes = got.slice(replayed).reduce((sum, event) => sum + Buffer.byteLength(JSON.stringify(event)), 0);
-        verify(bytes < context.limit("sendBufferBytes") + KERNELS_BYTES, "WS-SLOW-1", "More data was buffered than allowed.", bytes);
+        verify(bytes < maxBytes, "WS-SLOW-1", "More data was buffered than allowed.", bytes);
         verify(
           turns > fewest || code === null,
           "WS-SLOW-1",
@@ -75,6 +76,8 @@ export const SLOW_READER_CHECKS: readonly Check[] = [
         );
         seen.push(...got);
         slow.peer.close(1000);
+        // Without a close frame, the client has resumed too late.
+        turns = code === 1006 ? turns - 1 : Math.min(Math.floor(turns * 1.25) + 1, Math.ceil(maxBytes / TURN_BYTES));
       }
       verify(wasClosedAsSlow, "WS-SLOW-1", "No connection was closed with the code for slow consumers.");
       const back = await context.connect();
