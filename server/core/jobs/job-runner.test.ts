@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { addJob, cancelJob, runJobNow, runJobsNow } from "./add-job.ts";
 import { FinalError, type JobContext, type JobDefinition, JobError, LaterError } from "./job.ts";
 import { ACME, openTestJobs } from "./testing/test-jobs.ts";
@@ -279,18 +279,22 @@ test("a job that only waits for an endpoint takes no place of others, nor does o
 test("a tenant with many jobs does not delay those of others", async () => {
   const gates = new Map<string, () => void>();
   const order: string[] = [];
-  const { storage } = await openTestJobs([
+  const { storage, runner } = await openTestJobs([
     testJob(async (input, { tenantId }) => {
       order.push(`${tenantId} ${input}`);
       await new Promise<void>((resolve) => gates.set(input, resolve));
     }),
   ]);
+  const takes = vi.spyOn(storage, "transactAndRead");
+  await runner.openTenant("three");
   for (const tenantId of ["one", "two"]) {
     const many = Array.from({ length: 30 }, (_, index) => add(`${tenantId} ${index}`)).flat();
     await storage.transact({ kind: "registry", tenantId }, many);
   }
   await expect.poll(() => order.length).toBe(16);
   await storage.transact({ kind: "registry", tenantId: "three" }, add("three"));
+  // A tenant joins the line once the runner has found no room for its job.
+  await expect.poll(() => takes.mock.settledResults.every(({ type }) => type === "fulfilled")).toBe(true);
   for (const [index, ended] of ["one 0", "one 1", "one 2"].entries()) {
     gates.get(ended)?.();
     await expect.poll(() => order.length).toBe(17 + index);
