@@ -1,8 +1,11 @@
+import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { loadChecks } from "../../../conformance/checks/load-checks.ts";
 import type { Check, Outcome } from "../../../conformance/runner/check.ts";
 import { applyExpectedFailures, type ExpectedFailure, type ReportedOutcome } from "../../../conformance/runner/expected-failures.ts";
+import { TRACES } from "../../../conformance/runner/load-traces.ts";
 import { runChecks } from "../../../conformance/runner/run-checks.ts";
 import { selectChecks } from "../../../conformance/runner/select-checks.ts";
 import type { Spec } from "../../../conformance/spec/spec.ts";
@@ -37,13 +40,6 @@ const OUTLASTING = ["acp-v1/http/idle"];
  */
 const SIGNS_OF_DRAIN =
   /\b(server_shutdown|SHUTTING_DOWN|GATEWAY_RESTARTED|1001|503|inactive|connection (was )?(closed|stopped)|did not answer|hang up|ECONNRESET|gateway has ended)\b/;
-/** Steps that need a process of an earlier request. It ends when its session moves (docs/guides/terminals.md), and REST shows no sign. */
-const NEED_PROCESS = [
-  "rest-v2/processes/life.ndjson:4",
-  "rest-v2/processes/life.ndjson:5",
-  "rest-v4/recorded/agents.ndjson:19",
-  "rest-v4/recorded/agents.ndjson:20",
-];
 
 /** Runs checks of the conformance suite with each connection to another of three gateways, or to the front of three workers. */
 export async function runOnCluster(run: ClusterRun): Promise<ReportedOutcome[]> {
@@ -100,6 +96,18 @@ async function startTarget(gateway: readonly string[], lasting: WeakSet<ServerRe
 }
 
 /** Whether a failure may be the effect of a drain, which the protocol allows at any time. Checks do not reconnect. */
-function hasMetDrain({ what, received, place = "" }: Outcome): boolean {
-  return NEED_PROCESS.includes(place) || SIGNS_OF_DRAIN.test(JSON.stringify([what, received]));
+function hasMetDrain({ what, received, place }: Outcome): boolean {
+  return (place !== undefined && needsProcess(place)) || SIGNS_OF_DRAIN.test(JSON.stringify([what, received]));
+}
+
+/**
+ * Whether a step of a trace asks for a process of an earlier one. That ends when its session moves (docs/operate/workers.md), and REST
+ * shows no sign.
+ *
+ * @param place file and line
+ */
+export function needsProcess(place: string): boolean {
+  const [file = "", line] = place.split(":");
+  const step = readFileSync(join(TRACES, file), "utf8").split("\n")[Number(line) - 1] ?? "";
+  return /"method": ?"(GET|DELETE)", ?"path": ?"[^"]*\/processes\b/.test(step);
 }
