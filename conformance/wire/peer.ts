@@ -1,11 +1,5 @@
 import type { Json } from "../trace/format.ts";
 
-/**
- * Upper bound for the data that sockets absorb for a paused client. Linux grows a send buffer to 4 MiB, and a receive buffer to 32 MiB
- * if its reader is fast at first, as a proxy is.
- */
-export const SOCKET_BUFFER_BYTES = 48 * 1024 * 1024;
-
 /** An item received on a connection. */
 export type Incoming =
   | { kind: "frame"; frame: Json; bytes: number }

@@ -3,11 +3,12 @@ import type { Check } from "../../runner/check.ts";
 import { awaitedLater } from "../../runner/check.ts";
 import { type Connection, callForResult, rpcErrorCode, verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
 import type { Json, JsonObject } from "../../trace/format.ts";
-import { SOCKET_BUFFER_BYTES } from "../../wire/peer.ts";
 import { callAll, nextChange, numberedWrites, openStream } from "./calls.ts";
 
 const WATCHERS = 8;
 const WRITES = 600;
+/** Upper bound for the socket buffers, which absorb data for a client that does not read. Linux lets that of a proxy grow to 32 MiB. */
+const SYSTEM_BUFFER_BYTES = 48 * 2 ** 20;
 
 /** Returns the values of the next changes of a subscription. */
 async function valuesOf(connection: Connection, count: number, rule: string): Promise<Json[]> {
@@ -94,7 +95,7 @@ export const WATCH_CHECKS: Check[] = [
       for (const connection of [sleeper, reader]) await callForResult(connection, "watch/subscribe", { namespace }, "CC-WATCH-1");
       sleeper.peer.pause();
       const value = "x".repeat(context.limit("valueBytes") / 2);
-      const count = Math.ceil((context.limit("subscriberBufferBytes") + SOCKET_BUFFER_BYTES) / value.length);
+      const count = Math.ceil((context.limit("subscriberBufferBytes") + SYSTEM_BUFFER_BYTES) / value.length);
       const keys = Array.from({ length: count }, (_, at) => String(at));
       for (const key of keys) await callForResult(writer, "kv/set", { namespace, key, value }, "CC-WATCH-1");
       const read: Json[] = [];

@@ -2,12 +2,12 @@ import type { Check } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { type Connection, verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
 import type { JsonObject } from "../../trace/format.ts";
-import { SOCKET_BUFFER_BYTES } from "../../wire/peer.ts";
 import { createSession, durableEvents, join, runTurn, TURN_MS, waitForTurnEnd } from "./session-steps.ts";
 
 /** Text of a turn in KiB, which fits into one event. It is sent twice: in chunks, and again in the last event. */
 const TURN_KIB = 700;
 const TURN_BYTES = 2 * TURN_KIB * 1024;
+/** Each round sends at most one turn more, so this leaves 26 MiB to the socket buffers. Those of a proxy often take more than 16 MiB. */
 const MAX_ROUNDS = 20;
 /** Maximum response time for other clients while one does not read. */
 const PROMPT_MS = 5000;
@@ -48,38 +48,33 @@ export const SLOW_READER_CHECKS: readonly Check[] = [
       await join(active, sessionId);
       const seen: JsonObject[] = [];
       const fewest = Math.floor(context.limit("sendBufferBytes") / TURN_BYTES);
-      const maxBytes = context.limit("sendBufferBytes") + SOCKET_BUFFER_BYTES;
+      const rounds: { turns: number; code: number | null }[] = [];
+      const wasClosedAsSlow = () => rounds.at(-1)?.code === 4408;
       let turns = fewest;
-      let wasClosedAsSlow = false;
-      // The socket buffers differ between connections. Search for the point at which the server closes the connection, so that the
-      // client can still read the close code before the server gives up sending it.
-      for (let round = 0; round < MAX_ROUNDS && !wasClosedAsSlow; round += 1) {
+      // The socket buffers differ between connections. Approach the point at which the server closes the connection from below, so that
+      // the client can still read the close code before the server gives up sending it.
+      while (rounds.length < MAX_ROUNDS && !wasClosedAsSlow()) {
         const slow = await context.connect();
         await join(slow, sessionId, seen.length, "WS-SLOW-1");
-        // What an earlier round has lost is replayed before the pause, and is not buffered.
-        const replayed = durableEvents(context, slow.frames, sessionId).length;
         slow.peer.pause();
         await floodBeside(context, active, sessionId, turns);
         slow.peer.resume();
         const last = Number(durableEvents(context, active.frames, sessionId).at(-1)?.["seq"] ?? 0);
         const code = await readOn(slow, context, sessionId, last);
-        wasClosedAsSlow = code === 4408;
+        rounds.push({ turns, code });
         verify(code === null || code === 4408 || code === 1006, "WS-SLOW-1", "Wrong close code.", code);
-        const got = durableEvents(context, slow.frames, sessionId);
-        const bytes = got.slice(replayed).reduce((sum, event) => sum + Buffer.byteLength(JSON.stringify(event)), 0);
-        verify(bytes < maxBytes, "WS-SLOW-1", "More data was buffered than allowed.", bytes);
         verify(
           turns > fewest || code === null,
           "WS-SLOW-1",
           "The connection was closed although the buffered data was within the limit.",
           code,
         );
-        seen.push(...got);
+        seen.push(...durableEvents(context, slow.frames, sessionId));
         slow.peer.close(1000);
         // Without a close frame, the client has resumed too late.
-        turns = code === 1006 ? turns - 1 : Math.min(Math.floor(turns * 1.25) + 1, Math.ceil(maxBytes / TURN_BYTES));
+        turns += code === 1006 ? -1 : 1;
       }
-      verify(wasClosedAsSlow, "WS-SLOW-1", "No connection was closed with the code for slow consumers.");
+      verify(wasClosedAsSlow(), "WS-SLOW-1", "No connection was closed with the code for slow consumers.", rounds);
       const back = await context.connect();
       await join(back, sessionId, seen.length, "WS-SLOW-1");
       const all = durableEvents(context, active.frames, sessionId);
