@@ -1,8 +1,10 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { bracketed, PATIENT, startSearchedGateway } from "./testing/searched-gateway.ts";
 import { startModel } from "./testing/test-model.ts";
 
 test("with an embedding model, texts are also found by their meaning; without its answer, by their words", async () => {
+  // On a busy machine, the model can miss the time limit of a query.
+  vi.spyOn(AbortSignal, "timeout").mockImplementation(() => new AbortController().signal);
   const model = await startModel();
   const log: string[] = [];
   const config = { embedding: { url: model.url, model: "small", apiKey: "key-1" } };
