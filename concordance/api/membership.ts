@@ -86,11 +86,26 @@ export class Membership implements ClusterMethods<unknown> {
    *
    * @throws ConcordanceError INVALID_REQUEST
    */
-  async #verifyAddress({ id, lastContactMs, matchIndex }: MemberStatus, address: string): Promise<void> {
-    const found = (await this.#link.call(address, "cluster/status", {}).catch(() => null)) as ClusterStatus | null;
-    const isRunning = (matchIndex ?? 0) > 0 && lastContactMs !== null && lastContactMs < RUNNING_MS;
-    if (found === null ? !isRunning : found.nodeId === id && found.clusterId === this.#node.cluster) return;
-    throw wrongAddress(id, address, found?.nodeId ?? null);
+  async #verifyAddress(member: MemberStatus, address: string): Promise<void> {
+    const found = await this.#statusAt(address);
+    if (found === null ? !(await this.#isRunning(member)) : this.#isOf(member, found)) return;
+    throw wrongAddress(member.id, address, found?.nodeId ?? null);
+  }
+
+  async #isRunning(member: MemberStatus): Promise<boolean> {
+    const { address, lastContactMs, matchIndex } = member;
+    if (lastContactMs === null || lastContactMs >= RUNNING_MS) return false;
+    // After an election or a join, the leader cannot tell yet whether the member responds.
+    return (matchIndex ?? 0) > 0 || this.#isOf(member, await this.#statusAt(address));
+  }
+
+  #isOf({ id }: MemberStatus, status: ClusterStatus | null): boolean {
+    return status?.nodeId === id && status.clusterId === this.#node.cluster;
+  }
+
+  /** Returns null if no node responds at the address. */
+  #statusAt(address: string): Promise<ClusterStatus | null> {
+    return this.#link.call(address, "cluster/status", {}).then(asStatus, () => null);
   }
 
   #status(): ClusterStatus {
