@@ -95,7 +95,7 @@ export class Membership implements ClusterMethods<unknown> {
   async #isRunning(member: MemberStatus): Promise<boolean> {
     const { address, lastContactMs, matchIndex } = member;
     if (lastContactMs === null || lastContactMs >= RUNNING_MS) return false;
-    // After an election or a join, the leader cannot tell yet whether the member responds.
+    // After an election or a join, the leader does not know yet whether the member responds.
     return (matchIndex ?? 0) > 0 || this.#isOf(member, await this.#statusAt(address));
   }
 
