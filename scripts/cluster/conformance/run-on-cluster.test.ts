@@ -1,5 +1,7 @@
 import { expect, test } from "vitest";
-import { needsProcess } from "./run-on-cluster.ts";
+import { placesThatNeedProcess } from "./run-on-cluster.ts";
+
+const places = await placesThatNeedProcess();
 
 test.each([
   ["gateway-v2/processes/attach.ndjson:20", true],
@@ -7,5 +9,5 @@ test.each([
   ["gateway-v2/processes/attach.ndjson:8", false],
   ["gateway-v2/processes/attach.ndjson:4", false],
 ])("the step %s needs the process of an earlier one: %s", (place, expected) => {
-  expect(needsProcess(place)).toBe(expected);
+  expect(places.includes(place)).toBe(expected);
 });

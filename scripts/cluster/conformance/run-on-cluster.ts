@@ -1,17 +1,16 @@
-import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
-import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { loadChecks } from "../../../conformance/checks/load-checks.ts";
 import type { Check, Outcome } from "../../../conformance/runner/check.ts";
 import { applyExpectedFailures, type ExpectedFailure, type ReportedOutcome } from "../../../conformance/runner/expected-failures.ts";
-import { TRACES } from "../../../conformance/runner/load-traces.ts";
+import { loadTraces } from "../../../conformance/runner/load-traces.ts";
 import { runChecks } from "../../../conformance/runner/run-checks.ts";
 import { selectChecks } from "../../../conformance/runner/select-checks.ts";
 import type { Spec } from "../../../conformance/spec/spec.ts";
 import { OWN_AGENT, OWN_CONCORDANCE } from "../../../conformance/target/own-servers.ts";
 import { StartedTarget } from "../../../conformance/target/started-target.ts";
 import type { ServerRequirements, Target } from "../../../conformance/target/target.ts";
+import type { Step } from "../../../conformance/trace/format.ts";
 import { toLasting } from "./replacement.ts";
 
 export interface ClusterRun {
@@ -49,6 +48,7 @@ export async function runOnCluster(run: ClusterRun): Promise<ReportedOutcome[]> 
   const replace = replacements === undefined ? [] : ["--replace", replacements];
   const bucket = objectsUrl === undefined ? [] : ["--bucket", objectsUrl];
   const takeover = takeoverTime === undefined ? [] : ["--takeover", takeoverTime];
+  const needProcess = replacements === undefined ? [] : await placesThatNeedProcess();
   const lasting = new WeakSet<ServerRequirements>();
   const target = await startTarget([process.execPath, LAUNCHER, "--postgres", postgresUrl, ...bucket, ...replace, ...takeover], lasting);
   const asLasting = (check: Check): Check => {
@@ -65,7 +65,7 @@ export async function runOnCluster(run: ClusterRun): Promise<ReportedOutcome[]> 
       const disturbed: Check[] = [];
       await runChecks(spec, target, checks, (outcome) => {
         const [result] = applyExpectedFailures([outcome], expected) as [ReportedOutcome];
-        if (result.isFailure && replacements !== undefined && !lasting.has(outcome.check.needs) && hasMetDrain(outcome)) {
+        if (result.isFailure && replacements !== undefined && !lasting.has(outcome.check.needs) && hasMetDrain(outcome, needProcess)) {
           disturbed.push(asLasting(outcome.check));
           onRepeat?.(outcome);
         } else {
@@ -96,18 +96,18 @@ async function startTarget(gateway: readonly string[], lasting: WeakSet<ServerRe
 }
 
 /** Whether a failure may be the effect of a drain, which the protocol allows at any time. Checks do not reconnect. */
-function hasMetDrain({ what, received, place }: Outcome): boolean {
-  return (place !== undefined && needsProcess(place)) || SIGNS_OF_DRAIN.test(JSON.stringify([what, received]));
+function hasMetDrain({ what, received, place = "" }: Outcome, needProcess: readonly string[]): boolean {
+  return needProcess.includes(place) || SIGNS_OF_DRAIN.test(JSON.stringify([what, received]));
 }
 
 /**
- * Whether a step of a trace asks for a process of an earlier one. That ends when its session moves (docs/operate/workers.md), and REST
- * shows no sign.
- *
- * @param place file and line
+ * Returns the places of the steps that ask for a process of an earlier one. That ends when its session moves (docs/operate/workers.md),
+ * and REST shows no sign.
  */
-export function needsProcess(place: string): boolean {
-  const [file = "", line] = place.split(":");
-  const step = readFileSync(join(TRACES, file), "utf8").split("\n")[Number(line) - 1] ?? "";
-  return /"method": ?"(GET|DELETE)", ?"path": ?"[^"]*\/processes\b/.test(step);
+export async function placesThatNeedProcess(): Promise<string[]> {
+  const needsProcess = (step: Step) =>
+    "request" in step && ["GET", "DELETE"].includes(step.request.method) && /\/processes\b/.test(step.request.path);
+  return (await loadTraces()).flatMap(({ id, steps }) =>
+    steps.filter(({ step }) => needsProcess(step)).map(({ line }) => `${id}.ndjson:${line}`),
+  );
 }
