@@ -30,6 +30,12 @@ test("a line is JSON with the name of its level, the time and the fields", () =>
   ]);
 });
 
+test("a timeout is logged with its name, message and stack only", () => {
+  const { logger, lines } = kept();
+  logger.warn({ error: new DOMException("It took too long.", "TimeoutError") }, "x");
+  expect(lines[0]?.["error"]).toEqual({ type: "TimeoutError", message: "It took too long.", stack: expect.any(String) });
+});
+
 test("fields with the name of a secret are redacted at any depth", () => {
   const { logger, lines } = kept();
   logger.info({ token: "abc", env: { HOME: "/x" }, agent: { env: ["x"], headers: { authorization: "abc", cookie: "a=b" } } }, "x");

@@ -20,7 +20,7 @@ export function createLogger(level: string, destination = standardOutput()): Log
       base: null,
       timestamp: pino.stdTimeFunctions.isoTime,
       formatters: { level: (label) => ({ level: label }) },
-      serializers: { error: pino.stdSerializers.err },
+      serializers: { error: serializeError },
       hooks: { streamWrite: redactLine },
     },
     destination,
@@ -40,6 +40,12 @@ export function standardOutputAnd(sink: pino.DestinationStream): pino.Destinatio
 
 function standardOutput(): pino.DestinationStream {
   return fileOutput(1) ?? pino.destination(1);
+}
+
+/** A timeout or an abort is a `DOMException`, from which pino would also copy the 25 constants of its class. */
+function serializeError(error: Error): object {
+  const fields = pino.stdSerializers.err(error);
+  return error instanceof DOMException ? { type: error.name, message: fields.message, stack: fields.stack } : fields;
 }
 
 /** Redacts secrets in a line of the log. This is a safety net: callers must not log secrets in the first place. */
