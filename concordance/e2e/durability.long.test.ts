@@ -14,10 +14,9 @@ import { temporaryFolder } from "../testing/temporary-folder.ts";
 /** More concurrent writes would be rejected. */
 const WRITERS = 1_000;
 
-/** Writes numbered entries concurrently and resolves with the acknowledged ones. */
-async function writeAll(address: string, count: number, namespace = "t"): Promise<number[]> {
+/** Writes numbered entries concurrently, and resolves with the acknowledged ones, which it adds to `acknowledged` as they arrive. */
+async function writeAll(address: string, count: number, namespace = "t", acknowledged: number[] = []): Promise<number[]> {
   const stream = await Stream.open(address);
-  const acknowledged: number[] = [];
   await Promise.all(
     Array.from({ length: WRITERS }, async (_, first) => {
       for (let at = first; at < count; at += WRITERS) {
@@ -49,14 +48,15 @@ test("acknowledged writes survive killing all nodes at once during writes", asyn
   onTestFinished(() => cluster.end());
   for (let round = 0; round < sample.size(1, 5); round += 1) {
     const leader = await cluster.leader();
-    const written = writeAll(leader.address, 20_000, `t/${round}`);
+    const acknowledged: number[] = [];
+    const written = writeAll(leader.address, 20_000, `t/${round}`, acknowledged);
     const reader = await Stream.open(leader.address);
     await reader.result("watch/subscribe", { namespace: `t/${round}` });
-    await reader.find(() => (reader.notifications.length > 500 ? true : undefined));
+    // The watcher can receive a whole batch before the writer has its first response.
+    await reader.find(() => (reader.notifications.length > 500 && acknowledged.length > 0 ? true : undefined));
     await Promise.all(cluster.nodes.map((node) => node.kill()));
-    const acknowledged = await written;
+    await written;
     const seen = reader.notifications.map(({ params }) => params["value"] as number);
-    expect(acknowledged.length).toBeGreaterThan(0);
     await Promise.all(cluster.nodes.map((node) => node.start()));
     const kept = await keysOf((await cluster.leader()).address, `t/${round}`);
     // Changes sent to watchers are as durable as acknowledged writes.
