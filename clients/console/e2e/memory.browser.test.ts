@@ -74,7 +74,8 @@ test("going from page to page, and losing the connection, leaves no nodes or lis
   /** Returns the numbers of nodes and listeners after some rounds. */
   const walk = async (rounds: number) => {
     for (let round = 0; round < rounds; round++) {
-      const reconnected = page.waitForEvent("websocket");
+      // The page opens another socket for the preferences, which the cut can hit in its handshake.
+      const reconnected = page.waitForEvent("websocket", (socket) => socket.url().endsWith("/ws"));
       relay.cut();
       await (await reconnected).waitForEvent("framereceived");
       for (const path of ["/settings", "/", "/operations", session]) await visit(path);
