@@ -52,8 +52,7 @@ test("the examples of the READMEs are well typed, run as they are, and print wha
     "Hello there\n",
     "Hello there\nturn_complete\n",
     "{ city: 'Lyon' }\n",
-    // The output after the second join depends on how much of the log the first loop has read.
-    expect.stringMatching(/^((And this|up to date at \d+, after \d+|the first turn was [0-9a-f-]{36})\n){3}$/),
+    expect.stringMatching(/^up to date at \d+, after \d+\nAnd this\nthe first turn was [0-9a-f-]{36}\n$/),
     "Hello there\n",
     "",
     "Greet waits: permission_requested\n",
