@@ -57,6 +57,7 @@ test("acknowledged writes survive killing all nodes at once during writes", asyn
     await Promise.all(cluster.nodes.map((node) => node.kill()));
     await written;
     const seen = reader.notifications.map(({ params }) => params["value"] as number);
+    expect(acknowledged.length).toBeGreaterThan(0);
     await Promise.all(cluster.nodes.map((node) => node.start()));
     const kept = await keysOf((await cluster.leader()).address, `t/${round}`);
     // Changes sent to watchers are as durable as acknowledged writes.
