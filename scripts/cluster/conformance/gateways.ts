@@ -134,7 +134,7 @@ async function startGateway(role: Role, diskName = `${role}-${randomUUID().slice
   for (const stream of [child.stdout, child.stderr]) stream.on("data", (chunk) => (output = `${output}${chunk}`.slice(-KEPT_OUTPUT)));
   const lastOutput = () => `${child.signalCode ?? ""} ${output}`.replaceAll("\n", " ");
   // The suite's SIGTERM also hits a gateway that starts, and has no handler yet, or one that drains, for which it is the second signal.
-  const isCutShort = () => isEnding && (child.signalCode === "SIGTERM" || child.killed);
+  const isCutShort = () => isEnding && (child.signalCode === "SIGTERM" || (child.killed && child.exitCode === 1));
   const exited = new Promise<number>((resolve) => child.once("exit", (code) => resolve(isCutShort() ? 0 : (code ?? 1))));
   exits.push(exited);
   const url = await new Promise<string>((resolve, reject) => {
