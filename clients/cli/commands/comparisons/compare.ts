@@ -8,6 +8,7 @@ import { DETACH_OPTION } from "../../options/shared-options.ts";
 import { listing, printable, type Result, styleOf } from "../../output.ts";
 import { shortId } from "../../session-reference.ts";
 import { harmless, oneLine } from "../../style.ts";
+import { PROMPT_HELP } from "../sessions/piped-input.ts";
 import { comparisonResult, followComparison } from "./follow.ts";
 import { BASE, findAttempt, findComparison, findSide } from "./references.ts";
 import { formatEstimate, formatRun } from "./report.ts";
@@ -32,8 +33,7 @@ export const COMMANDS = [
   command({
     name: "compare start",
     about: "give one task to several agents, and let their attempts test each other",
-    details:
-      "Without PROMPT, or with -, the prompt is read from standard input. It exits with 1 if no attempt completes, and with 5 if the comparison is stopped.",
+    details: `${PROMPT_HELP} It exits with 1 if no attempt completes, and with 5 if the comparison is stopped.`,
     example: 'diminuendo compare start "Fix the login" --source . --agent claude,model=opus --agent codex',
     arguments: [{ name: "PROMPT", isOptional: true }],
     options: { ...START_OPTIONS, ...DETACH_OPTION },

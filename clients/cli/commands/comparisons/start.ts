@@ -1,4 +1,3 @@
-import { text as textOf } from "node:stream/consumers";
 import type { Comparison, NewComparison, RestClient } from "#sdk";
 import type { Options } from "../../arguments.ts";
 import type { OptionValues } from "../../command-line.ts";
@@ -10,6 +9,7 @@ import { NEW_SESSION_OPTIONS } from "../../options/new-session.ts";
 import { readTaskSource } from "../../options/repository-options.ts";
 import { SOURCE_OPTIONS } from "../../options/shared-options.ts";
 import { CONTINUE_OPTION, latestSession, sessionOptionOf } from "../../session-reference.ts";
+import { readPrompt, STDIN_OPTION } from "../sessions/piped-input.ts";
 import { readAttempt } from "./references.ts";
 import { formatEstimate } from "./report.ts";
 
@@ -31,6 +31,7 @@ export const START_OPTIONS = {
   turn: { value: "ID", about: "begin after this turn of the session (default: after the last one)" },
   visibility: NEW_SESSION_OPTIONS.visibility,
   ...ATTACH_OPTION,
+  ...STDIN_OPTION,
   approve: { about: "grant all permissions that the agents request (default: an attempt waits for an answer)" },
   yes: { short: "y", about: "do not ask before starting; only a terminal is asked" },
 } as const satisfies Options;
@@ -68,16 +69,14 @@ export async function startComparison(
   const isNew = sessionOptionOf(options) === null;
   if (isNew && turn !== undefined) throw new UsageError("--turn requires --session or --continue.");
   if (!isNew && visibility !== undefined) throw new UsageError("--visibility applies only to a new task. Use: diminuendo sessions access");
-  const isPiped = prompt === "-" || (prompt === "" && !process.stdin.isTTY);
-  const text = isPiped ? await textOf(process.stdin) : prompt;
-  if (text.trim() === "") throw new UsageError("The prompt is empty.");
+  const { text, file } = await readPrompt(prompt, options);
   const { attempts, estimate, sessionId, newSession } = await planComparison(rest, options);
   const position = sessionId === undefined || turn === undefined ? {} : { seq: await endOfTurn(rest, sessionId, turn) };
   process.stderr.write(`${formatEstimate(estimate)}\n`);
   await noteMissingSandbox(rest, attempts, options.approve);
-  const asks = !options.yes && !isPiped && hasTerminal();
+  const asks = !options.yes && !process.stdin.readableEnded && hasTerminal();
   if (asks && !(await isConfirmed("Start?"))) return null;
-  const attachments = await uploadAttachments(rest, options.attach);
+  const attachments = await uploadAttachments(rest, options.attach, file);
   const body: NewComparison = { text, attempts, attachments, ...position, permissions: options.approve ? "allow" : "ask" };
   if (sessionId !== undefined) return (await rest.comparisons.create({ sessionId, body })).body;
   const { body: session } = await rest.sessions.create({ body: { ...newSession, ...(visibility && { visibility }) } });

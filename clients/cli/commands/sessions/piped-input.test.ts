@@ -1,22 +1,36 @@
 import { PassThrough } from "node:stream";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { readPipedInput, withInput } from "./piped-input.ts";
 
-test("a silent pipe is given up with a warning, and one that has begun is read to its end", async () => {
-  const warnings: string[] = [];
-  const silent = await readPipedInput(new PassThrough(), { waits: false, timeoutMs: 1, warn: (text) => warnings.push(text) });
-  expect([silent.length, warnings]).toEqual([0, [expect.stringMatching(/is not sent.*--stdin/)]]);
+function read(patienceMs: number | null) {
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const [input, notices] = [new PassThrough(), [] as string[]];
+  return { input, notices, reading: readPipedInput(input, { patienceMs, notify: (text) => notices.push(text) }).then(String) };
+}
 
-  const slow = new PassThrough();
-  slow.write("one ");
-  expect(String(await readPipedInput(slow, { waits: false, timeoutMs: 1, warn: () => slow.end("two") }))).toBe("one two");
+test("input that begins late is waited for with a notice, and then read to its end without a limit", async () => {
+  const { input, notices, reading } = read(60_000);
+  await vi.advanceTimersByTimeAsync(59_999);
+  expect(notices).toEqual([expect.stringMatching(/^Waiting for the end of standard input/)]);
+  input.write("one ");
+  await vi.waitFor(() => expect(input.readableLength).toBe(0), { interval: 0 });
+  await vi.advanceTimersByTimeAsync(3_600_000);
+  input.end("two");
+  expect(await reading).toBe("one two");
 });
 
-test("with --stdin, input may begin late", async () => {
-  const late = new PassThrough();
-  const reading = readPipedInput(late, { waits: true, timeoutMs: 1, warn: () => expect.fail() });
-  setTimeout(() => late.end("late"), 2);
-  expect(String(await reading)).toBe("late");
+test("input that stays open and silent is an error", async () => {
+  const failure = expect(read(60_000).reading).rejects.toThrow(/silent for 60 s, so no turn has started.*--stdin/);
+  await vi.advanceTimersByTimeAsync(60_000);
+  await failure;
+});
+
+test("with --stdin, input may begin at any time", async () => {
+  const { input, reading } = read(null);
+  await vi.advanceTimersByTimeAsync(86_400_000);
+  input.end("late");
+  expect(await reading).toBe("late");
 });
 
 test("input follows the prompt as long as it fits and is text", () => {

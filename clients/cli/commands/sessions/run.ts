@@ -1,5 +1,3 @@
-import { fstatSync } from "node:fs";
-import { text as textOf } from "node:stream/consumers";
 import { sessionChoice } from "../../../shared/sandbox-notes.ts";
 import type { Options } from "../../arguments.ts";
 import { command } from "../../command.ts";
@@ -11,7 +9,7 @@ import { withCurrentSource } from "../../options/repository-options.ts";
 import { DETACH_OPTION } from "../../options/shared-options.ts";
 import { CONTINUE_OPTION, latestSession, sessionOptionOf, shortId } from "../../session-reference.ts";
 import { harmless } from "../../style.ts";
-import { readPipedInput, withInput } from "./piped-input.ts";
+import { PROMPT_HELP, readPrompt, STDIN_OPTION } from "./piped-input.ts";
 
 /** Time without a connection after which the command gives up, in ms. */
 const RECONNECT_TIMEOUT_MS = 60_000;
@@ -21,7 +19,7 @@ const RUN_OPTIONS = {
   ...CONTINUE_OPTION,
   ...NEW_SESSION_OPTIONS,
   ...ATTACH_OPTION,
-  stdin: { about: "wait for standard input beside PROMPT, however late it begins" },
+  ...STDIN_OPTION,
   approve: { about: "grant all permissions that the agent requests (default: reject them)" },
   wait: { about: "at a usage limit, wait for its reset and continue (default: fail)" },
   detach: { ...DETACH_OPTION.detach, about: "print the session's ID and exit; requests of the agent wait for sessions answer" },
@@ -33,9 +31,8 @@ export const COMMANDS = [
     about: "run one turn, and print what the agent answers",
     example: 'diminuendo run "Write a greeting" --approve --json',
     details:
-      "Standard output has the agent's text, standard error what it does. Without PROMPT, or with -, the prompt is read from " +
-      "standard input. With PROMPT, piped input is sent with it. Input that is not text, or that is too long for a prompt, is attached " +
-      "as a file of up to 64 MiB. In a cluster, --json has hasUnstoredFiles if files are only on one disk. Ctrl-C stops the turn. " +
+      `Standard output has the agent's text, standard error what it does. ${PROMPT_HELP} ` +
+      "In a cluster, --json has hasUnstoredFiles if files are only on one disk. Ctrl-C stops the turn. " +
       "diminuendo --help --all lists the exit codes.",
     arguments: [{ name: "PROMPT", isOptional: true }],
     options: RUN_OPTIONS,
@@ -57,22 +54,21 @@ export const COMMANDS = [
       }
       if (options.detach && options.approve)
         throw new UsageError("--approve cannot answer after --detach. Choose a --mode that asks less.");
-      const isPiped = given === "-" || (given === "" && !process.stdin.isTTY);
-      const prompt = isPiped ? await textOf(process.stdin) : given;
-      if (prompt.trim() === "") throw new UsageError("The prompt is empty.");
-      const { text, file } = isPiped ? { text: prompt } : withInput(prompt, await inputOf(options));
+      const { text, file } = await readPrompt(given, options);
       const sessionId = options.continue ? await latestSession(rest) : options.session;
       const [{ ScriptedTurn }, { unreachableFor }] = await Promise.all([
         import("./scripted-turn.ts"),
         import("../../gateway/connection.ts"),
       ]);
       return withSocket(async (client) => {
-        const attachments = await uploadAttachments(rest, options.attach);
-        if (file !== undefined) attachments.push({ fileId: (await rest.uploadFile(file)).id });
+        const attachments = await uploadAttachments(rest, options.attach, file);
         if (sessionId !== undefined && settings !== undefined) await rest.sessionSettings.update({ sessionId, body: settings });
         const create = async () => {
           const values = await withCurrentSource(rest, options);
-          return client.createSession({ ...(await newSession(rest, values)), ...branchHintOf(prompt, values) });
+          return client.createSession({
+            ...(await newSession(rest, values)),
+            ...branchHintOf(given === "" || given === "-" ? text : given, values),
+          });
         };
         const session = await client.join(sessionId ?? (await create()).session.id);
         const choice = sessionChoice(session.snapshot.session.agentType, session.snapshot.settings, settings);
@@ -97,12 +93,6 @@ export const COMMANDS = [
     },
   }),
 ];
-
-/** Returns the input beside a prompt. Terminals and other devices have none, unless `--stdin` asks for it. */
-async function inputOf({ stdin: waits }: { stdin: boolean }): Promise<Buffer> {
-  if (!waits && fstatSync(0).isCharacterDevice()) return Buffer.alloc(0);
-  return readPipedInput(process.stdin, { waits, warn: (message) => process.stderr.write(`${message}\n`) });
-}
 
 /** Names the branch of a session without a name after the first words of its prompt. Pure. */
 function branchHintOf(
