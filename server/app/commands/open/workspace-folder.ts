@@ -2,13 +2,11 @@ import { randomBytes } from "node:crypto";
 import { chmod, lstat, mkdir, readlink, realpath, rename, stat, symlink } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
-import { nullIfAbsent, readIfExists } from "../../../core/util/files.ts";
+import { nullIfAbsent } from "../../../core/util/files.ts";
 import { CommandFailure } from "../command-failure.ts";
 
-/** Places of systemd's rules for temporary folders. The first file that exists counts. */
-const CLEANER_RULES = ["/etc/tmpfiles.d/tmp.conf", "/run/tmpfiles.d/tmp.conf", "/usr/lib/tmpfiles.d/tmp.conf"];
-/** A rule with an age at which files in `/var/tmp` are deleted. */
-const CLEANS_VAR_TMP = /^\w\S*[ \t]+\/var\/tmp\/?([ \t]+\S+){3}[ \t]+[^\s-]/m;
+/** Folder of macOS that every user can write. The only such folder of Linux is `/var/tmp`, whose old files some systems delete. */
+const SHARED_FOLDER = "/Users/Shared";
 
 /** Creates a folder unless it exists, and closes it to other users. @throws CommandFailure if it belongs to one of them */
 export async function ensurePrivateFolder(folder: string): Promise<void> {
@@ -39,20 +37,13 @@ export async function placeWorkspaces(dataDir: string, home: string): Promise<st
   await chmod(link, 0o700);
   const own = join(home, ".local/share");
   if (!/\s/.test(home)) await mkdir(own, { recursive: true }).catch(() => undefined);
-  for (const parent of [own, ...(await sharedFolders())]) {
+  for (const parent of [own, SHARED_FOLDER]) {
     const target = await moveInto(link, parent).catch(() => null);
     if (target === null) continue;
     await symlink(target, link);
-    const warning = parent === "/var/tmp" ? " Some systems delete old files there: commit your work." : "";
-    return `New workspaces are in ${target}, because builds fail in a path with a space.${warning}`;
+    return `New workspaces are in ${target}, because builds fail in a path with a space.`;
   }
   return `Some builds fail in ${dataDir}, because its path has a space. Replace ${link} by a link to another folder of the same disk.`;
-}
-
-/** Returns folders that every user can write, and whose files last: on macOS, and on other systems. */
-async function sharedFolders(): Promise<string[]> {
-  const rules = await Promise.all(CLEANER_RULES.map((path) => readIfExists(path).catch(() => null)));
-  return ["/Users/Shared", ...(CLEANS_VAR_TMP.test(rules.find((text) => text !== null) ?? "") ? [] : ["/var/tmp"])];
 }
 
 /** Fails for another disk, to which the gateway could not move files either. Returns the new path; null if it would have a space. */
