@@ -87,6 +87,7 @@ export const COMMANDS: readonly Command[] = [
     summary: "Print every change in a namespace and those below it, until Ctrl-C.",
     options: [
       { flag: "--since", value: "REVISION", help: "First print the changes after this revision." },
+      { ...LOCAL, help: "Start at the local state of the node, which may be slightly outdated. Works without a leader." },
       { ...JSON_OPTION, help: "Print each change as a line of JSON." },
     ],
     isOnline: true,

@@ -53,7 +53,8 @@ export const namespaces: Run = (line, terminal) =>
     return EXIT.DONE;
   });
 
-function consistencyOf(line: CommandLine): Consistency {
+/** Each command is a new client, so only a linearizable read includes the writes of earlier commands. */
+export function consistencyOf(line: CommandLine): Consistency {
   return line.has("--local") ? "local" : "linearizable";
 }
 

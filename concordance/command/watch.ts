@@ -1,14 +1,17 @@
 import type { Change } from "#concordance-client";
 import type { Run } from "./command.ts";
 import { EXIT } from "./command.ts";
+import { consistencyOf } from "./entries.ts";
 import { withClient } from "./with-client.ts";
 
 export const watch: Run = (line, terminal) =>
   withClient(line, async (client) => {
     const namespace = line.argument(0);
+    const since = line.number("--since");
+    const consistency = since === undefined ? consistencyOf(line) : "local";
     // A watch would wait indefinitely for the cluster. Fail at once if it cannot be reached.
-    await client.status();
-    const watched = client.watch(namespace, { since: line.number("--since") });
+    await client.status({ consistency });
+    const watched = client.watch(namespace, { since, consistency });
     const end = () => watched.close();
     process.once("SIGINT", end);
     process.once("SIGTERM", end);

@@ -119,6 +119,5 @@ test("a client that was given one node finds the others, and does without it", a
   await client.set("a", "k", 1);
   await given?.kill();
   await expect(client.set("a", "k", 2, { repeatUnknown: true })).resolves.toMatchObject({ value: 2 });
-  // Any node may answer with a slightly outdated state.
-  await expect(client.get("a", "k", { consistency: "linearizable" })).resolves.toMatchObject({ value: 2 });
+  await expect(client.get("a", "k")).resolves.toMatchObject({ value: 2 });
 });

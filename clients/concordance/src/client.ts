@@ -21,13 +21,14 @@ import type {
   UnixMillis,
   Version,
 } from "./generated/types.ts";
+import { OwnWrites } from "./own-writes.ts";
 import { type OnChange, type Watch, WatchHandle } from "./watch/watch.ts";
 import { WatchConnections } from "./watch/watch-connections.ts";
 
 export interface ClientOptions {
   /**
    * Addresses of cluster nodes, each as `host:port`. One is enough, more improve availability; the client learns the others from
-   * the cluster. Watches and reads that need not be linearizable go to the first node that responds.
+   * the cluster. Watches and local reads go to the first node that responds.
    * With `https://` before one, all connections use TLS.
    */
   readonly addresses: readonly string[];
@@ -50,8 +51,8 @@ export interface ClientOptions {
 
 export interface ReadOptions {
   /**
-   * `local` (default) reads the data of the contacted node, which may be outdated. `linearizable` includes every acknowledged
-   * write.
+   * `local` reads the data of the contacted node, which may be outdated. `linearizable` includes every acknowledged write, and needs a
+   * leader. The default is `local` until the client first writes, and then `linearizable`, so that it reads its own writes.
    */
   readonly consistency?: Consistency | undefined;
 }
@@ -95,6 +96,8 @@ export interface WatchOptions {
   readonly since?: Revision | undefined;
   /** Cluster that `since` comes from: `clusterId` of the earlier watch. The watch fails with a `CompactedError` if it is another one. */
   readonly clusterId?: ClusterId | undefined;
+  /** Consistency with which a watch without `since` determines "now". The default is the same as for reads. */
+  readonly consistency?: Consistency | undefined;
   /** Called with each change, as an alternative to a loop. `ended` reports the end of the watch. */
   readonly onChange?: OnChange | undefined;
 }
@@ -123,6 +126,7 @@ const TIMEOUT_MS = 10_000;
 export class ConcordanceClient {
   readonly #router: Router;
   readonly #watches: WatchConnections;
+  readonly #ownWrites = new OwnWrites();
   readonly #scheme: "http" | "https";
   readonly #actor: string | undefined;
 
@@ -211,11 +215,15 @@ export class ConcordanceClient {
    * Watches a namespace and those nested in it: delivers every change exactly once and in order. Reconnects automatically until it
    * is closed or its loop is left.
    */
-  watch(namespace: string, { since, clusterId, onChange }: WatchOptions = {}): Watch {
-    return new WatchHandle(this.#watches, namespace, { since: since ?? null, clusterId: clusterId ?? null }, onChange);
+  watch(namespace: string, { since, clusterId, consistency, onChange }: WatchOptions = {}): Watch {
+    const isLinearizable = (consistency ?? this.#ownWrites.consistencyOf("watch/subscribe")) === "linearizable";
+    return new WatchHandle(this.#watches, namespace, { since: since ?? null, clusterId: clusterId ?? null, isLinearizable }, onChange);
   }
 
-  /** Returns the cluster's status as known by any node; with `linearizable`, as known by the leader, which has the most details. */
+  /**
+   * Returns the cluster's status as known by any node; with `linearizable`, as known by the leader, which has the most details. That is
+   * the default once this client has called `join`, `remove` or `transfer`.
+   */
   status({ consistency }: ReadOptions = {}): Promise<ClusterStatus> {
     return this.#call("cluster/status", { consistency });
   }
@@ -251,6 +259,6 @@ export class ConcordanceClient {
   }
 
   #call<Method extends CallableMethod>(method: Method, params: CallParams<Method>, repeatUnknown = false): Promise<ResultOf<Method>> {
-    return makeCall(this.#router, method, params, repeatUnknown) as Promise<ResultOf<Method>>;
+    return makeCall(this.#router, method, this.#ownWrites.prepare(method, params), repeatUnknown) as Promise<ResultOf<Method>>;
   }
 }

@@ -15,12 +15,12 @@ test("a write goes to the leader directly, also when only another node was given
   expect(cluster.node("n2").opened).toBe(0);
 });
 
-test("a linearizable read goes to the leader, any other to the first node that was given", async () => {
+test("a linearizable read goes to the leader, a local one to the first node that was given", async () => {
   const cluster = await ScriptedCluster.start();
   cluster.elect("n2");
   const client = testClient(cluster.addresses);
   await client.set("a", "k", 1);
-  await client.get("a", "k");
+  await client.get("a", "k", { consistency: "local" });
   await client.get("a", "k", { consistency: "linearizable" });
   expect(cluster.node("n1").callsOf("kv/get")).toHaveLength(1);
   expect(

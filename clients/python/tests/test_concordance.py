@@ -4,7 +4,7 @@ import asyncio
 import shutil
 import signal
 import ssl
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import AsyncExitStack
 from pathlib import Path
 from typing import Any, Literal
@@ -84,6 +84,34 @@ async def test_entries_are_written_read_listed_and_deleted(concordance: Concorda
         many = await client.mget([{"namespace": "a/c", "key": "k3"}, {"namespace": "a/c", "key": "no"}], consistency="linearizable")
         assert [found and found["value"] for found in many["items"]] == [3, None]
         assert (await client.delete("a/c", "k0", cas=1))["deleted"] is True
+
+
+async def test_a_client_reads_its_own_writes_at_a_follower_and_after_a_failover(cluster: Cluster) -> None:
+    leader = await cluster.leader()
+    followers = [node.address for node in cluster.nodes if node is not leader]
+    async with ConcordanceClient([*followers, leader.address], KEY, timeout=30) as client:
+
+        async def watch_start() -> int | None:
+            async with client.watch("n") as watch:
+                await watch.opened()
+                return watch.revision
+
+        reads: list[Callable[[int], Awaitable[Any]]] = [
+            lambda _: client.get("n", "k"),
+            lambda _: client.list("n"),
+            lambda _: client.mget([{"namespace": "n", "key": "k"}]),
+            lambda revision: client.rest.changes.list(namespace="n", since=revision - 1),
+        ]
+        for value in range(40):
+            if value == 20:
+                await asyncio.to_thread(leader.kill)
+            for read in reads:
+                revision = (await client.set("n", "k", value, repeat_unknown=True))["revision"]
+                assert (await read(revision))["revision"] == revision
+            revision = (await client.set(f"n/{value}", "k", value))["revision"]
+            assert await watch_start() == revision
+            await client.delete(f"n/{value}", "k")
+            assert [name async for name in client.namespaces("n")] == ["n"]
 
 
 async def test_a_rejection_says_all_that_the_cluster_said(concordance: ConcordanceProcess) -> None:

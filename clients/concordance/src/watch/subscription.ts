@@ -1,7 +1,7 @@
 import type { Connection } from "../cluster/connection.ts";
 import { CompactedError, type ConcordanceError, ConnectionError } from "../cluster/errors.ts";
 import { retryDelay } from "../cluster/retry-policy.ts";
-import type { StreamNotifications } from "../generated/calls.ts";
+import type { StreamMethod, StreamNotifications } from "../generated/calls.ts";
 import { ResumeCursor } from "../generated/resume-cursor.ts";
 import type { ClusterId, Revision, Subscribed } from "../generated/types.ts";
 import type { ChangeBuffer } from "./change-buffer.ts";
@@ -18,6 +18,8 @@ const BEHIND_MS = 100;
 export interface StartPosition {
   readonly since: Revision | null;
   readonly clusterId: ClusterId | null;
+  /** Whether a subscription without `since` must start after every acknowledged write. */
+  readonly isLinearizable: boolean;
 }
 
 /** Keeps a watch subscribed: subscribes again whenever a subscription is lost, and resumes at its last position. */
@@ -31,6 +33,7 @@ export class Subscription implements RoutedSubscription {
   readonly #connections: WatchConnections;
   readonly #buffer: ChangeBuffer;
   readonly #cursor: ResumeCursor;
+  readonly #isLinearizable: boolean;
   #connection: Connection | null = null;
   /** Whether the node has confirmed the subscription. Earlier notifications belong to the previous one. */
   #isLive = false;
@@ -41,11 +44,12 @@ export class Subscription implements RoutedSubscription {
   #aheadSince: number | null = null;
   #clusterId: ClusterId | null;
 
-  constructor(connections: WatchConnections, namespace: string, { since, clusterId }: StartPosition, buffer: ChangeBuffer) {
+  constructor(connections: WatchConnections, namespace: string, { since, clusterId, isLinearizable }: StartPosition, buffer: ChangeBuffer) {
     this.#connections = connections;
     this.namespace = namespace;
     this.#cursor = new ResumeCursor(since);
     this.#clusterId = clusterId;
+    this.#isLinearizable = isLinearizable;
     this.#buffer = buffer;
     // Callers need not await these promises: the loop reports errors as well.
     this.opened.catch(() => undefined);
@@ -74,17 +78,24 @@ export class Subscription implements RoutedSubscription {
   }
 
   begin(connection: Connection): void {
+    const { namespace } = this;
     const { since } = this.#cursor;
-    const params = JSON.stringify({
-      namespace: this.namespace,
-      ...(since === null ? {} : { sinceRevision: since, clusterId: this.#clusterId ?? undefined }),
-    });
+    const position = since === null ? {} : { sinceRevision: since, clusterId: this.#clusterId ?? undefined };
+    const subscribe = () =>
+      this.#call(connection, "watch/subscribe", { namespace, ...position }, (result) => this.#confirmed(result as Subscribed));
+    if (since !== null || !this.#isLinearizable) subscribe();
+    // A node answers a linearizable read once it has caught up.
+    else this.#call(connection, "kv/list", { namespace, limit: 1, consistency: "linearizable", forward: true }, subscribe);
+  }
+
+  /** Makes a call that leads to the subscription. Ignores its outcome if the subscription has left the connection. */
+  #call(connection: Connection, method: StreamMethod, params: object, answered: (result: object) => void): void {
     const current = (does: () => void) => {
       if (this.#connection === connection && !this.#isLive) does();
     };
-    connection.send("watch/subscribe", params, {
+    connection.send(method, JSON.stringify(params), {
       deadline: performance.now() + this.#connections.router.timeoutMs,
-      answered: (result) => current(() => this.#confirmed(result as Subscribed)),
+      answered: (result) => current(() => answered(result)),
       rejected: (error) => current(() => this.#rejected(error, connection)),
       // `Listener.lost` handles it.
       lost: () => undefined,

@@ -25,6 +25,7 @@ from .._token import bearer_of
 from .._web_socket import farewells
 from .errors import ConcordanceError
 from .nodes import ClusterState, Nodes
+from .own_writes import OwnWrites
 from .requester import NodeRequester
 from .stream import StreamCalls
 from .watch import OnChange, Watch, WatchOptions
@@ -36,6 +37,8 @@ KEEP_ALIVE = 2.0
 class ConcordanceClient:
     """A client of a Concordance cluster. It follows the leader, retries calls where that is safe, and resumes watches at their last
     position.
+
+    It reads its own writes: the default `consistency` of reads is `local` until it first writes, and then `linearizable`.
 
     All calls may raise:
 
@@ -60,7 +63,7 @@ class ConcordanceClient:
         """Creates a client without connecting it; the first call connects.
 
         - addresses: Addresses of cluster nodes, each as `host:port`. One is enough, more improve availability; the client learns
-          the others from the cluster. Watches and reads that need not be linearizable go to the first node that answers.
+          the others from the cluster. Watches and local reads go to the first node that answers.
           With `https://` before one, all connections use TLS.
         - api_key: The cluster's API key, or its read-only key.
         - tls: Context with the authorities to trust, such as `ssl.create_default_context(cafile="ca.crt")`. Turns on TLS.
@@ -75,9 +78,10 @@ class ConcordanceClient:
         self._nodes = Nodes(addresses, on_state, tls)
         self._actor = actor
         self._http = http_client(httpx.Limits(keepalive_expiry=KEEP_ALIVE), tls)
-        self.rest = ConcordanceOperations(NodeRequester(self._http, self._nodes, api_key, timeout))
-        self._forced = ConcordanceOperations(NodeRequester(self._http, self._nodes, api_key, timeout, is_forced=True))
-        self.stream = StreamCalls(self._nodes, api_key, timeout)
+        self._own_writes = OwnWrites()
+        self.rest = ConcordanceOperations(NodeRequester(self._http, self._nodes, self._own_writes, api_key, timeout))
+        self._forced = ConcordanceOperations(NodeRequester(self._http, self._nodes, self._own_writes, api_key, timeout, is_forced=True))
+        self.stream = StreamCalls(self._nodes, self._own_writes, api_key, timeout)
         self._watches: set[Watch] = set()
         self._watching = WatchOptions(self._nodes, api_key, timeout, self._watches.discard)
         self._learning: asyncio.Task[None] | None = None
@@ -188,21 +192,23 @@ class ConcordanceClient:
         *,
         since: int | None = None,
         cluster_id: str | None = None,
+        consistency: Consistency | None = None,
         on_change: OnChange | None = None,
     ) -> Watch:
         """Watches a namespace and those nested in it: delivers every change exactly once and in order. `since` is the revision
         after which changes are delivered; by default, those made from now on. `cluster_id` is the cluster that it comes from, as
         given by the earlier watch. Reconnects automatically until it is closed. `on_change` is called with each change, as an
-        alternative to a loop.
+        alternative to a loop. `consistency` determines "now", with the same default as for reads.
         """
         self._learn()
-        watch = Watch(self._watching, namespace, since, on_change, cluster_id)
+        is_linearizable = self._own_writes.has("entries") if consistency is None else consistency == "linearizable"
+        watch = Watch(self._watching, namespace, since, on_change, cluster_id, is_linearizable=is_linearizable)
         self._watches.add(watch)
         return watch
 
     async def status(self, *, consistency: Consistency | None = None) -> ClusterStatus:
         """Returns the cluster's status as known by any node; with `linearizable`, as known by the leader, which has the most
-        details.
+        details. That is the default once this client has called `join`, `remove` or `transfer`.
         """
         return await self.rest.cluster.status(consistency=consistency)
 
@@ -247,7 +253,7 @@ class ConcordanceClient:
 
     async def _ask_members(self) -> None:
         try:
-            status = await self.rest.cluster.status()
+            status = await self.rest.cluster.status(consistency="local")
         except Exception:
             # The caller's own call reports the error. The next call tries again.
             self._learning = None

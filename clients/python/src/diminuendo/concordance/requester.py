@@ -11,25 +11,39 @@ from .._retry_policy import retry_policy_of
 from .attempts import Plan, make_call
 from .errors import AnswerLostError, ConcordanceConnectionError, ConcordanceError, error_of_body, unreachable
 from .nodes import Destination, Nodes
+from .own_writes import CATCH_UP, OwnWrites, Subject
 
 CONNECT_TIMEOUT = 1.0
 """Time limit for connecting to a node, in seconds."""
 NOT_SENT = (httpx.ConnectError, httpx.ConnectTimeout, httpx.PoolTimeout)
+ENTRIES_PATH = "/api/v1/kv/{namespace}"
+CHANGES_PATH = "/api/v1/changes"
+CLUSTER_PATH = "/api/v1/cluster/"
+CONSISTENT_PATHS = (ENTRIES_PATH, "/api/v1/namespaces", CLUSTER_PATH)
+"""Prefixes of the paths whose reads take a consistency."""
 
 
 class NodeRequester:
     """Sends requests: writes and linearizable reads to the leader, other reads to any node."""
 
-    def __init__(self, http: httpx.AsyncClient, nodes: Nodes, api_key: str, timeout: float, *, is_forced: bool = False) -> None:
+    def __init__(
+        self, http: httpx.AsyncClient, nodes: Nodes, own_writes: OwnWrites, api_key: str, timeout: float, *, is_forced: bool = False
+    ) -> None:
         """`is_forced`: whether to repeat writes whose response was lost, although they may take effect twice."""
         self._http = http
         self._nodes = nodes
+        self._own_writes = own_writes
         self._api_key = api_key
         self._timeout = timeout
         self._is_forced = is_forced
 
     async def request(self, request: Request) -> Answer:
         is_read = request.method == "GET"
+        subject: Subject = "members" if request.path.startswith(CLUSTER_PATH) else "entries"
+        if not is_read:
+            self._own_writes.add(subject)
+        elif request.path.startswith(CONSISTENT_PATHS):
+            request = replace(request, query=self._own_writes.with_consistency(subject, request.query))
         retry_policy = retry_policy_of("read" if is_read else "cas", {**request.query, **(request.body or {})})
         plan = Plan(
             request.name,
@@ -40,6 +54,9 @@ class NodeRequester:
         )
 
         async def attempt(destination: Destination, time_limit: float) -> Answer:
+            if request.path == CHANGES_PATH and self._own_writes.has(subject):
+                catch_up = Request("GET", ENTRIES_PATH, {"namespace": request.query["namespace"]}, CATCH_UP)
+                await self._send(catch_up, destination.address, time_limit - plan.answer_time)
             # Only calls for the leader can be forwarded.
             forward = {"forward": destination.is_forwarding} if plan.goes_to_leader else {}
             return await self._send(replace(request, query={**request.query, **forward}), destination.address, time_limit)

@@ -14,6 +14,7 @@ from .._web_socket import WebSocket
 from .attempts import Plan, make_call
 from .errors import AnswerLostError, ConcordanceConnectionError, ConcordanceError, error_of_body, error_of_rpc, unreachable
 from .nodes import Destination, Nodes
+from .own_writes import OwnWrites, Subject
 from .watch import OPEN_TIMEOUT, PING_INTERVAL, PING_TIMEOUT
 
 
@@ -22,8 +23,9 @@ class StreamCalls(StreamMethods):
     `ConcordanceClient.watch`.
     """
 
-    def __init__(self, nodes: Nodes, api_key: str, timeout: float) -> None:
+    def __init__(self, nodes: Nodes, own_writes: OwnWrites, api_key: str, timeout: float) -> None:
         self._nodes = nodes
+        self._own_writes = own_writes
         self._api_key = api_key
         self._timeout = timeout
         self._connections: dict[str, StreamConnection] = {}
@@ -32,6 +34,11 @@ class StreamCalls(StreamMethods):
         if method in ("watch/subscribe", "watch/unsubscribe"):
             raise ValueError("Use ConcordanceClient.watch for subscriptions.")
         safety = METHOD_SAFETY[method]
+        subject: Subject = "members" if method.startswith("cluster/") else "entries"
+        if safety == "read":
+            params = self._own_writes.with_consistency(subject, params)
+        else:
+            self._own_writes.add(subject)
         goes_to_leader = safety != "read" or params.get("consistency") == "linearizable"
         plan = Plan(method, goes_to_leader, retry_policy_of(safety, params), self._timeout)
 

@@ -23,6 +23,7 @@ from .attempts import pause
 from .change_buffer import ChangeBuffer
 from .errors import CompactedError, ConcordanceConnectionError, ConcordanceError, error_of_body, error_of_rpc, unreachable
 from .nodes import Nodes
+from .own_writes import CATCH_UP
 
 OnChange: TypeAlias = Callable[[Change], Awaitable[None] | None]
 """A function called with each change. If it returns an awaitable, the next call waits for it."""
@@ -63,11 +64,15 @@ class Watch:
         since: int | None,
         on_change: OnChange | None,
         cluster_id: str | None = None,
+        *,
+        is_linearizable: bool = False,
     ) -> None:
+        """`is_linearizable`: whether a watch without `since` must start after every acknowledged write."""
         self.namespace = namespace
         self._options = options
         self._cursor = ResumeCursor(since)
         self._buffer = ChangeBuffer(since)
+        self._is_linearizable = is_linearizable
         self._failures = 0
         self._ahead_since: float | None = None
         """Time since which nodes report that they are behind the cursor."""
@@ -189,8 +194,12 @@ class Watch:
             error = error_of_body(read_rpc_message(bytes(rejected.response.body or b"")))
             raise error or rejected from rejected
         try:
-            await connection.send(call_text(1, "watch/subscribe", params))
             async with asyncio.timeout(self._options.timeout):
+                if since is None and self._is_linearizable:
+                    await connection.send(call_text(1, "kv/list", {**params, **CATCH_UP}))
+                    if (problem := (await _answer(connection)).get("error")) is not None:
+                        raise error_of_rpc(problem)
+                await connection.send(call_text(2, "watch/subscribe", params))
                 self._begun(await _answer(connection))
             async for data in connection:
                 await self._receive(data)
@@ -254,7 +263,7 @@ class Watch:
 
 
 async def _answer(connection: ClientConnection) -> Mapping[str, Any]:
-    """Returns the response to the only call of a connection."""
+    """Returns the response to the only pending call of a connection."""
     async for data in connection:
         message = read_rpc_message(data)
         if message is not None and ("result" in message or "error" in message):
