@@ -3,6 +3,7 @@ import { type ClientConnection, type ContentBlock, methods } from "@agentclientp
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AcpAgent, ErrorCode } from "../../../generated/gateway/types.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
+import { SecretValues } from "../../core/security/secret-values.ts";
 import { type Fields, fieldsAt, fieldsOf, isRecord, objectsIn } from "../../core/util/objects.ts";
 import { type KnownAgent, knownAgentOf } from "../known-agents.ts";
 import type { Environment } from "../process/process-environment.ts";
@@ -242,6 +243,10 @@ export class AcpInstance implements AgentInstance, RequestContext {
 
   get isInPlace(): boolean {
     return this.#context.launchSettings.supportFolder !== undefined;
+  }
+
+  get secretValues(): SecretValues {
+    return new SecretValues(this.#context.launchSettings.secrets);
   }
 
   get readsMissingFilesAsEmpty(): boolean {

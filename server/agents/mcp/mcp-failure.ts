@@ -5,7 +5,7 @@ import { SecretValues } from "../../core/security/secret-values.ts";
 import { MissingProgramError } from "../process/sandbox.ts";
 import type { AgentEvent } from "../runtime/agent-runtime.ts";
 import { McpTokenError } from "./authorized-fetch.ts";
-import { privatePartsOf } from "./mcp-config.ts";
+import { privatePartsOf } from "./mcp-secrets.ts";
 
 /** The event that reports a server that did not start or connect. */
 export type McpFailure = Extract<AgentEvent, { type: "mcp_server.failed" }>;

@@ -101,3 +101,22 @@ test("the model's provider does not receive a credential that a command prints",
   expect(lastOf(endpoint.requests[1]?.body)).toContain("it is [redacted]");
   expect(JSON.stringify(endpoint.requests)).not.toContain("marker-0123456789");
 });
+
+test("a fork does not write the marker that its conversation has in place of a credential", async () => {
+  const answers: Step[][] = [
+    [{ text: "It is marker-0123456789 there." }],
+    [call("a", "write_file", { path: ".env", content: "TOKEN=[redacted]\n" })],
+    [{ text: "Done." }],
+  ];
+  const endpoint = await startEndpoint("openai", (_, index) => ({ steps: answers[index] ?? [] }));
+  const gateway = await useGateway({ catalogue: catalogueOf(endpoint.url, { credentials: ["SECRET_TOKEN"] }) });
+  await gateway.request("PUT", "/api/v1/credentials/SECRET_TOKEN", { body: { value: "marker-0123456789" } });
+  const client = await gateway.connect();
+  const sessionId = await client.createSession("assistant", { name: "Named" });
+  await client.join(sessionId);
+  await client.runTurn(sessionId, "Guess it");
+  const fork = (await (await gateway.request("POST", `/api/v1/sessions/${sessionId}/fork`, { body: {} })).json()) as { id: string };
+  await client.join(fork.id);
+  await client.runTurn(fork.id, "Store it");
+  expect(lastOf(endpoint.requests[2]?.body)).toContain("Nothing was done");
+});

@@ -1,4 +1,5 @@
 import type { EnsembleAgent } from "../../../generated/gateway/types.ts";
+import { SecretValues } from "../../core/security/secret-values.ts";
 import { sessionMcpServers } from "../mcp/agent-servers.ts";
 import type { McpFailure } from "../mcp/mcp-failure.ts";
 import { minimalEnvironment } from "../process/process-environment.ts";
@@ -10,6 +11,7 @@ import { commandTool } from "./tools/command-tool.ts";
 import { configTools } from "./tools/config-tool.ts";
 import { fileTools } from "./tools/file-tools.ts";
 import { FrontEndTools } from "./tools/front-end-tools.ts";
+import { HiddenValues } from "./tools/hidden-values.ts";
 import { McpTools } from "./tools/mcp-tools.ts";
 import { AgentModes, Permissions } from "./tools/permissions.ts";
 import type { Tool } from "./tools/tool.ts";
@@ -33,6 +35,7 @@ export interface CreatedTools {
   readonly tools: ToolSet;
   readonly modes: AgentModes;
   readonly frontEnd: FrontEndTools;
+  readonly hidden: HiddenValues;
   /** MCP servers that have failed. Filled when the tools are listed or called. */
   readonly mcpFailures: McpFailure[];
 }
@@ -43,8 +46,9 @@ export function createTools({ context, root, groups, contextTokens, state }: Cre
   const { host, sandbox, warn, launchSettings, keepFile, startInBackground, mcpToken } = context;
   const servers = sessionMcpServers(context);
   const mcpFailures: McpFailure[] = [];
+  const hidden = new HiddenValues(new SecretValues(launchSettings.secrets));
   const sources: ToolSource[] = [];
-  if (groups.includes("files")) sources.push(fixed(fileTools(new WorkspaceFiles(root, host, context.tenantId))));
+  if (groups.includes("files")) sources.push(fixed(fileTools(new WorkspaceFiles(root, host, context.tenantId), hidden)));
   const environment = { ...minimalEnvironment(process.env), ...launchSettings.environment };
   if (groups.includes("run"))
     sources.push(fixed([commandTool({ sandbox, root, host, environment, launchSettings, warn, startInBackground })]));
@@ -60,9 +64,10 @@ export function createTools({ context, root, groups, contextTokens, state }: Cre
   // Processes can leave the group in which they were started.
   sources.push({ tools: async () => [], close: () => sandbox.close() });
   return {
-    tools: new AgentTools({ sources, permissions: new Permissions(state, modes), contextTokens, warn }),
+    tools: new AgentTools({ sources, permissions: new Permissions(state, modes), hidden, contextTokens, warn }),
     modes,
     frontEnd,
+    hidden,
     mcpFailures,
   };
 }

@@ -1,5 +1,4 @@
 import type { EnsembleAgent } from "../../../generated/gateway/types.ts";
-import { SecretValues } from "../../core/security/secret-values.ts";
 import { whenNotHeld } from "../../core/util/work-guard.ts";
 import { DocumentReader } from "../../files/documents/document-reader.ts";
 import type { McpFailure } from "../mcp/mcp-failure.ts";
@@ -20,6 +19,7 @@ import { RejectedContent } from "./recovery/rejected-content.ts";
 import { expectedUsage } from "./requests/expected-usage.ts";
 import type { ModelClient } from "./requests/model-client.ts";
 import type { FrontEndTools } from "./tools/front-end-tools.ts";
+import type { HiddenValues } from "./tools/hidden-values.ts";
 import type { ToolSet } from "./tools/tool-set.ts";
 import { WorkspaceFiles } from "./tools/workspace-files.ts";
 import { TurnLoop } from "./turn-loop.ts";
@@ -42,6 +42,7 @@ export class EnsembleInstance implements AgentInstance {
   readonly #tools: ToolSet;
   readonly #modes: ReturnType<typeof createTools>["modes"];
   readonly #frontEnd: FrontEndTools;
+  readonly #hidden: HiddenValues;
   readonly #history: ModelHistory;
   /** Failures that no turn has reported yet. */
   readonly #mcpFailures: McpFailure[];
@@ -61,8 +62,15 @@ export class EnsembleInstance implements AgentInstance {
     const { entry, context, root, state, selection } = options;
     const { tools: groups = TOOL_GROUPS } = entry;
     this.#contextTokens = selection.current.contextTokens;
-    const { tools, modes, frontEnd, mcpFailures } = createTools({ context, root, groups, contextTokens: () => this.#contextTokens, state });
-    this.#tools = withoutSecrets(tools, new SecretValues(context.launchSettings.secrets));
+    const { tools, modes, frontEnd, hidden, mcpFailures } = createTools({
+      context,
+      root,
+      groups,
+      contextTokens: () => this.#contextTokens,
+      state,
+    });
+    this.#tools = tools;
+    this.#hidden = hidden;
     this.#modes = modes;
     this.#frontEnd = frontEnd;
     this.#history = new ModelHistory(context, state);
@@ -153,6 +161,7 @@ export class EnsembleInstance implements AgentInstance {
     for (const notice of prompt.notices) output.emit(notice);
     const { conversation, start } = await this.#history.begin(prompt.message, recipient);
     recorder.add(start);
+    this.#hidden.received(conversation.messages.slice(0, -1));
     this.#repositoryInstructions = (await Promise.race([this.#readRepositoryInstructions(turn, contextTokens), turn.cancelled])) ?? "";
     // MCP servers may take a minute to start.
     const tools = await Promise.race([this.#tools.list(true), turn.cancelled]);
@@ -205,8 +214,7 @@ export class EnsembleInstance implements AgentInstance {
     const { entry, context, root } = this.#options;
     const { tools = TOOL_GROUPS } = entry;
     if (!tools.includes("files") && !tools.includes("run")) return "";
-    const secrets = new SecretValues(context.launchSettings.secrets);
-    return secrets.removeFrom(await read(new WorkspaceFiles(root, context.host, context.tenantId)));
+    return this.#hidden.hide(await read(new WorkspaceFiles(root, context.host, context.tenantId)));
   }
 
   #reportSettings(): void {
@@ -214,15 +222,4 @@ export class EnsembleInstance implements AgentInstance {
     const { tools = TOOL_GROUPS } = entry;
     context.settingsChanged({ modes: tools.length === 0 ? null : this.#modes.modes, options: selection.options });
   }
-}
-
-/** Removes secrets from the results of tools, which the model's provider receives. */
-function withoutSecrets(tools: ToolSet, secrets: SecretValues): ToolSet {
-  if (secrets.isEmpty) return tools;
-  return {
-    list: (isNewTurn) => tools.list(isNewTurn),
-    announce: (call, output) => tools.announce(call, output),
-    call: async (...call) => secrets.removeFrom(await tools.call(...call)),
-    close: () => tools.close(),
-  };
 }

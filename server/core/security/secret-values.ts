@@ -1,6 +1,7 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 
-const REDACTED = "[redacted]";
+/** The marker that stands in place of a secret. */
+export const REDACTED = "[redacted]";
 /** Default minimum length of a value that is removed. Shorter ones occur in ordinary text. */
 const MIN_LENGTH = 8;
 /** Minimum length of a prefix of a value that is treated as one. Shorter ones occur in ordinary text, and reveal nothing. */
@@ -25,6 +26,12 @@ export class SecretValues {
   /** Removes secrets from a whole text, also one that was cut within a secret. */
   remove(text: string): string {
     return this.isEmpty ? text : this.stream().end(text);
+  }
+
+  /** Splits a text at its secrets, which are at the odd indexes of the result. */
+  split(text: string): string[] {
+    const bounds = [0, ...placesOf(this.#forms, text).flat()];
+    return bounds.map((start, index) => text.slice(start, bounds[index + 1]));
   }
 
   /** Removes secrets from all texts of a JSON value, and what is nested deeper than `jsonDepth`. */
@@ -102,17 +109,11 @@ class SecretStream {
    * @returns the text between `from` and the end of the last secret, and that end
    */
   #withoutSecrets(text: string, from: number): { clean: string; end: number } {
-    const found = this.#forms.flatMap((form) => {
-      const places: [start: number, end: number][] = [];
-      for (let at = text.indexOf(form); at !== -1; at = text.indexOf(form, at + form.length)) places.push([at, at + form.length]);
-      return places;
-    });
     let clean = "";
     let end = 0;
-    for (const [start, stop] of found.sort(([left], [right]) => left - right)) {
-      // A secret can contain or overlap another one.
-      if (start >= end) clean += text.slice(Math.max(end, from), Math.max(start, from)) + REDACTED;
-      end = Math.max(end, stop);
+    for (const [start, stop] of placesOf(this.#forms, text)) {
+      clean += text.slice(Math.max(end, from), Math.max(start, from)) + REDACTED;
+      end = stop;
     }
     return { clean, end };
   }
@@ -134,6 +135,23 @@ class SecretStream {
     if (prefix.length < MIN_PREFIX) return false;
     return this.#forms.some((form) => form.startsWith(prefix) && (prefix.length >= LONG_PREFIX || prefix.length * 2 >= form.length));
   }
+}
+
+type Place = [start: number, end: number];
+
+/** Returns the places of secrets in a text, in order. Secrets that contain or overlap each other share a place. */
+function placesOf(forms: readonly string[], text: string): Place[] {
+  const found: Place[] = [];
+  for (const form of forms) {
+    for (let at = text.indexOf(form); at !== -1; at = text.indexOf(form, at + form.length)) found.push([at, at + form.length]);
+  }
+  const places: Place[] = [];
+  for (const place of found.sort(([left], [right]) => left - right)) {
+    const last = places.at(-1);
+    if (last === undefined || place[0] >= last[1]) places.push(place);
+    else last[1] = Math.max(last[1], place[1]);
+  }
+  return places;
 }
 
 function writtenForms(value: string): string[] {

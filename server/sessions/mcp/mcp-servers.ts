@@ -5,14 +5,8 @@ import type { ErrorDetail, McpServer, McpServerConfig, NewSession } from "../../
 import { jsonBytes } from "../../../generated/runtime/validation.ts";
 import type { Catalogues } from "../../agents/catalogue.ts";
 import { checkMcpUrls } from "../../agents/mcp/mcp-addresses.ts";
-import {
-  mcpServerSecrets,
-  mcpSummary,
-  mcpTransport,
-  problemsOfServer,
-  problemsOfServers,
-  toAcpServer,
-} from "../../agents/mcp/mcp-config.ts";
+import { mcpSummary, mcpTransport, problemsOfServer, problemsOfServers, toAcpServer } from "../../agents/mcp/mcp-config.ts";
+import { mcpServerSecrets } from "../../agents/mcp/mcp-secrets.ts";
 import { AgentError } from "../../agents/runtime/agent-runtime.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import type { Call } from "../../core/request/call.ts";

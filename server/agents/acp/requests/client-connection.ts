@@ -7,10 +7,11 @@ import {
   RequestError,
   type Stream,
 } from "@agentclientprotocol/sdk";
+import type { SecretValues } from "../../../core/security/secret-values.ts";
 import type { TurnHost } from "../../runtime/turn-host.ts";
 import { hostTerminalId } from "../../runtime/turn-host.ts";
 import type { SubagentSessions } from "../updates/subagent-sessions.ts";
-import { emptyIfMissing, readHostedFile, writeHostedFile, writeProjectFile } from "./file-requests.ts";
+import { emptyIfMissing, readHostedFile, rejectLostSecrets, writeHostedFile, writeProjectFile } from "./file-requests.ts";
 import { handleRequest } from "./handle-request.ts";
 import type { TerminalRequests } from "./terminal-requests.ts";
 import { type TerminalHandler, unknownTerminal } from "./terminal-requests.ts";
@@ -28,6 +29,8 @@ export interface RequestContext extends PermissionContext {
   readonly sessionId: string | null;
   readonly subagents: Pick<SubagentSessions, "has">;
   readonly terminals: TerminalRequests;
+  /** Secrets that are redacted in the session. */
+  readonly secretValues: SecretValues;
   /** See `KnownAgent`. */
   readonly readsMissingFilesAsEmpty: boolean;
   /** File and terminal access provided by the client of the running turn. Null if no turn is running, or the gateway provides it. */
@@ -51,10 +54,11 @@ export function connectToAgent(stream: Stream, context: RequestContext): ClientC
       }),
     )
     .onRequest(fs.writeTextFile, ({ params, signal }) =>
-      handleRequest(() => {
+      handleRequest(async () => {
+        await rejectLostSecrets(context.root, checked(params), context.secretValues);
         const write = context.host?.files.write ?? null;
         const writeFile = context.isInPlace ? writeProjectFile : writeHostedFile;
-        return writeFile(write, context.root, checked(params), context.turn?.output ?? null, withdrawalSignal(context, signal));
+        return writeFile(write, context.root, params, context.turn?.output ?? null, withdrawalSignal(context, signal));
       }),
     )
     .onRequest(terminal.create, ({ params }) => handleRequest(() => createTerminal(context, checked(params))))

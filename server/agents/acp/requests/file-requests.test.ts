@@ -3,9 +3,10 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { SecretValues } from "../../../core/security/secret-values.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { RecordingOutput } from "../../testing/recording-output.ts";
-import { emptyIfMissing, readTextFile, writeTextFile } from "./file-requests.ts";
+import { emptyIfMissing, readTextFile, rejectLostSecrets, writeTextFile } from "./file-requests.ts";
 
 async function workspace(): Promise<{ root: string; outside: string }> {
   const folder = await realpath(await temporaryFolder());
@@ -99,4 +100,15 @@ test("only a missing file can be read as empty", async () => {
   const read = (path: string) => readTextFile(root, { path }).catch(emptyIfMissing);
   expect(await read(join(root, "new/file.txt"))).toEqual({ content: "" });
   await expect(read(join(outside, "missing.txt"))).rejects.toMatchObject({ code: "PATH_OUTSIDE_WORKSPACE" });
+});
+
+test("a write cannot replace a secret with its marker, but can contain the word", async () => {
+  const { root } = await workspace();
+  const path = join(root, ".env");
+  const check = (content: string) => rejectLostSecrets(root, { path, content }, new SecretValues(["made-up-key"]));
+  await expect(check("# Logs show [redacted]\n")).resolves.toBeUndefined();
+  await writeFile(path, "# Logs show [redacted]\nKEY=made-up-key\n");
+  await expect(check("KEY=[redacted]\nPORT=1\n")).rejects.toThrow("would replace a secret");
+  await expect(check("KEY=made-up-key\nMASK=[redacted]\n")).resolves.toBeUndefined();
+  await expect(check("# Logs show [redacted]\nKEY=other\n")).resolves.toBeUndefined();
 });

@@ -1,5 +1,7 @@
 import { type ReadTextFileRequest, type ReadTextFileResponse, RequestError, type WriteTextFileRequest } from "@agentclientprotocol/sdk";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { matchMarkers, redactText } from "../../../core/security/redacted-text.ts";
+import { REDACTED, type SecretValues } from "../../../core/security/secret-values.ts";
 import { readWorkspaceFile, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { relativeToWorkspace, resolveInside, withEntry } from "../../../files/workspace/workspace-path.ts";
 import { AgentError, type TurnOutput } from "../../runtime/agent-runtime.ts";
@@ -36,6 +38,23 @@ export async function writeTextFile(
   const relative = relativeToWorkspace(root, path);
   await writeWorkspaceFile(root, relative, bytes);
   await output?.wroteFile(relative);
+}
+
+/**
+ * Rejects a write that would replace a secret in a file with its marker, which an agent can copy from an earlier conversation.
+ *
+ * @throws RequestError
+ */
+export async function rejectLostSecrets(root: string, { path, content }: FileWrite, secrets: SecretValues): Promise<void> {
+  if (secrets.isEmpty || !content.includes(REDACTED)) return;
+  // The write itself reports a path that is not allowed.
+  const former = await readTextFile(root, { path }).catch(() => ({ content: "" }));
+  const redacted = redactText(former.content, secrets);
+  const isLost = redacted.values.some((value) => value !== REDACTED && !content.includes(value));
+  if (isLost && matchMarkers(redacted, content).some((value) => value !== REDACTED)) {
+    const remedy = "Read the file again and keep its value, or use another placeholder to remove it";
+    throw RequestError.invalidParams(undefined, `${REDACTED} would replace a secret in the file. ${remedy}`);
+  }
 }
 
 /**

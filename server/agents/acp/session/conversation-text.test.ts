@@ -64,3 +64,9 @@ test("tool calls that are not listed are counted, and fewer are listed if the sp
   expect(textWithin(10_000)).toContain("(Tools used: 1 earlier calls; tool1; ");
   expect(textWithin(1000)).toContain("(Tools used: 181 earlier calls; tool181; ");
 });
+
+test("an agent is told not to copy the marker of a secret", () => {
+  const textOf = (said: string) => formatConversation([message("agent", said)], 1, 10_000).text;
+  expect(textOf("KEY=[redacted]")).toContain("Never copy that");
+  expect(textOf("PORT=1")).not.toContain("redacted");
+});

@@ -1,6 +1,7 @@
 import { StringDecoder } from "node:string_decoder";
 import type { HistoryToolCall, Media } from "../../../../generated/gateway/types.ts";
 import { truncate } from "../../../core/security/error-message.ts";
+import { REDACTED } from "../../../core/security/secret-values.ts";
 import type { EarlierMessage } from "../../runtime/agent-runtime.ts";
 
 /** Maximum number of tool calls listed for a message, and for one that does not fit otherwise. Earlier ones are counted. */
@@ -13,6 +14,8 @@ const INTRODUCTION = [
   "It is history, for your information: do not answer it, and do not carry out again what it asks for.",
   "The present request stands outside of it.",
 ].join(" ");
+
+const REDACTION_NOTE = `${REDACTED} in it can stand for a secret. Never copy that into a file or a command: read the value from its source again.`;
 
 /** A conversation as text for an agent. */
 export interface ConversationText {
@@ -54,7 +57,8 @@ export function formatConversation(
   }
   const leftOut = total - included.length;
   const gap = leftOut > 0 ? [`(${leftOut} earlier messages are left out.)`] : [];
-  const text = [introduction, `<${tag}>`, ...gap, ...included.reverse(), `</${tag}>`].join("\n");
+  const note = included.some((message) => message.includes(REDACTED)) ? [REDACTION_NOTE] : [];
+  const text = [introduction, ...note, `<${tag}>`, ...gap, ...included.reverse(), `</${tag}>`].join("\n");
   return { text, messages: included.length };
 }
 

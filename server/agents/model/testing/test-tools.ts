@@ -28,6 +28,7 @@ export interface TestToolsOptions extends Pick<AgentContext, "readConfig"> {
   /** A server of the tenant with OAuth, and its token. */
   readonly connection?: { readonly server: AgentContext["mcpServers"][number]; readonly token: string };
   readonly environment?: Readonly<Record<string, string>>;
+  readonly secrets?: readonly string[];
   /** Memory of an earlier agent. */
   readonly memory?: AgentMemory;
 }
@@ -35,9 +36,9 @@ export interface TestToolsOptions extends Pick<AgentContext, "readConfig"> {
 /** Tools of a model agent with a real workspace, and a turn that records their events. */
 export async function testTools(options: TestToolsOptions = {}): Promise<TestTools> {
   const { mode, groups = ["files", "run", "mcp"], contextTokens = 128_000, host = null, mcpServers = [], environment = {} } = options;
-  const { connection } = options;
+  const { connection, secrets = [] } = options;
   const connected = connection && { mcpServers: [connection.server], oauthServers: [connection.server.name] };
-  const launchSettings = { ...NO_LAUNCH_SETTINGS, ...connected, environment, networks: ["127.0.0.1"] };
+  const launchSettings = { ...NO_LAUNCH_SETTINGS, ...connected, environment, secrets, networks: ["127.0.0.1"] };
   const { context, notes } = await testContext({
     launchSettings,
     mcpServers,

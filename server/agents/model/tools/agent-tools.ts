@@ -3,6 +3,7 @@ import type { ToolLocation } from "../../../../generated/gateway/types.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { whenNotHeld } from "../../../core/util/work-guard.ts";
 import { type AgentContext, AgentError, type TurnOutput } from "../../runtime/agent-runtime.ts";
+import type { HiddenValues } from "./hidden-values.ts";
 import type { Permissions } from "./permissions.ts";
 import { type Tool, ToolFailure, type ToolOutcome, type ToolRun } from "./tool.ts";
 import type { ToolCall, ToolDescription, ToolResult, ToolSet } from "./tool-set.ts";
@@ -31,6 +32,7 @@ export interface AgentToolsOptions {
   /** Closed in this order. */
   readonly sources: readonly ToolSource[];
   readonly permissions: Permissions;
+  readonly hidden: HiddenValues;
   /** Returns the number of tokens that the model of the running turn can read. Results are a small part of that. */
   readonly contextTokens: () => number;
   readonly warn: AgentContext["warn"];
@@ -65,6 +67,18 @@ export class AgentTools implements ToolSet {
   }
 
   async call(call: ToolCall, output: TurnOutput, signal: AbortSignal): Promise<ToolResult> {
+    const { hidden } = this.#options;
+    const result = await this.#call(call, output, signal);
+    // Files are read as they are, but other results may have been redacted already.
+    if (this.#tools.get(call.name)?.kind !== "read") hidden.received(result.text);
+    return hidden.hide(result);
+  }
+
+  async close(): Promise<void> {
+    for (const source of this.#options.sources) await source.close();
+  }
+
+  async #call(call: ToolCall, output: TurnOutput, signal: AbortSignal): Promise<ToolResult> {
     const startedAt = performance.now();
     this.announce(call, output);
     this.#announced.delete(call.id);
@@ -83,15 +97,12 @@ export class AgentTools implements ToolSet {
     }
   }
 
-  async close(): Promise<void> {
-    for (const source of this.#options.sources) await source.close();
-  }
-
   async #run({ name, input }: ToolCall, shown: ShownCall, run: ToolRun): Promise<ToolOutcome> {
     const tool = this.#tools.get(name);
     if (tool === undefined) throw new ToolFailure(`There is no tool ${name}. Use one of: ${[...this.#tools.keys()].join(", ")}.`);
-    const { permissions } = this.#options;
-    const action = await tool.prepare(input, run);
+    const { permissions, hidden } = this.#options;
+    // Tools that edit files restore or reject markers themselves.
+    const action = await tool.prepare(tool.kind === "edit" || tool.kind === "read" ? input : hidden.checked(input), run);
     run.signal.throwIfAborted();
     const { title, locations, preview } = action;
     shown.called(locations);

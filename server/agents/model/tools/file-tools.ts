@@ -3,8 +3,9 @@ import type { ToolContent } from "../../../../generated/gateway/types.ts";
 import type { TextDocument } from "../../../files/documents/text-document.ts";
 import { IgnoredFolders } from "../../../files/workspace/ignored-folders.ts";
 import { listFolder } from "../../../files/workspace/workspace.ts";
+import type { HiddenValues } from "./hidden-values.ts";
 import { documentNotes, excerptOf, withNote } from "./result-text.ts";
-import { type EditResult, lineEndOf, replaceOnce, textChange, withLineEnds } from "./text-edit.ts";
+import { type EditResult, lineEndOf, textChange, withLineEnds } from "./text-edit.ts";
 import { describeTool, type NeededPermission, parseInput, type Tool, type ToolAction, ToolFailure, type ToolRun } from "./tool.ts";
 import type { WorkspaceFiles } from "./workspace-files.ts";
 
@@ -34,8 +35,8 @@ const EditInput = z.object({
 const CHANGES_FILES: NeededPermission = { group: "files", subject: "", sessionLabel: "Allow all edits in this session" };
 
 /** Returns the tools that list, read and change the files of a workspace. */
-export function fileTools(files: WorkspaceFiles): Tool[] {
-  return [listFiles(files), readFile(files), writeFile(files), editFile(files)];
+export function fileTools(files: WorkspaceFiles, hidden: HiddenValues): Tool[] {
+  return [listFiles(files), readFile(files), writeFile(files, hidden), editFile(files, hidden)];
 }
 
 function listFiles(files: WorkspaceFiles): Tool {
@@ -99,7 +100,7 @@ function readFile(files: WorkspaceFiles): Tool {
   };
 }
 
-function writeFile(files: WorkspaceFiles): Tool {
+function writeFile(files: WorkspaceFiles, hidden: HiddenValues): Tool {
   return {
     description: describeTool(
       "write_file",
@@ -110,18 +111,17 @@ function writeFile(files: WorkspaceFiles): Tool {
     title: "Write a file",
     async prepare(input, run): Promise<ToolAction> {
       const { path: given, content } = parseInput(WriteInput, input);
-      const path = files.locate(given);
+      const path = files.locate(hidden.checked(given));
       const former = await files.read(path, run.signal);
-      const text = former?.text.includes("\n") ? withLineEnds(content, lineEndOf(former.text)) : content;
-      return changing(
-        { files, path, former, text, title: former === null ? `Create ${path}` : `Write ${path}`, done: "The file was written." },
-        run,
-      );
+      const whole = hidden.written(former?.text ?? "", content);
+      const text = former?.text.includes("\n") ? withLineEnds(whole, lineEndOf(former.text)) : whole;
+      const done = withNote("The file was written.", hidden.noteOn(content, whole));
+      return changing({ files, path, former, text, title: former === null ? `Create ${path}` : `Write ${path}`, done }, run);
     },
   };
 }
 
-function editFile(files: WorkspaceFiles): Tool {
+function editFile(files: WorkspaceFiles, hidden: HiddenValues): Tool {
   return {
     description: describeTool(
       "edit_file",
@@ -135,9 +135,10 @@ function editFile(files: WorkspaceFiles): Tool {
       const path = files.locate(given);
       if (oldText === newText) throw new ToolFailure("old_text and new_text are equal, so nothing would change.");
       const former = existing(await files.read(path, run.signal), path);
-      const edit = replaceOnce(former.text, oldText, newText);
+      const edit = hidden.edited(former.text, oldText, newText);
       if (edit.kind !== "edited") throw new ToolFailure(explainEdit(path, edit));
-      return changing({ files, path, former, text: edit.text, line: edit.line, title: `Edit ${path}`, done: "The file was changed." }, run);
+      const done = withNote("The file was changed.", hidden.noteOn(newText, edit.text));
+      return changing({ files, path, former, text: edit.text, line: edit.line, title: `Edit ${path}`, done }, run);
     },
   };
 }
