@@ -16,18 +16,8 @@ test("two attempts are compared, a cell and their difference are read, and one i
   await promisify(execFile)("sh", ["-ec", script], { cwd: folder });
   await run("repositories", "add", folder, "--test", "ls; test ! -e hello.mjs");
 
-  const started = await run(
-    "compare",
-    "start",
-    "Write a greeting",
-    "--source",
-    folder,
-    "--agent",
-    "echo,name=Idle",
-    "--agent",
-    "coding-agent",
-    "--approve",
-  );
+  const attempts = ["--source", folder, "--agent", "echo,name=Idle", "--agent", "coding-agent", "--approve", "--url", url];
+  const started = await new CommandProcess(["compare", "start", "Write a greeting", ...attempts], { input: "Piped notes" }).result;
   expect(started).toMatchObject({ code: 0, errors: expect.stringMatching(/^2 attempts\. Up to 9 test runs/) });
   expect(started.output).toMatch(/\nA Idle +Pass .*\nB coding-agent +Fail /);
   const id = /\((\w+), ready\)/.exec(started.output)?.[1] ?? "";
@@ -36,4 +26,5 @@ test("two attempts are compared, a cell and their difference are read, and one i
   expect(diff.output).toContain("--- /dev/null\n+++ b/hello.mjs\n@@ -0,0 ");
   const kept = JSON.parse((await run("compare", "keep", id, "A", "--json")).output);
   expect(kept).toMatchObject({ state: "kept", keptSessionId: kept.attempts[0].sessionId });
+  expect((await run("sessions", "export", kept.keptSessionId)).output).toMatch(/Write a greeting\s.*Piped notes/s);
 });
