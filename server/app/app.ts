@@ -87,7 +87,11 @@ export async function startApp({ listener, onBuilt, metrics = new Metrics(), now
   };
   const { sweeps } = core.storage.files;
   const [sweep, sweepCopies] = [sweeper(sweeps.once), sweeper(sweeps.onEachGateway)];
-  const daily = new DailySweep({ gateways: core.gateways, platform, sweep, now });
+  const sweepIfOwner = async () => {
+    // The store logs an outage.
+    if (await core.storage.files.isOwner().catch(() => false)) await sweep();
+  };
+  const daily = new DailySweep({ gateways: core.gateways, platform, sweep: sweepIfOwner, now });
   // For commands on the same host.
   writeFact(platform, "publicUrl", identity?.publicUrl ?? null).catch((error: unknown) => {
     core.logger.warn({ error }, "storing a fact failed");

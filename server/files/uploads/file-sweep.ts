@@ -31,12 +31,12 @@ export class FileSweep {
 
   /** Sweeps tenants one after the other. Logs failures. */
   async sweepAll(tenantIds: readonly string[]): Promise<void> {
-    const { logger } = this.#options;
-    for (const tenantId of tenantIds) {
-      await this.sweep(tenantId).catch((error: unknown) => {
-        if (!this.#closed.signal.aborted) logger.warn({ tenantId, error }, "removing deleted files failed");
-      });
-    }
+    const { logger, uploads } = this.#options;
+    const warn = (tenantId?: string) => (error: unknown) => {
+      if (!this.#closed.signal.aborted) logger.warn({ tenantId, error }, "removing deleted files failed");
+    };
+    for (const tenantId of tenantIds) await this.sweep(tenantId).catch(warn(tenantId));
+    await uploads.objects.sweepPurged().catch(warn());
   }
 
   /** Deletes files that no prompt has used for long. Removes expired uploads and files, and content without a file. */
@@ -53,6 +53,7 @@ export class FileSweep {
       const over: Condition = [`NOT (${present})`, ...params];
       for await (const batch of this.#batches(tenantId, over)) {
         const statements = batch.flatMap((row) => purge(BY_GATEWAY, row, now, over));
+        for (const { hash } of batch) await uploads.objects.note(tenantId, hash);
         await uploads.transact(tenantId, statements);
         for (const { hash } of batch) if (this.#mayRun(tenantId)) await uploads.objects.release(tenantId, hash);
       }

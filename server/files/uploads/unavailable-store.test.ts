@@ -55,7 +55,14 @@ test("a purge fails if the store confirms deletions and keeps the objects", asyn
   const store = new S3Store({ bucket, logger: testLog() });
   onTestFinished(() => store.close());
   await expect(store.removeTenant("acme")).rejects.toThrow("still lists deleted objects");
-  const objects = new Objects(stub({ layout: new Layout(await temporaryFolder()), bucket, opened: store, gateways: ALONE }));
+  const objects = new Objects(
+    stub({
+      layout: new Layout(await temporaryFolder()),
+      bucket,
+      files: { objectsIn: () => store, isOwner: async () => true },
+      gateways: ALONE,
+    }),
+  );
   await expect(objects.removeAll("acme")).rejects.toThrow("still lists deleted objects");
 });
 

@@ -68,8 +68,7 @@ export class Uploads {
     this.#now = now;
     this.quota = new Quota(storage, now, quotaOf);
     const isUsed = async (tenantId: string, hash: string) => (await this.rows(tenantId, ["hash = ?", hash], 1)).length > 0;
-    const opened = storage.files.objectsIn("objects");
-    this.objects = new Objects({ layout: storage.layout, bucket, opened, gate, gateways, isUsed, logger });
+    this.objects = new Objects({ layout: storage.layout, bucket, files: storage.files, gate, gateways, isUsed, logger, now });
   }
 
   /**
@@ -168,6 +167,7 @@ export class Uploads {
 
   /** Removes a file permanently, and its content unless another file has it. Returns false if it was removed in the meantime. */
   async purge(tenantId: string, actor: Actor, row: rows.FileRow): Promise<boolean> {
+    await this.objects.note(tenantId, row.hash);
     const changes = await this.#storage.transact({ kind: "registry", tenantId }, rows.purge(actor, row, this.#now()));
     await this.objects.release(tenantId, row.hash);
     return changes.includes(1);

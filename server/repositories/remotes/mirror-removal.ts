@@ -1,7 +1,7 @@
 import { basename, join } from "node:path";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { removeAside } from "../../core/storage/data-folder/remove-tree.ts";
-import { namesIn } from "../../core/util/files.ts";
+import { namesIn, readIfExists } from "../../core/util/files.ts";
 import type { Queue } from "../../core/util/queues.ts";
 import { sessionBase } from "../../sessions/git/session-base.ts";
 import { remotesOfSessions } from "../../sessions/session-store.ts";
@@ -55,16 +55,31 @@ export class MirrorRemoval {
     const { storage, queue } = this.#options;
     const folder = storage.layout.mirrors(tenantId);
     const used = entries.length === 0 ? new Set() : await this.#usedNames(tenantId);
+    let lenders: ReadonlySet<string> | undefined;
     for (const entry of entries) {
       // An incomplete mirror has a suffix.
       const [name = ""] = entry.split(".");
       if (used.has(name)) continue;
+      lenders ??= await this.#lenders();
+      if (lenders.has(`${tenantId}/mirrors/${name}`)) continue;
       await queue.run(mirrorKey({ tenantId, mirror: name }), async () => {
         if ((await this.#usedNames(tenantId)).has(name)) return;
         await removeAside(join(folder, entry));
         await storage.files.mirrors.remove(tenantId, name);
       });
     }
+  }
+
+  /** Returns the mirrors, as paths below `tenants/`, that the folders of sessions use. A missing or older registry lacks some of these. */
+  async #lenders(): Promise<Set<string>> {
+    const { layout } = this.#options.storage;
+    const lenders = new Set<string>();
+    // A local copy of a session in a bucket may be outdated.
+    for (const sessionId of (await namesIn(layout.sessions)).filter((id) => layout.hasSessionFolder(id))) {
+      const line = await readIfExists(join(layout.checkpoints(sessionId), "objects/info/alternates")).catch(() => null);
+      if (line !== null) lenders.add(line.trim().split("/").slice(-4, -1).join("/"));
+    }
+    return lenders;
   }
 
   async #usedNames(tenantId: string): Promise<Set<string>> {

@@ -1,4 +1,5 @@
-import { mkdir, readdir } from "node:fs/promises";
+import { randomUUID } from "node:crypto";
+import { mkdir, readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { createLogger } from "../../core/observability/logger.ts";
@@ -9,6 +10,7 @@ import { FOLDER_MIRRORS, folderStore } from "../../core/storage/file-store/file-
 import { ALONE } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { writeWorkspaceFile } from "../../files/workspace/workspace.ts";
+import { alternatesLine } from "../../sessions/git/checkpoint-store.ts";
 import { GitError } from "../../sessions/git/git.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { limitedDownload, percentOf } from "./download.ts";
@@ -93,8 +95,11 @@ test("a tenant creates four mirrors at a time, which delays neither other tenant
 
 test("only mirrors that neither a repository nor a session has are removed, also if one is registered meanwhile", async () => {
   const layout = new Layout(await temporaryFolder());
-  const kept = ["borrowed", "late", "registered", "registered.incomplete"];
+  const kept = ["borrowed", "late", "of-unlisted-session", "registered", "registered.incomplete"];
   for (const name of [...kept, "unused", "unused.incomplete"]) await mkdir(layout.mirror("acme", name), { recursive: true });
+  const checkpoints = layout.checkpoints(randomUUID());
+  await mkdir(join(checkpoints, "objects/info"), { recursive: true });
+  await writeFile(join(checkpoints, "objects/info/alternates"), alternatesLine(checkpoints, layout.mirror("acme", "of-unlisted-session")));
   const repositories = [{ id: "registered" }];
   const run = (key: string, task: () => Promise<unknown>) => {
     if (key === mirrorKey({ tenantId: "acme", mirror: layout.mirror("acme", "late") })) repositories.push({ id: "late" });

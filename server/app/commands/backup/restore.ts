@@ -29,6 +29,7 @@ import { removeTree } from "../../../core/storage/data-folder/remove-tree.ts";
 import { pathBytes, toBytePath } from "../../../core/util/byte-path.ts";
 import { syncDisk } from "../../../core/util/durable-files.ts";
 import { readIfExists, syncUpTo, syncUpToBlocking } from "../../../core/util/files.ts";
+import { identifyRestoredFolder } from "../../../files/uploads/objects/bucket-owner.ts";
 import { socketFolderOf } from "../../../sessions/hosting/host-sockets.ts";
 import { CommandFailure } from "../command-failure.ts";
 import { readArchive } from "./archive-reader.ts";
@@ -103,6 +104,7 @@ export async function restore({ dataDir, databaseUrl, transfer, file, replaces, 
       return swap(layout, unpacked, relative(realpathSync(root), realpathSync(file)));
     };
     const moved = await (cluster === null ? install() : cluster.restoreDatabase(cluster.target, unpacked, install));
+    await identifyRestoredFolder(layout);
     rmSync(layout.unfinishedRestore);
     await syncUpTo(root, dirname(root));
     // Agents that have outlived the gateway belong to the replaced data.

@@ -67,7 +67,7 @@ const RULES: readonly FolderRule[] = [
   { ...COPIED, paths: ["sign-ins", "tenants/*/sign-ins"], loss: "agents have to be signed in again" },
   // Agents files of `diminuendo open`. A cluster reads only the file that `AGENTS_FILE` names.
   { backup: "copy", move: "report", paths: ["agents.json", "found-agents.json"] },
-  { backup: "copy", move: "omit", paths: ["sandbox-switch"] },
+  { backup: "copy", move: "omit", paths: ["sandbox-switch", "loose-objects"] },
 
   { ...CONVERTED, paths: databases("platform.db", "identity/identity.db", "sessions/*/session.db") },
   { ...CONVERTED, paths: databases("tenants/*/registry.db", "tenants/*/rooms.db") },
@@ -92,6 +92,8 @@ const RULES: readonly FolderRule[] = [
   { ...OMITTED, paths: ["identity/identity.db.before-*"] },
   { ...OMITTED, stays: true, paths: ["gateway.lock", "gateway.lock-journal", "gateway.log*", "launcher", "caches", "lost+found"] },
   { ...OMITTED, stays: true, paths: ["programs", UNPACKED, "restore-unfinished", `${REPLACED}*`] },
+  // A copy must not pass for its original.
+  { ...OMITTED, stays: true, paths: ["folder-id*"] },
 ];
 
 const MATCHERS = RULES.map((rule) => {

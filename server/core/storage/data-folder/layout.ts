@@ -127,6 +127,16 @@ export class Layout {
     return join(this.files, "assistant.json");
   }
 
+  /** ID by which this folder marks the bucket of its uploads. */
+  get folderId(): string {
+    return join(this.files, "folder-id");
+  }
+
+  /** Folder with a note for each object of an upload that may have no file. */
+  get looseObjects(): string {
+    return join(this.files, "loose-objects");
+  }
+
   /** Folder with a record of each instance on Podium. */
   get podiumInstances(): string {
     return join(this.files, "podium");

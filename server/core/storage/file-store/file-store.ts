@@ -14,6 +14,8 @@ import type { UploadBytes } from "./upload-bytes.ts";
 export interface FileStore {
   /** Returns the objects below a folder of each tenant, such as `skills`; null in a folder store. */
   objectsIn(folder: string): ObjectStore | null;
+  /** Whether this installation may sweep the store. False while the original of a copied database uses the bucket. */
+  isOwner(): Promise<boolean>;
   readonly uploads: UploadBytes;
   /** Removes all that a tenant has outside of the folder. */
   removeTenant(tenantId: string): Promise<void>;
@@ -75,6 +77,7 @@ export const FOLDER_MIRRORS: MirrorFiles = {
 export function folderStore(layout: Layout): FileStore {
   return {
     objectsIn: () => null,
+    isOwner: async () => true,
     uploads: new PartialFiles(layout),
     removeTenant: done,
     onThisDisk: (gateways) => gateways,

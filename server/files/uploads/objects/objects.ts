@@ -5,9 +5,12 @@ import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { withTemporaryPath } from "../../../core/storage/data-folder/temporary-path.ts";
+import type { FileStore } from "../../../core/storage/file-store/file-store.ts";
 import type { ObjectStore, ReadOptions } from "../../../core/storage/file-store/object-store.ts";
 import type { Queue } from "../../../core/util/queues.ts";
+import { BucketOwner, folderUser, OWNER_MARKS } from "./bucket-owner.ts";
 import { DiskStore } from "./disk-store.ts";
+import { LooseObjects } from "./loose-objects.ts";
 import { notDeleted } from "./not-deleted.ts";
 
 /** Content in a local file. */
@@ -28,14 +31,20 @@ export function isLostContent(error: unknown): error is GatewayError {
   return error instanceof GatewayError && error.code === "OBJECTS_UNAVAILABLE" && error.data.retryAfterMs === undefined;
 }
 
-export interface ObjectsOptions extends Pick<ModuleContext, "gate" | "gateways" | "logger"> {
+export interface ObjectsOptions extends Pick<ModuleContext, "gate" | "gateways" | "logger" | "now"> {
   readonly layout: Layout;
   /** Null if objects are kept on the disk. */
   readonly bucket: BucketConfig | null;
-  /** The objects in that bucket, if the file store of a cluster has opened it. It checks that the bucket is the right one. */
-  readonly opened?: ObjectStore | null;
+  /** The file store of a cluster may have opened that bucket. It checks that the bucket is the right one. */
+  readonly files: Pick<FileStore, "objectsIn" | "isOwner">;
   /** Whether a file of the tenant, which may be deleted, has this content. */
   readonly isUsed: (tenantId: string, hash: string) => Promise<boolean>;
+}
+
+/** The objects in a bucket. */
+interface Bucket {
+  readonly store: ObjectStore;
+  readonly owner: Pick<BucketOwner, "isOwner">;
 }
 
 /**
@@ -43,11 +52,16 @@ export interface ObjectsOptions extends Pick<ModuleContext, "gate" | "gateways" 
  *
  * An object is removed only under its lock, and only if no file has it and no upload is about to record one. In a cluster, an
  * upload holds the locks until its files are recorded, because other gateways do not know of it.
+ *
+ * Only the owner of a bucket removes objects there. Another data folder keeps its content on the disk, where the owner cannot remove it.
  */
 export class Objects {
   readonly #options: ObjectsOptions;
   readonly #disk: DiskStore;
-  #bucket: Promise<ObjectStore> | undefined;
+  readonly #ofCluster: Bucket | null;
+  /** Null in a cluster that has all its files in the bucket. It has no lasting disk, and sweeps by listing the bucket. */
+  readonly #loose: LooseObjects | null;
+  #opening: Promise<Bucket> | undefined;
   /** Writes and removals, by tenant and hash. */
   readonly #locks: Queue;
   /** Uploads between storing their content and recording their files. */
@@ -57,6 +71,9 @@ export class Objects {
     this.#options = options;
     this.#locks = options.gateways.queue("objects");
     this.#disk = new DiskStore(options.layout);
+    const store = options.files.objectsIn("objects");
+    this.#ofCluster = store && { store, owner: options.files };
+    this.#loose = store === null ? new LooseObjects(options.layout.looseObjects) : null;
   }
 
   /** Stores contents, and then records their files. Removes the contents again if the files are not recorded. */
@@ -71,7 +88,10 @@ export class Objects {
       const store = await this.#store();
       const putAndRecord = async () => {
         for (const { hash, path } of contents) {
-          const put = () => store.put(tenantId, hash, path);
+          const put = async () => {
+            await this.note(tenantId, hash);
+            await store.put(tenantId, hash, path);
+          };
           await (gateways.isCluster ? put() : this.#locked(tenantId, hash, put));
           stored.push(hash);
         }
@@ -82,7 +102,7 @@ export class Objects {
       const result = await (gateways.isCluster
         ? this.#allLocked(tenantId, [...new Set(adding.hashes)].sort(), putAndRecord)
         : putAndRecord());
-      stored.length = 0;
+      for (const hash of stored.splice(0)) await this.#forgetUsed(tenantId, hash).catch(() => undefined);
       return result;
     } catch (error) {
       throw error instanceof GatewayError ? error : toStorageError(error);
@@ -110,6 +130,14 @@ export class Objects {
     });
   }
 
+  /** Lets the sweep remove an object if it has no file. Call it before a file is removed, because a kill may prevent `release`. */
+  async note(tenantId: string, hash: string): Promise<void> {
+    // Files can be removed on a full disk, too.
+    await this.#loose?.add(tenantId, hash).catch((error: unknown) => {
+      this.#options.logger.warn({ tenantId, error }, "noting an object failed");
+    });
+  }
+
   /** Removes an object unless it is used. Logs a failure: the next sweep tries again. */
   async release(tenantId: string, hash: string): Promise<void> {
     await this.#removeUnused(tenantId, hash).catch((error: unknown) =>
@@ -124,14 +152,26 @@ export class Objects {
    * @param before younger objects stay, in Unix milliseconds
    */
   async sweep(tenantId: string, used: ReadonlySet<string>, before: number, signal: AbortSignal): Promise<void> {
+    const isStopped = () => signal.aborted || !this.#options.gate.isActive(tenantId);
     const target = await this.#store();
-    for (const store of await this.#stores()) {
-      for await (const { hash, storedAt } of store.list(tenantId)) {
-        if (signal.aborted || !this.#options.gate.isActive(tenantId)) return;
-        if (!used.has(hash) && storedAt < before) await this.#removeUnused(tenantId, hash);
-        else if (used.has(hash) && store !== target) await this.#move(tenantId, hash, target);
-      }
-      await store.removeUnfinished(tenantId, before);
+    for await (const { hash, storedAt } of (this.#loose ?? target).list(tenantId)) {
+      if (isStopped()) return;
+      if (storedAt < before) await (used.has(hash) ? this.#forgetUsed(tenantId, hash) : this.#removeUnused(tenantId, hash));
+    }
+    for (const store of new Set([this.#disk, target])) await store.removeUnfinished(tenantId, before);
+    if (target === this.#disk) return;
+    for await (const { hash } of this.#disk.list(tenantId)) {
+      if (isStopped()) return;
+      if (used.has(hash)) await this.#move(tenantId, hash, target);
+    }
+  }
+
+  /** Removes the objects of tenants that were purged while the bucket had another owner. */
+  async sweepPurged(): Promise<void> {
+    // Also renews the ownership if no tenant is active.
+    if (!(await (await this.#bucket())?.owner.isOwner())) return;
+    for (const tenantId of (await this.#loose?.tenantIds()) ?? []) {
+      if (this.#options.gate.closedState(tenantId) === "purged") await this.removeAll(tenantId);
     }
   }
 
@@ -140,10 +180,12 @@ export class Objects {
     await Promise.all([...this.#adding].filter((adding) => adding.tenantId === tenantId).map(({ ended }) => ended));
   }
 
-  /** Removes all objects of a tenant, and returns their number. */
+  /** Removes all objects of a tenant, and returns their number. Those in the bucket of another owner are left to a later sweep. */
   async removeAll(tenantId: string): Promise<number> {
+    const bucket = await this.#bucket();
+    const isOwner = bucket === null || (await bucket.owner.isOwner());
     let removed = 0;
-    for (const store of await this.#stores()) {
+    for (const store of isOwner ? await this.#stores() : [this.#disk]) {
       for await (const { hash } of store.list(tenantId)) {
         await this.#locked(tenantId, hash, () => store.remove(tenantId, hash));
         removed++;
@@ -151,16 +193,18 @@ export class Objects {
       await store.removeUnfinished(tenantId, Number.POSITIVE_INFINITY);
       for await (const _left of store.list(tenantId)) throw notDeleted();
     }
+    await this.#loose?.removeTenant(tenantId);
+    if (!isOwner) for await (const { hash } of bucket.store.list(tenantId)) await this.#loose?.add(tenantId, hash);
     return removed;
   }
 
   /** @throws GatewayError OBJECTS_UNAVAILABLE */
   async check(): Promise<void> {
-    await (await this.#store()).check();
+    await (await this.#bucket())?.store.check();
   }
 
   async close(): Promise<void> {
-    (await this.#bucket)?.close();
+    (await this.#opening)?.store.close();
   }
 
   #removeUnused(tenantId: string, hash: string): Promise<void> {
@@ -168,8 +212,19 @@ export class Objects {
       // In this order: an upload that ends in between has recorded its file. One that begins later waits for the lock.
       const isAdded = [...this.#adding].some((adding) => adding.tenantId === tenantId && adding.hashes.includes(hash));
       if (isAdded || !this.#options.gate.isActive(tenantId) || (await this.#options.isUsed(tenantId, hash))) return;
-      for (const store of await this.#stores()) await store.remove(tenantId, hash);
+      await this.note(tenantId, hash);
+      await this.#disk.remove(tenantId, hash);
+      const bucket = await this.#bucket();
+      if (bucket !== null && !(await bucket.owner.isOwner())) return;
+      await bucket?.store.remove(tenantId, hash);
+      await this.#loose?.remove(tenantId, hash);
     });
+  }
+
+  async #forgetUsed(tenantId: string, hash: string): Promise<void> {
+    if (this.#loose === null) return;
+    // The file may have been removed meanwhile. If it is removed later, `#removeUnused` writes the note again.
+    await this.#locked(tenantId, hash, async () => (await this.#options.isUsed(tenantId, hash)) && this.#loose?.remove(tenantId, hash));
   }
 
   #move(tenantId: string, hash: string, target: ObjectStore): Promise<void> {
@@ -195,17 +250,28 @@ export class Objects {
     return new MissingObjectError();
   }
 
-  /** Returns the store for new objects. Loads the SDK of S3 only when it is needed. */
+  /** Returns the store for new objects. */
   async #store(): Promise<ObjectStore> {
-    const { bucket, opened, logger } = this.#options;
-    if (bucket === null) return this.#disk;
-    if (opened) return opened;
-    this.#bucket ??= import("./s3-store.ts").then(({ S3Store }) => new S3Store({ bucket, logger }));
-    return this.#bucket;
+    const bucket = await this.#bucket();
+    return bucket !== null && (bucket === this.#ofCluster || (await bucket.owner.isOwner())) ? bucket.store : this.#disk;
+  }
+
+  /** Returns the bucket; null if there is none. Loads the SDK of S3 only when it is needed. */
+  async #bucket(): Promise<Bucket | null> {
+    const { bucket, layout, logger, now } = this.#options;
+    if (bucket === null || this.#ofCluster !== null) return this.#ofCluster;
+    this.#opening ??= import("./s3-store.ts").then(({ S3Store }) => {
+      const store = new S3Store({ bucket, logger });
+      const identify = () => folderUser(layout, now(), () => store.isEmpty());
+      const owner = new BucketOwner({ marks: store.in(OWNER_MARKS), identify, logger, now });
+      return { store, owner };
+    });
+    return this.#opening;
   }
 
   /** Returns the stores in the order in which they are read. An object that is moved is in the bucket before it leaves the disk. */
   async #stores(): Promise<ObjectStore[]> {
-    return [...new Set([this.#disk, await this.#store()])];
+    const bucket = await this.#bucket();
+    return bucket === null ? [this.#disk] : [this.#disk, bucket.store];
   }
 }

@@ -35,8 +35,8 @@ async function newBucket(port?: number): Promise<BucketConfig> {
   return bucketOf(await s3.newBucketUrl(port));
 }
 
-async function keysIn({ name }: BucketConfig): Promise<unknown[]> {
-  return (await s3.client.listObjectsV2({ Bucket: name })).Contents?.map(({ Key }) => Key) ?? [];
+async function keysIn({ name, prefix }: BucketConfig): Promise<unknown[]> {
+  return (await s3.client.listObjectsV2({ Bucket: name, Prefix: `${prefix}acme/` })).Contents?.map(({ Key }) => Key) ?? [];
 }
 
 async function unfinishedIn({ name }: BucketConfig): Promise<unknown[]> {

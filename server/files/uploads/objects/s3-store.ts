@@ -157,7 +157,12 @@ export class S3Store implements ObjectStore {
 
   /** Like `check`, but rejects with the error of the service, which only operators may see. */
   async probe(): Promise<void> {
-    await this.#client.send(new ListObjectsV2Command({ Bucket: this.#bucket, Prefix: this.#prefix, MaxKeys: 1 }));
+    await this.#listFirst();
+  }
+
+  /** Whether no key has the prefix of the bucket. */
+  async isEmpty(): Promise<boolean> {
+    return (await this.#ask("", this.#listFirst())).length === 0;
   }
 
   /** Writes, reads and deletes an object. Rejects with the error of the service, which only operators may see. */
@@ -175,6 +180,10 @@ export class S3Store implements ObjectStore {
 
   close(): void {
     this.#client.destroy();
+  }
+
+  async #listFirst(): Promise<ListedObject[]> {
+    return (await this.#client.send(new ListObjectsV2Command({ Bucket: this.#bucket, Prefix: this.#prefix, MaxKeys: 1 }))).Contents ?? [];
   }
 
   /** Deletes an object if it exists. Google Cloud Storage reports a missing one as an error, unlike Amazon S3. */

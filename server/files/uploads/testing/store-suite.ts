@@ -21,10 +21,10 @@ import { ADA, hashOf, startFilesGateway } from "./files-gateway.ts";
 const DAY = 24 * 60 * 60 * 1000;
 const TENANT = "acme";
 
-/** Opens the files of a new data folder without a gateway, so that the test decides when they are swept. */
-export async function openUploads(bucket: BucketConfig | null) {
+/** Opens the files of a data folder, by default a new one, without a gateway, so that the test decides when they are swept. */
+export async function openUploads(bucket: BucketConfig | null, root?: string) {
   const { storage } = await Storage.open({
-    root: await temporaryFolder(),
+    root: root ?? (await temporaryFolder()),
     migrations: MIGRATIONS,
     openDatabases: 10,
     onFault: () => undefined,
@@ -36,14 +36,19 @@ export async function openUploads(bucket: BucketConfig | null) {
   const options = { storage, bucket, gate: new TenantGate(), logger, now: () => clock.now };
   const uploads = new Uploads({ ...options, quotaOf: async () => Number.MAX_SAFE_INTEGER });
   const sweeper = new FileSweep({ ...options, uploads, resumable: new ResumableUploads(storage, uploads, options.now) });
-  onTestFinished(async () => void (await Promise.all([uploads.objects.close(), storage.close()])));
+  let closing: Promise<unknown> | undefined;
+  const close = async () => {
+    closing ??= Promise.all([uploads.objects.close(), storage.close()]);
+    await closing;
+  };
+  onTestFinished(close);
   for (const tenantId of [TENANT, "acme2"]) await uploads.transact(tenantId, []);
   const store = (content: string, file: Partial<NewFile> = {}, tenantId = TENANT) =>
     uploads.store(tenantId, BY_GATEWAY, new Blob([content]).stream(), { name: "a.txt", createdBy: "ada", ...file });
   const rowOf = async ({ id }: { id: string }) => (await uploads.row(TENANT, id)) as FileRow;
   /** Returns the stored content with the hash of a text; null if there is none. */
   const stored = (content: string, tenantId = TENANT) => text(uploads.read(tenantId, { hash: hashOf(content) })).catch(() => null);
-  return { uploads, storage, clock, warnings, store, rowOf, stored, sweep: () => sweeper.sweep(TENANT) };
+  return { uploads, storage, clock, warnings, store, rowOf, stored, sweep: () => sweeper.sweep(TENANT), gate: options.gate, close };
 }
 
 /** Tests that every object store has to pass. @param newBucket returns an empty bucket; null for the disk */
@@ -129,9 +134,10 @@ export function testStore(newBucket: () => Promise<BucketConfig | null>): void {
     expect([await stored("same"), await stored("archive"), await uploads.rows(TENANT, ["TRUE"], 1)]).toEqual([null, null, []]);
   });
 
-  test("content without a file is removed after a day, and not before", async () => {
+  test("content that a kill has left is removed after a day, but not that of files which the registry has lost", async () => {
     const { uploads, clock, store, stored, sweep } = await openUploads(await newBucket());
-    await Promise.all([store("orphan"), store("used")]);
+    await Promise.all([store("orphan"), store("forgot"), store("used")]);
+    await uploads.objects.note(TENANT, hashOf("orphan"));
     await uploads.transact(
       TENANT,
       ["files", "objects"].map((table) => ({ sql: `DELETE FROM ${table} WHERE size = 6`, params: [] })),
@@ -141,7 +147,7 @@ export function testStore(newBucket: () => Promise<BucketConfig | null>): void {
     expect(await stored("orphan")).toBe("orphan");
     clock.now = Date.now() + DAY + 60_000;
     await sweep();
-    expect([await stored("orphan"), await stored("used")]).toEqual([null, "used"]);
+    expect([await stored("orphan"), await stored("forgot"), await stored("used")]).toEqual([null, "forgot", "used"]);
   });
 
   test("a file that is uploaded while the last copy of its content is swept keeps its content", async () => {
