@@ -4506,8 +4506,8 @@ type StateSnapshot struct {
 	// Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch, and so does a crash of
 	// the machine that may have lost events.
 	//
-	// After a power cut, clients may have seen events whose numbers are now assigned again. Every session and room that was opened since the
-	// gateway's last start therefore gets a new epoch. A mere `kill -9` does not cause that.
+	// By default, a power cut loses no event. With `DATA_SYNC=interval`, clients may have seen events whose numbers are then assigned again.
+	// Every session and room that was opened since the gateway's last start then gets a new epoch. A mere `kill -9` does not cause that.
 	//
 	//   - A client that resumes with the old epoch gets `resume: "reset"` and all events.
 	//   - A client that joins or streams with only `afterSeq` or `Last-Event-ID` gets the same whenever that number is beyond the last event that survived, also on later reconnects. So always send `epoch`.

@@ -1,10 +1,9 @@
 import { randomUUID } from "node:crypto";
-import { mkdirSync } from "node:fs";
+import { closeSync, fsyncSync, mkdirSync, openSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { createRequire } from "node:module";
-import { join } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { readBootId } from "../../event-log/boot-id.ts";
-import { SyncTimer } from "../../event-log/data-sync.ts";
 import { epochAfterLoss } from "../../event-log/epoch.ts";
 import { Log } from "../../event-log/log.ts";
 import { LogBroadcaster } from "../../event-log/log-broadcaster.ts";
@@ -26,8 +25,7 @@ const SCHEMA = `
   ) STRICT;
   CREATE INDEX events_by_name ON events (log, name, seq);
   CREATE TABLE removed (log INTEGER NOT NULL, name TEXT NOT NULL, seq INTEGER NOT NULL, PRIMARY KEY (log, name)) STRICT;
-  CREATE TABLE rooms (id TEXT PRIMARY KEY, definition TEXT NOT NULL) STRICT;
-  PRAGMA user_version = ${VERSION};`;
+  CREATE TABLE rooms (id TEXT PRIMARY KEY, definition TEXT NOT NULL) STRICT;`;
 /** Number of the log with an ID. */
 const LOG = "(SELECT number FROM logs WHERE id = ?)";
 /** Events of one name; the parameter is a JSON array with it. */
@@ -37,13 +35,13 @@ const OTHERS = "name NOT IN (SELECT value FROM json_each(?))";
 /** Maximum number of events that one query of a replay reads. With the largest events, that is 17 MiB. */
 const PAGE_EVENTS = 256;
 
-/** Storage in a database. The events of a tick are one transaction, which survives the end of the process, and is synced within a second. */
+/** Storage in a database. The events of a tick are one transaction, which is synced before they are published. */
 class FolderStorage implements RoomStorage {
   readonly broadcaster = new LogBroadcaster();
   readonly #database: Database;
   readonly #statements = new Map<string, Statement>();
   readonly #eventLog = localEventLog(this.broadcaster, (drafts) => this.#commit(drafts));
-  readonly #syncTimer: SyncTimer;
+  readonly #path: string;
   #isClosed = false;
 
   readonly events: EventSource = {
@@ -69,12 +67,12 @@ class FolderStorage implements RoomStorage {
       this.#sql<{ definition: string }>("SELECT definition FROM rooms ORDER BY rowid")
         .all()
         .map(({ definition }) => JSON.parse(definition) as RoomDefinition),
-    create: async (room) => void this.#change(() => this.#sql("REPLACE INTO rooms VALUES (?, ?)").run(room.id, JSON.stringify(room))),
-    delete: async (roomId) => void this.#change(() => this.#sql("DELETE FROM rooms WHERE id = ?").run(roomId)),
+    create: (room) => this.#changeDurably(() => this.#sql("REPLACE INTO rooms VALUES (?, ?)").run(room.id, JSON.stringify(room))),
+    delete: (roomId) => this.#changeDurably(() => this.#sql("DELETE FROM rooms WHERE id = ?").run(roomId)),
   };
 
   constructor(database: Database, path: string) {
-    this.#syncTimer = new SyncTimer(() => void syncLog(path));
+    this.#path = path;
     this.#database = database;
   }
 
@@ -82,7 +80,9 @@ class FolderStorage implements RoomStorage {
     const select = this.#sql<{ epoch: string; last_seq: number }>("SELECT epoch, last_seq FROM logs WHERE id = ?");
     const [known] = select.all(logId);
     const { epoch, last_seq } = known ?? { epoch: randomUUID(), last_seq: 0 };
-    if (known === undefined) this.#change(() => this.#sql("INSERT INTO logs (id, epoch, last_seq) VALUES (?, ?, 0)").run(logId, epoch));
+    if (known === undefined) {
+      await this.#changeDurably(() => this.#sql("INSERT INTO logs (id, epoch, last_seq) VALUES (?, ?, 0)").run(logId, epoch));
+    }
     const removed = this.#sql<{ name: string; seq: number }>(`SELECT name, seq FROM removed WHERE log = ${LOG}`).all(logId);
     const identified = `SELECT json FROM events WHERE log = ${LOG} AND ts > ? AND json LIKE '%"clientEventId":%' ORDER BY seq`;
     const recent = this.#sql<{ json: string }>(identified)
@@ -125,7 +125,7 @@ class FolderStorage implements RoomStorage {
   }
 
   async delete(logId: string): Promise<void> {
-    this.#change(() => {
+    await this.#changeDurably(() => {
       for (const table of ["events", "removed"]) this.#sql(`DELETE FROM ${table} WHERE log = ${LOG}`).run(logId);
       this.#sql("DELETE FROM logs WHERE id = ?").run(logId);
     });
@@ -134,18 +134,14 @@ class FolderStorage implements RoomStorage {
   async close(): Promise<void> {
     if (this.#isClosed) return;
     this.#isClosed = true;
-    this.#syncTimer.cancel();
-    try {
-      this.#database.exec("DELETE FROM in_use");
-    } finally {
-      this.#database.close();
-    }
+    this.#database.close();
   }
 
-  #commit(drafts: readonly SectionDraft[]): Buffer[] {
-    const insert = this.#sql(`INSERT INTO events VALUES (${LOG}, ?, ?, ?, ?)`);
+  async #commit(drafts: readonly SectionDraft[]): Promise<Buffer[]> {
+    // After a sync has failed, the same events are committed again.
+    const insert = this.#sql(`REPLACE INTO events VALUES (${LOG}, ?, ?, ?, ?)`);
     const advance = this.#sql("UPDATE logs SET last_seq = ? WHERE id = ?");
-    this.#change(() => {
+    await this.#changeDurably(() => {
       for (const { logId, firstSeq, texts } of drafts) {
         for (const [index, json] of texts.entries()) {
           const { name, ts } = headOf(json);
@@ -157,12 +153,16 @@ class FolderStorage implements RoomStorage {
     return drafts.map(({ texts }) => textFrames(texts));
   }
 
+  /** Runs a transaction, and waits until it is on the disk. @throws StorageError */
+  async #changeDurably(run: () => unknown): Promise<void> {
+    this.#change(run);
+    await syncLog(this.#path);
+  }
+
   /** Runs a transaction. @throws StorageError */
   #change<Result>(run: () => Result): Result {
     try {
-      const result = this.#database.transaction(run)();
-      this.#syncTimer.start();
-      return result;
+      return this.#database.transaction(run)();
     } catch (error) {
       throw toStorageError(error);
     }
@@ -175,28 +175,44 @@ class FolderStorage implements RoomStorage {
   }
 }
 
-/** Syncs the write-ahead log of a database without blocking the event loop. */
+/** Syncs the write-ahead log of a database without blocking the event loop. @throws StorageError */
 async function syncLog(path: string): Promise<void> {
   try {
     const log = await open(`${path}-wal`, "r+");
     await log.datasync().finally(() => log.close());
   } catch (error) {
     // Closing the database syncs it, and removes the log.
-    if ((error as NodeJS.ErrnoException).code !== "ENOENT") process.emitWarning(error as Error);
+    if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw toStorageError(error);
   }
 }
 
-/** Records the boot of the machine until the database is closed. After a crash of the machine, gives all logs a new epoch. */
-function markInUse(database: Database): void {
-  const bootId = readBootId();
+/** Creates a folder and its parents, and syncs their entries, which a power cut could otherwise remove with all content. */
+function createFolder(folder: string): void {
+  const first = mkdirSync(folder, { recursive: true, mode: 0o700 });
+  // Windows cannot sync a folder.
+  if (first === undefined || process.platform === "win32") return;
+  for (let created = folder; created.length >= first.length; created = dirname(created)) {
+    const parent = openSync(dirname(created), "r");
+    try {
+      fsyncSync(parent);
+    } finally {
+      closeSync(parent);
+    }
+  }
+}
+
+/**
+ * Gives all logs a new epoch if the machine has crashed under a version up to 0.4.0, which published events before it synced them. Always
+ * writes, so that its commit also syncs what a killed process has left in the page cache.
+ */
+function recover(database: Database): void {
   database.exec("CREATE TABLE IF NOT EXISTS in_use (boot_id TEXT NOT NULL) STRICT");
-  if (database.prepare("SELECT 1 FROM in_use WHERE boot_id <> ?").all(bootId).length > 0) {
+  if (database.prepare("SELECT 1 FROM in_use WHERE boot_id <> ?").all(readBootId()).length > 0) {
     const logs = database.prepare<{ id: string; epoch: string; last_seq: number }>("SELECT id, epoch, last_seq FROM logs").all();
     const renew = database.prepare("UPDATE logs SET epoch = ? WHERE id = ?");
     for (const { id, epoch, last_seq } of logs) renew.run(epochAfterLoss(epoch, last_seq), id);
   }
-  database.exec("DELETE FROM in_use");
-  database.prepare("INSERT INTO in_use VALUES (?)").run(bootId);
+  database.exec(`DELETE FROM in_use; PRAGMA user_version = ${VERSION}`);
 }
 
 /**
@@ -205,15 +221,16 @@ function markInUse(database: Database): void {
  * @throws Error if the folder is in use, or its database cannot be read
  */
 export function folderStorage(folder: string): RoomStorage {
-  mkdirSync(folder, { recursive: true, mode: 0o700 });
+  createFolder(resolve(folder));
   const path = join(folder, "rooms.db");
   const database = openDatabase(path);
   try {
+    database.exec("PRAGMA fullfsync = ON");
     database.exec("PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; BEGIN EXCLUSIVE");
     const version = database.prepare<{ user_version: number }>("PRAGMA user_version").all()[0]?.user_version;
     if (version === 0) database.exec(SCHEMA);
     else if (version !== VERSION) throw new Error("a newer version of @diminuendo/rooms has written it");
-    markInUse(database);
+    recover(database);
     database.exec("COMMIT; PRAGMA synchronous = NORMAL");
     return new FolderStorage(database, path);
   } catch (error) {

@@ -1,4 +1,5 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { type FileHandle, open } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
@@ -74,6 +75,28 @@ test("somebody whose connection is lost keeps the place for 10 s", async () => {
   expect(room.size).toBe(0);
 });
 
+test("in a folder, an event is acknowledged and delivered only after its sync, and once if the first sync fails", async () => {
+  const folder = newFolder();
+  const rooms = testRooms({ storage: folderStorage(join(folder, "new", "rooms")) });
+  rooms.define(ROOM);
+  const { client, transport } = connect(rooms, "ada");
+  await enter(client, "lobby");
+  const file = await open(join(folder, "file"), "w");
+  await file.close();
+  const synced = Promise.withResolvers<void>();
+  const datasync = vi.spyOn(Object.getPrototypeOf(file) as FileHandle, "datasync").mockReturnValueOnce(synced.promise);
+  const onSettled = vi.fn();
+  const sending = rooms.trigger("lobby", { event: "message", data: 1 }).then(onSettled, onSettled);
+  await expect.poll(() => datasync.mock.calls.length).toBe(1);
+  expect(onSettled).not.toHaveBeenCalled();
+  expect(transport.events).toEqual([]);
+  synced.reject(new Error("EIO"));
+  await sending;
+  expect(onSettled).toHaveBeenCalledWith(expect.any(Error));
+  await expect.poll(() => transport.events.map(({ data }) => data)).toEqual([1]);
+  expect((await rooms.history("lobby")).map(({ data }) => data)).toEqual([1]);
+});
+
 test("a folder is rejected while another server uses it, if it is no database, and if it is newer", async () => {
   const [folder, damaged] = [newFolder(), newFolder()];
   const storage = folderStorage(folder);
@@ -87,7 +110,7 @@ test("a folder is rejected while another server uses it, if it is no database, a
   expect(() => folderStorage(damaged)).toThrow(/^Cannot open .*rooms\.db: file is not a database\.$/);
 });
 
-test("a folder gets new epochs only if a server was using it when the machine stopped", async () => {
+test("a folder gets new epochs only if a server of 0.4.0 was using it when the machine stopped", async () => {
   const folder = newFolder();
   const epochAfter = async (bootId?: string) => {
     const database = openDatabase(join(folder, "rooms.db"));

@@ -42,9 +42,9 @@ export class StreamLoad {
   }
 
   /** Starts the agents, and warms the server up. */
-  static async open({ pid, port }: Pick<MeasuredGateway, "pid" | "port">): Promise<StreamLoad> {
+  static async open({ pid, port }: Pick<MeasuredGateway, "pid" | "port">, agents = AGENTS): Promise<StreamLoad> {
     const load = new StreamLoad(pid, port);
-    await load.growTo(AGENTS);
+    await load.growTo(agents);
     return load;
   }
 

@@ -8,7 +8,7 @@ import { importFolder } from "./import-folder.ts";
 
 test("sessions and rooms that were open when the machine crashed get a new epoch in the cluster", async () => {
   const predefinedRooms = { chat: { name: "Chat", events: [{ name: "message" }] } };
-  const alone = await startRoomsGateway({ predefinedRooms });
+  const alone = await startRoomsGateway({ predefinedRooms, env: { DATA_SYNC: "interval" } });
   const before = await alone.connect(BOB);
   const sessionId = await before.createSession();
   const session = await before.join(sessionId);

@@ -96,7 +96,7 @@ test("a role needs a cluster, and a front has no labels", () => {
 });
 
 test("DATA_SYNC has two values, and is rejected in a cluster", () => {
-  expect(readConfig({ DATA_SYNC: "commit" }).dataSync).toBe("commit");
+  expect(readConfig({ DATA_SYNC: "interval" }).dataSync).toBe("interval");
   for (const env of [{ DATA_SYNC: "always" }, { ...CLUSTER, DATA_SYNC: "commit" }]) {
     expect(problemsOf(env)).toEqual([expect.stringMatching(/^DATA_SYNC: /)]);
   }

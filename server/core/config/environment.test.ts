@@ -65,7 +65,7 @@ test("an empty environment starts dev mode on a loopback address", () => {
     port: 8080,
     host: "127.0.0.1",
     dataDir: "./data",
-    dataSync: "interval",
+    dataSync: "commit",
     devMode: true,
     ownerOnly: false,
     authUrl: null,

@@ -95,7 +95,7 @@ export function readConfig(variables: Env): Config {
   const rateLimit = (name: VariableName) => readCount(env, name, problems, 999_999_999, "a number of requests per minute");
   const config: Omit<Config, "cluster"> = {
     dataDir: valueOrDefault(env, "DATA_DIR"),
-    dataSync: oneOf(env, "DATA_SYNC", ["interval", "commit"], "interval", problems),
+    dataSync: oneOf(env, "DATA_SYNC", ["interval", "commit"], "commit", problems),
     devMode,
     ownerOnly,
     agentsFile: env["AGENTS_FILE"] || null,

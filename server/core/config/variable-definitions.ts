@@ -25,9 +25,9 @@ const PROCESS = {
   },
   DATA_DIR: { default: "./data", about: "[folder of all stored data](../operate/backup.md#data-folder)" },
   DATA_SYNC: {
-    ifUnset: "`interval`",
+    ifUnset: "`commit`",
     about:
-      "when commits [reach the disk](../operate/backup.md#power-cuts): `interval` within a second, `commit` before they are acknowledged. Not for clusters. Uploads, files that users save, skills, keys, accounts, settings, checkpoints and deletions are always synced first. After a power cut with `interval`, a turn whose end was lost fails with `GATEWAY_RESTARTED`, and one whose start was lost may run again, but is charged once. A turn of the last second may be missing from the journal and the usage",
+      "when commits [reach the disk](../operate/backup.md#power-cuts): `commit` before they are acknowledged, `interval` within a second. Not for clusters. Uploads, files that users save, skills, keys, accounts, settings, checkpoints and deletions are always synced first. After a power cut with `interval`, a turn whose end was lost fails with `GATEWAY_RESTARTED`, and one whose start was lost may run again, but is charged once. A turn of the last second may be missing from the journal and the usage",
   },
   REPOSITORY_ROOTS: {
     ifUnset: "any folder in dev mode, else none",

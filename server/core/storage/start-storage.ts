@@ -17,7 +17,7 @@ export interface StorageOptions {
   migrations: Migrations;
   /** Maximum number of open SQLite databases. */
   openDatabases: number;
-  /** Default: `interval`. The copies of a cluster are never synced. */
+  /** Default: `commit`. The copies of a cluster are never synced. */
   sync?: DataSync;
   onFault: FaultListener;
   /** Receives the error of each call to the threads that fails, and of each fault. */
@@ -46,7 +46,7 @@ export async function startStorage({
   root,
   migrations,
   openDatabases,
-  sync = "interval",
+  sync = "commit",
   onFault,
   onThreadError,
   startThread,

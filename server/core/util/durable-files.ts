@@ -5,6 +5,9 @@ import { dirname } from "node:path";
 import { syncPath, syncTree } from "./files.ts";
 import { whenNotHeld } from "./work-guard.ts";
 
+/** Makes SQLite sync each transaction. Without `fullfsync`, macOS leaves it in the cache of the drive. */
+export const SYNC_EACH_COMMIT = "PRAGMA synchronous = FULL; PRAGMA fullfsync = ON";
+
 /** Replaces a file atomically, or creates it. Only its owner can read it. The text is on the disk when the promise resolves. */
 export async function replaceFile(path: string, text: string): Promise<void> {
   await whenNotHeld();

@@ -49,6 +49,18 @@ describe("a power cut", () => {
     await work.checkCut(NOTHING);
   });
 
+  testWith("Linux", "cc")("with `commit` loses no streamed event, though applying them waits for no sync", async () => {
+    const { disk, work, write } = await start("commit");
+    await write();
+    expect(disk.unsynced(/(registry|rooms|platform)\.db-wal$/).sort()).toEqual([
+      "tenants/acme/registry.db-wal",
+      "tenants/acme/rooms.db-wal",
+    ]);
+    await work.call("emptyWal");
+    expect(disk.unsynced(PRIMARY)).toEqual([]);
+    await work.checkCut(only(/^journal/));
+  });
+
   testWith("Linux", "cc")("with `interval` keeps what was synced, and renews the epochs of the logs that were open", async () => {
     const { disk, work, session, room, write } = await start("interval");
     expect(disk.unsynced(/rooms\.db-wal$/)).toEqual([]);

@@ -8,6 +8,7 @@ import type { SqlValue, Statement } from "../../../core/storage/requests.ts";
 import { runStatements } from "../../../core/storage/sqlite/apply-changes.ts";
 import type { OpenDatabase } from "../../../core/storage/sqlite/database-pool.ts";
 import { openSharedPlatform, openSharedRegistry } from "../../../core/storage/sqlite/shared-database.ts";
+import { SYNC_EACH_COMMIT } from "../../../core/util/durable-files.ts";
 import { MIGRATIONS } from "../../../features/migrations.ts";
 import { FIRST_TENANT } from "../../../identity/builtin/operators.ts";
 import type { Accounts } from "../../../identity/provider/store/account-store.ts";
@@ -89,7 +90,7 @@ function changeRegistry(layout: Layout, tenantId: string, statements: readonly S
 function openAccounts({ root }: Layout): Accounts {
   const path = join(identityFolder(root), DATABASE_FILE);
   if (!existsSync(path)) throw new CommandFailure("This gateway has no accounts of its own: people sign in at another provider.");
-  return new SqliteAccounts(new Database(path, { fileMustExist: true }).exec("PRAGMA synchronous = FULL"));
+  return new SqliteAccounts(new Database(path, { fileMustExist: true }).exec(SYNC_EACH_COMMIT));
 }
 
 /** See `Host.tenant`. */

@@ -49,11 +49,13 @@ interface JournaledRow {
 /**
  * Updates the rows of sessions in their tenant's registry, records the new events in its journal, and stores responses. Does nothing if
  * the tenant was removed: nothing that an earlier process has left creates it again.
+ *
+ * @param isRepeatable whether the changes need no sync, because the write-ahead log has them and they add no entry
  */
-export function projectSessions(pool: DatabasePool, tenantId: string, sessions: readonly ProjectedSession[]): void {
+export function projectSessions(pool: DatabasePool, tenantId: string, sessions: readonly ProjectedSession[], isRepeatable = false): void {
   const registry = writableRegistry(pool, tenantId);
   if (registry === undefined) return;
-  registry.transaction(() => {
+  const project = () => {
     for (const session of sessions) {
       const { sessionId, sections = [] } = session;
       if (session.isShortened) registry.statement(SHORTEN).run(session.lastSeq, sessionId);
@@ -63,7 +65,9 @@ export function projectSessions(pool: DatabasePool, tenantId: string, sessions: 
       registry.countRows(1 + entries.length + answers.length + accounts.length);
       if (entries.length > 0) pool.recorded.add(tenantId);
     }
-  });
+  };
+  if (isRepeatable) registry.repeatableTransaction(project);
+  else registry.transaction(project);
 }
 
 /** Returns the statement that updates the row of a session. Keeps the epoch if it is null. @param events the new recorded ones */

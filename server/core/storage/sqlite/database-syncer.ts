@@ -1,5 +1,6 @@
 import { dirname } from "node:path";
 import { type DataSync, SyncTimer } from "../../../../packages/event-log/data-sync.ts";
+import { SYNC_EACH_COMMIT } from "../../util/durable-files.ts";
 import { namesIn, syncPath } from "../../util/files.ts";
 import { CoalescedTask } from "../../util/queues.ts";
 import type { Layout } from "../data-folder/layout.ts";
@@ -36,11 +37,11 @@ class UnsyncedFiles {
  */
 export class DatabaseSyncer {
   readonly #layout: Layout;
-  #mode: DataSync = "interval";
+  #mode: DataSync = "commit";
   readonly #onError: (error: unknown) => void;
   /** Registries, rooms and the platform, which have changes that are stored nowhere else. */
   readonly #primary = new UnsyncedFiles();
-  /** Sessions, whose changes the write-ahead log can repeat until their segment is removed. */
+  /** Databases whose unsynced changes the write-ahead log can repeat until their segment is removed. */
   readonly #derived = new UnsyncedFiles();
   readonly #timer = new SyncTimer(() => void this.syncPrimary().catch(this.#onError));
   #removals: Promise<void> = Promise.resolve();
@@ -52,14 +53,15 @@ export class DatabaseSyncer {
 
   /** Lets SQLite sync each transaction of a database, if the mode demands it. Not for the databases of sessions. */
   configure(database: OpenDatabase): void {
-    if (this.#mode === "commit") database.execute("PRAGMA synchronous = FULL");
+    if (this.#mode === "commit") database.execute(SYNC_EACH_COMMIT);
   }
 
-  /** Call after each transaction. Syncs it later, unless SQLite has done so. */
+  /** Call after each transaction. Syncs it later, also with `commit`, because SQLite skips a `repeatableTransaction`. */
   committed(path: string, isSession: boolean): void {
     // The folder of a session has the entry of a database that `createFilled` has written, perhaps in an earlier process.
     if (isSession) this.#derived.paths.add(`${path}-wal`).add(dirname(path));
-    else if (this.#mode !== "commit") {
+    else if (this.#mode === "commit") this.#derived.paths.add(`${path}-wal`);
+    else {
       this.#primary.paths.add(`${path}-wal`);
       this.#timer.start();
     }
@@ -77,7 +79,7 @@ export class DatabaseSyncer {
     await this.syncPrimary();
   }
 
-  /** Syncs all databases except those of sessions. */
+  /** Syncs the changes that are stored nowhere else. */
   syncPrimary(): Promise<void> {
     this.#timer.cancel();
     return this.#primary.syncing.run();

@@ -69,6 +69,17 @@ export class OpenDatabase {
     }
   }
 
+  /** Like `transaction`, and never waits for the disk. Only for changes that the gateway's write-ahead log repeats after a power cut. */
+  repeatableTransaction<T>(run: () => T): T {
+    const level = this.#database.pragma("synchronous", { simple: true });
+    this.execute("PRAGMA synchronous = NORMAL");
+    try {
+      return this.transaction(run);
+    } finally {
+      this.execute(`PRAGMA synchronous = ${level}`);
+    }
+  }
+
   /** Runs a function within a transaction. Rolls back only its own changes if it throws. */
   savepoint<T>(run: () => T): T {
     this.statement("SAVEPOINT change").run();

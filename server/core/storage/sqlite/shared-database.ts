@@ -1,5 +1,6 @@
 import Database from "better-sqlite3";
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
+import { SYNC_EACH_COMMIT } from "../../util/durable-files.ts";
 import type { Layout } from "../data-folder/layout.ts";
 import type { Migrations } from "../schema/schema.ts";
 import { addFunctions } from "./database-files.ts";
@@ -26,7 +27,7 @@ function openShared(path: string, expected: number): OpenDatabase {
     const version = Number(database.pragma("user_version", { simple: true }));
     if (version !== expected) throw new StorageError("outdated", "The database has another version than this program.");
     // The gateway syncs only after its own commits.
-    database.pragma("synchronous = FULL");
+    database.exec(SYNC_EACH_COMMIT);
     addFunctions(database);
   } catch (error) {
     database.close();

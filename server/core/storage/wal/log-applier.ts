@@ -238,7 +238,7 @@ export class LogApplier {
         if (session === undefined) behind.add(sessionId);
         return session === undefined ? [] : { ...session, sections: added };
       });
-      projectSessions(this.#pool, tenantId, sessions);
+      projectSessions(this.#pool, tenantId, sessions, sessions.every(hasOnlyAdvanced));
     } catch (error) {
       return [{ sessionId: "", tenantId, error: toStorageError(error) }];
     }
@@ -395,7 +395,7 @@ export class LogApplier {
 
   #project(tenantId: string, sessions: readonly ProjectedSession[]): Fault[] {
     try {
-      projectSessions(this.#pool, tenantId, sessions);
+      projectSessions(this.#pool, tenantId, sessions, sessions.every(hasOnlyAdvanced));
     } catch (error) {
       const failure = toStorageError(error);
       return sessions.map(({ sessionId }) => ({ sessionId, tenantId, error: failure }));
@@ -494,6 +494,11 @@ export class LogApplier {
     syncUpToBlocking(`${this.#layout.sessionDatabase(sessionId)}-wal`, this.#layout.sessionData(sessionId));
     rmSync(path);
   }
+}
+
+/** Whether the new sections of a session have nothing for the journal or its state, as while an agent streams. */
+function hasOnlyAdvanced({ sections = [] }: ProjectedSession): boolean {
+  return !sections.some(concernsRegistry);
 }
 
 function projectionOf(database: OpenDatabase, sessionId: string, { fileIdentity: _, ...row }: SessionRow): ProjectedSession {

@@ -73,7 +73,7 @@ export class RoomApplier {
   #write(tenantId: string, database: OpenDatabase, backlog: readonly WalSection[], deadline: number): number {
     this.#unpark(tenantId, database);
     if (backlog.length === 0) return 0;
-    return database.transaction(() => {
+    return database.repeatableTransaction(() => {
       for (const [index, { section }] of backlog.entries()) {
         applyRoomSection(database, section);
         if (performance.now() >= deadline) return index + 1;

@@ -2,6 +2,7 @@ import { hash } from "node:crypto";
 import { existsSync, renameSync, rmSync } from "node:fs";
 import Database from "better-sqlite3";
 import { SqliteDialect } from "kysely";
+import { SYNC_EACH_COMMIT } from "../../../core/util/durable-files.ts";
 import { ENDED_MS } from "../protocol.ts";
 import type { AccountStore } from "./account-store.ts";
 import { SqliteAccounts } from "./sqlite-accounts.ts";
@@ -19,7 +20,7 @@ export class SqliteStore extends SqliteAccounts implements AccountStore {
     super(new Database(path));
     try {
       this.sqlite.pragma("journal_mode = WAL");
-      this.sqlite.pragma("synchronous = FULL");
+      this.sqlite.exec(SYNC_EACH_COMMIT);
       this.sqlite.pragma("foreign_keys = ON");
       this.sqlite.exec(TABLES);
     } catch (error) {

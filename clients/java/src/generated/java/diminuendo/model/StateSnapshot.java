@@ -12,8 +12,8 @@ import java.util.List;
  * @param session The session as of {@code lastSeq}.
  * @param epoch Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch, and so does a crash of
  * the machine that may have lost events.
- * <p>After a power cut, clients may have seen events whose numbers are now assigned again. Every session and room that was opened since the
- * gateway's last start therefore gets a new epoch. A mere {@code kill -9} does not cause that.
+ * <p>By default, a power cut loses no event. With {@code DATA_SYNC=interval}, clients may have seen events whose numbers are then assigned again.
+ * Every session and room that was opened since the gateway's last start then gets a new epoch. A mere {@code kill -9} does not cause that.
  * <ul>
  * <li>A client that resumes with the old epoch gets {@code resume: "reset"} and all events.
  * <li>A client that joins or streams with only {@code afterSeq} or {@code Last-Event-ID} gets the same whenever that number is beyond the last event that survived, also on later reconnects. So always send {@code epoch}.
@@ -80,8 +80,8 @@ public record StateSnapshot(
     /**
      * Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch, and so does a crash of
      * the machine that may have lost events.
-     * <p>After a power cut, clients may have seen events whose numbers are now assigned again. Every session and room that was opened since the
-     * gateway's last start therefore gets a new epoch. A mere {@code kill -9} does not cause that.
+     * <p>By default, a power cut loses no event. With {@code DATA_SYNC=interval}, clients may have seen events whose numbers are then assigned again.
+     * Every session and room that was opened since the gateway's last start then gets a new epoch. A mere {@code kill -9} does not cause that.
      * <ul>
      * <li>A client that resumes with the old epoch gets {@code resume: "reset"} and all events.
      * <li>A client that joins or streams with only {@code afterSeq} or {@code Last-Event-ID} gets the same whenever that number is beyond the last event that survived, also on later reconnects. So always send {@code epoch}.
