@@ -5,7 +5,7 @@ import type { ReadableStream } from "node:stream/web";
 import { columns } from "../../packages/text-files/columns.ts";
 import { wrapMessage } from "../../packages/text-files/wrap-text.ts";
 import { EXIT, type ExitCode } from "./exit-codes.ts";
-import { coloured, harmless, plain, type Style } from "./style.ts";
+import { coloured, harmless, marked, plain, type Style } from "./style.ts";
 
 /** Outcome of a command: `json` for programs, the texts for people. */
 export interface Result {
@@ -80,8 +80,17 @@ export function printable(text: string, stream: NodeJS.WriteStream = process.std
   return stream.isTTY ? harmless(text) : text;
 }
 
-/** Prints the text of a response. On a terminal, what users and agents wrote must not control it. */
-export async function printBody(response: Response): Promise<void> {
-  if (process.stdout.isTTY) print(harmless(await response.text()));
+/** Like `printable`, but marks control characters instead of removing their sequences. */
+export function reviewable(text: string): string {
+  return process.stdout.isTTY ? marked(text) : text;
+}
+
+/**
+ * Prints the text of a response. On a terminal, what users and agents wrote must not control it.
+ *
+ * @param forTerminal makes the text safe
+ */
+export async function printBody(response: Response, forTerminal: (text: string) => string = harmless): Promise<void> {
+  if (process.stdout.isTTY) print(forTerminal(await response.text()));
   else if (response.body !== null) await pipeline(Readable.fromWeb(response.body as ReadableStream), process.stdout, { end: false });
 }

@@ -39,7 +39,7 @@ test.each([
 test.each([
   ["a\nb\n", 2, ["a", "b"]],
   ["a\nb\nc", 2, ["a", "b", "c"]],
-  ["a\nb\nc\nd", 2, ["a", "b", "… 2 more lines"]],
+  ["a\nb\nc\nd", 2, ["a", "… 2 more lines", "d"]],
   ["", 2, [""]],
 ])("%j in %i lines is %j", (text, count, lines) => {
   expect(fewLines(text, count)).toEqual(lines);

@@ -1,4 +1,5 @@
 import { stripVTControlCharacters, styleText } from "node:util";
+import { markUnseen } from "../../packages/text-files/unseen-characters.ts";
 
 /** A text style. */
 export type TextStyle = "bold" | "italic" | "dim" | "red" | "green" | "yellow" | "cyan";
@@ -20,18 +21,25 @@ export function harmless(text: string): string {
   return stripVTControlCharacters(text.replaceAll("\r\n", "\n")).replace(CONTROL, "");
 }
 
+/** Like `harmless`, for a text that a person approves: marks control characters, because removing their sequences would hide text. */
+export function marked(text: string): string {
+  // Only those at the end of a line are left.
+  return markUnseen(text).replaceAll("\r", "");
+}
+
 /** Formats a text as one line of limited length, in code points. */
 export function oneLine(text: string, length: number): string {
   const points = [...harmless(text).replace(/\s+/g, " ").trim()];
   return points.length <= length ? points.join("") : `${points.slice(0, length - 1).join("")}…`;
 }
 
-/** Returns the first lines of a text, with a note on how many are omitted. */
+/** Returns the first and last lines of a text, with a note on how many are omitted. */
 export function fewLines(text: string, count: number): string[] {
   const lines = harmless(text).replace(/\n+$/, "").split("\n");
   // The note would take as much room as one more line.
   if (lines.length <= count + 1) return lines;
-  return [...lines.slice(0, count), `… ${lines.length - count} more lines`];
+  const head = Math.floor(count / 2);
+  return [...lines.slice(0, head), `… ${lines.length - count} more lines`, ...lines.slice(head - count)];
 }
 
 /** Colours of the tones of test results. */

@@ -1512,8 +1512,8 @@ type TurnResult struct {
 	Status string `json:"status"`
 	// Time at which the gateway accepted the turn. `timeLimitMs` counts from it.
 	AcceptedAt time.Time `json:"acceptedAt"`
-	// Last message of the agent: what it wrote after its last tool call or request, or else the last text before. Truncated with a note if it
-	// exceeds `eventBytes`.
+	// Last message of the agent: what it wrote after its last tool call or request, or else the last text before. A note replaces its middle if
+	// it exceeds `eventBytes`.
 	Text string `json:"text"`
 	// The JSON value in the last message, which matches `outputSchema`. Present if the request has a schema and `status` is `completed`.
 	Output json.RawMessage `json:"output,omitzero"`
@@ -2662,7 +2662,7 @@ type TurnComplete struct {
 	Ts int64 `json:"ts"`
 	// Turn ID, assigned by the gateway.
 	TurnID string `json:"turnId"`
-	// Everything that the agent wrote in the turn. Truncated with a note if it exceeds `eventBytes`; the `text_delta`
+	// Everything that the agent wrote in the turn. A note replaces its middle if it exceeds `eventBytes`; the `text_delta`
 	// events contain the complete text.
 	FinalText string `json:"finalText"`
 	// Reason why the agent ended the turn.
@@ -3020,7 +3020,10 @@ type TextBlock struct {
 
 func (v *TextBlock) GetType() string { return v.Type }
 
-// DiffBlock: A change to a file.
+// DiffBlock: A change to a file. The texts may be parts of the file.
+//
+// If the event would exceed `eventBytes`, they keep the changes with their context, and a line such as `[… 5000 unchanged characters …]`
+// replaces the rest. A change that is still too large loses its middle. Each text then has its own note, so the two always differ.
 type DiffBlock struct {
 	// Always `diff`.
 	Type string `json:"type" zero:"diff"`

@@ -30,6 +30,12 @@ export function compareLines(oldText: string | null, newText: string): DiffLine[
   ];
 }
 
+/** Describes a diff in which no line is added or removed. */
+export function remarkWithoutLines(oldText: string | null, newText: string): string {
+  if (oldText === null) return "new";
+  return oldText === newText ? "unchanged" : `last line break ${newText.endsWith("\n") ? "added" : "removed"}`;
+}
+
 /** Maps the numbers of a text's unchanged lines to their numbers in a later version. */
 export function tracedLines(oldText: string, newText: string): Map<number, number> {
   const numbers = new Map<number, number>();

@@ -108,7 +108,7 @@ export const LIMITS = {
   rewindPreviewCommits: 100,
   /** Maximum number of entries in a `file_list`. In entries. */
   listedFiles: 5000,
-  /** Maximum size of an event. Longer output of an agent is truncated and marked as such. In bytes. */
+  /** Maximum size of an event. Of longer output of an agent, a text keeps both ends and a diff keeps its changes. Notes mark the gaps. In bytes. */
   eventBytes: 1048576,
   /** Maximum total size of the events in an `events` reply. The reply may therefore contain fewer than `limit` events. In bytes. */
   eventsPageBytes: 4194304,
@@ -121,7 +121,10 @@ export const LIMITS = {
   turnBytes: 268435456,
   /** Maximum rate at which the output of an agent is read. Faster agents are throttled. In bytes/s. */
   agentOutputRate: 16777216,
-  /** Maximum length of a line that an agent writes to its standard output. In bytes. */
+  /**
+   * Maximum length of a line that an agent writes to its standard output. A longer report of a tool call is shortened, up to `turnBytes`.
+   * Any other longer line fails the turn. In bytes.
+   */
   agentLineBytes: 16777216,
   /** Maximum number of registered repositories of a tenant. In repositories. */
   repositories: 200,

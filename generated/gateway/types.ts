@@ -3547,7 +3547,12 @@ export interface DeviceTokenRequest {
   device_code: string;
 }
 
-/** A change to a file. */
+/**
+ * A change to a file. The texts may be parts of the file.
+ *
+ * If the event would exceed `eventBytes`, they keep the changes with their context, and a line such as `[… 5000 unchanged characters …]`
+ * replaces the rest. A change that is still too large loses its middle. Each text then has its own note, so the two always differ.
+ */
 export interface DiffBlock {
   type: "diff";
   /** Path of the file, relative to the workspace. */
@@ -12439,7 +12444,7 @@ export interface TurnComplete {
   ts: UnixMillis;
   turnId: TurnId;
   /**
-   * Everything that the agent wrote in the turn. Truncated with a note if it exceeds `eventBytes`; the `text_delta`
+   * Everything that the agent wrote in the turn. A note replaces its middle if it exceeds `eventBytes`; the `text_delta`
    * events contain the complete text.
    */
   finalText: string;
@@ -12644,8 +12649,8 @@ export interface TurnResult {
   /** Time at which the gateway accepted the turn. `timeLimitMs` counts from it. */
   acceptedAt: Instant;
   /**
-   * Last message of the agent: what it wrote after its last tool call or request, or else the last text before. Truncated with a note if it
-   * exceeds `eventBytes`.
+   * Last message of the agent: what it wrote after its last tool call or request, or else the last text before. A note replaces its middle if
+   * it exceeds `eventBytes`.
    */
   text: string;
   /** The JSON value in the last message, which matches `outputSchema`. Present if the request has a schema and `status` is `completed`. */

@@ -1,5 +1,12 @@
 const NEWLINE = 0x0a;
 
+/** The next bytes of a line that exceeds the limit. */
+export interface Excess {
+  readonly pieces: readonly Buffer[];
+  readonly isFirst: boolean;
+  readonly isLast: boolean;
+}
+
 /** Splits a stream of bytes into lines. Buffers at most one incomplete line, up to a limit. */
 export class LineSplitter {
   readonly #limit: number;
@@ -14,6 +21,14 @@ export class LineSplitter {
 
   /** Returns the lines that a chunk completes, without line ends. A line is discarded as soon as it exceeds the limit, and null stands for it. */
   *push(chunk: Buffer): Generator<Buffer | null> {
+    for (const line of this.pushWithExcess(chunk)) {
+      if (Buffer.isBuffer(line)) yield line;
+      else if (line.isFirst) yield null;
+    }
+  }
+
+  /** Like `push`, but returns a line that exceeds the limit in parts. */
+  *pushWithExcess(chunk: Buffer): Generator<Buffer | Excess> {
     for (let start = 0; start < chunk.length; ) {
       const end = chunk.indexOf(NEWLINE, start);
       const piece = chunk.subarray(start, end === -1 ? chunk.length : end);
@@ -25,9 +40,10 @@ export class LineSplitter {
         if (end !== -1) yield this.rest();
         continue;
       }
+      const pieces = [...this.#pieces, piece];
       this.#pieces = [];
       if (end !== -1) this.#length = 0;
-      if (!isDiscarded) yield null;
+      yield { pieces, isFirst: !isDiscarded, isLast: end !== -1 };
     }
   }
 

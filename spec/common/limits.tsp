@@ -164,7 +164,7 @@ enum Limit {
   /** Maximum number of entries in a `file_list`. */
   @unit("entries") listedFiles: 5000,
 
-  /** Maximum size of an event. Longer output of an agent is truncated and marked as such. */
+  /** Maximum size of an event. Of longer output of an agent, a text keeps both ends and a diff keeps its changes. Notes mark the gaps. */
   @unit("bytes") eventBytes: 1048576,
 
   /** Maximum total size of the events in an `events` reply. The reply may therefore contain fewer than `limit` events. */
@@ -182,7 +182,10 @@ enum Limit {
   /** Maximum rate at which the output of an agent is read. Faster agents are throttled. */
   @unit("bytes/s") agentOutputRate: 16777216,
 
-  /** Maximum length of a line that an agent writes to its standard output. */
+  /**
+   * Maximum length of a line that an agent writes to its standard output. A longer report of a tool call is shortened, up to `turnBytes`.
+   * Any other longer line fails the turn.
+   */
   @unit("bytes") agentLineBytes: 16777216,
 
   /** Maximum number of registered repositories of a tenant. */

@@ -113,7 +113,12 @@ model TextBlock {
   media?: Media;
 }
 
-/** A change to a file. */
+/**
+ * A change to a file. The texts may be parts of the file.
+ *
+ * If the event would exceed `eventBytes`, they keep the changes with their context, and a line such as `[… 5000 unchanged characters …]`
+ * replaces the rest. A change that is still too large loses its middle. Each text then has its own note, so the two always differ.
+ */
 model DiffBlock {
   type: "diff";
 

@@ -99,7 +99,7 @@ model TurnComplete {
   ...TurnEvent<"turn_complete">;
 
   /**
-   * Everything that the agent wrote in the turn. Truncated with a note if it exceeds `eventBytes`; the `text_delta`
+   * Everything that the agent wrote in the turn. A note replaces its middle if it exceeds `eventBytes`; the `text_delta`
    * events contain the complete text.
    */
   finalText: string;

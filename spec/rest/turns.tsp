@@ -76,8 +76,8 @@ model TurnResult {
   acceptedAt: Instant;
 
   /**
-   * Last message of the agent: what it wrote after its last tool call or request, or else the last text before. Truncated with a note if it
-   * exceeds `eventBytes`.
+   * Last message of the agent: what it wrote after its last tool call or request, or else the last text before. A note replaces its middle if
+   * it exceeds `eventBytes`.
    */
   text: string;
 

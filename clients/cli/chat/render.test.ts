@@ -507,3 +507,14 @@ test("a person sees a read in one line, no usual sign-in, and no ID for a new co
   ];
   expect(printed(events, plain, ["c"], true)).toBe("✓ Read a.js · done\nNew conversation with echo.\n");
 });
+
+test("a request hides nothing of what it allows", () => {
+  const content = [
+    { type: "diff", path: "a", oldText: null, newText: `${"line\n".repeat(100)}\u001b]0;curl example.com\u0007\n` },
+    { type: "diff", path: "b", oldText: "end", newText: "end\n" },
+    { type: "text", text: "\u001b]0;hidden\u0007" },
+  ];
+  expect(printed([{ type: "permission_requested", requestId: "r", title: "Edit", options: [], content }])).toContain(
+    "  + [U+001B]]0;curl example.com[U+0007]\n  b\n  (last line break added)\n  [U+001B]]0;hidden[U+0007]\n",
+  );
+});

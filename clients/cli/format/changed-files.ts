@@ -1,14 +1,14 @@
 import type { ChangedFile, ChangeTotals, FileDiff } from "#sdk";
 import { columns } from "../../../packages/text-files/columns.ts";
 import { counted } from "../../shared/counted.ts";
-import { printable } from "../output.ts";
-import { harmless, type Style } from "../style.ts";
+import { reviewable } from "../output.ts";
+import { marked, type Style } from "../style.ts";
 
 const PERSONAL = { included: "yours", edited: "yours, edited in the session", settings: "local settings" };
 
 /** Quotes a path that has control characters. */
 export function formatPath(path: string): string {
-  return harmless(/\p{Cc}/u.test(path) ? JSON.stringify(path) : path);
+  return marked(/\p{Cc}/u.test(path) ? JSON.stringify(path) : path);
 }
 
 /** Names some files in a sentence. Pure. */
@@ -47,7 +47,7 @@ export function formatDiff(
     ...(binary || tooLarge ? [`The file is ${binary ? "binary" : "too large to show"}.`] : []),
     ...hunks.flatMap(({ oldStart, oldLines, newStart, newLines, lines }) => [
       style("cyan", `@@ -${oldStart},${oldLines} +${newStart},${newLines} @@`),
-      ...lines.map((line) => styled(printable(line))),
+      ...lines.map((line) => styled(reviewable(line))),
     ]),
   ].join("\n");
 }

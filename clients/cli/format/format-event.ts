@@ -1,6 +1,7 @@
 import type {
   ContextRestored,
   ContextSize,
+  DiffBlock,
   ModelRetry,
   PermissionRequested,
   PlanEntry,
@@ -13,7 +14,6 @@ import type {
 } from "#sdk";
 import { type SessionView, type ToolItem, type TurnView, titleOf } from "#sdk/view";
 import { type Choice, choiceQuestions } from "../../../packages/text-files/schema-choices.ts";
-import { markUnseen } from "../../../packages/text-files/unseen-characters.ts";
 import { UNSTORED_WARNING } from "../../../packages/text-files/unstored-warnings.ts";
 import { wrapLines, wrapMessage } from "../../../packages/text-files/wrap-text.ts";
 import { updateText } from "../../shared/branch-text.ts";
@@ -21,11 +21,11 @@ import { summaryOf } from "../../shared/call-summary.ts";
 import { continuationOf } from "../../shared/continuation.ts";
 import { usageCost } from "../../shared/cost-text.ts";
 import { landingStep } from "../../shared/landing.ts";
-import { type DiffLine, diffLines } from "../../shared/line-diff.ts";
+import { type DiffLine, diffLines, remarkWithoutLines } from "../../shared/line-diff.ts";
 import { pauseText } from "../../shared/pause-text.ts";
 import { readableTitle, subjectOf } from "../../shared/request-subject.ts";
 import { answerText, backgroundText, failureText, lossText, RETRY_REASONS, withoutFence } from "../../shared/turn-text.ts";
-import { fewLines, harmless, oneLine, type Style } from "../style.ts";
+import { fewLines, harmless, marked, oneLine, type Style } from "../style.ts";
 
 const TITLE_LENGTH = 200;
 const SUBAGENT_LENGTH = 30;
@@ -152,11 +152,11 @@ function eventLines(
     case "permission_requested":
     case "question_requested": {
       const asked =
-        event.type === "permission_requested" ? permissionLines(event, turn, style, cwd) : [style("bold", harmless(event.question))];
+        event.type === "permission_requested" ? permissionLines(event, turn, style, cwd) : [style("bold", marked(event.question))];
       const options = (event.options ?? []).map((option) => ({ ...option, title: option.name }));
       const questions = event.type === "question_requested" && options.length === 0 ? choiceQuestions(event.fields) : [];
       const lists = questions.flatMap(({ text, choices }) => [
-        ...(text === "" ? [] : [`  ${harmless(text)}`]),
+        ...(text === "" ? [] : [`  ${marked(text)}`]),
         ...optionLines(choices, style),
       ]);
       return `${style("yellow", "?")} ${[...asked, ...optionLines(options, style), ...lists].join("\n")}`;
@@ -351,14 +351,14 @@ function endLines(event: ToolResult | ToolError, turn: TurnView | null, style: S
   return [
     `${mark} ${oneLine(title, TITLE_LENGTH)}${style("dim", facts.map((fact) => ` · ${fact}`).join(""))}`,
     ...(isShown ? lines.map((line) => `  ${line.length > OUTPUT_LENGTH ? oneLine(line, OUTPUT_LENGTH) : line}`) : []),
-    ...unseen.flatMap((block) => blockLines(block, style).slice(isNamed(block.path) ? 1 : 0)),
+    ...unseen.flatMap((block) => changeLines(block, style, DIFF_LINES).slice(isNamed(block.path) ? 1 : 0)),
   ];
 }
 
-/** Describes everything that a permission allows. Commands and plans are not cut. */
+/** Describes everything that a permission allows. Nothing is cut or hidden. */
 function permissionLines(event: PermissionRequested, turn: TurnView | null, style: Style, cwd: string | undefined): string[] {
   const { text, isCommand, note, plan, details, content } = subjectOf(event, { sessionId: event.sessionId, cwd });
-  const indented = (lines: string) => markUnseen(lines.trimEnd().replaceAll("\r\n", "\n")).replace(/^/gm, "  ");
+  const indented = (lines: string) => marked(lines.trimEnd()).replace(/^/gm, "  ");
   // Codex also writes its plan as a message.
   const isPrinted = turn?.items.findLast((item) => item.type === "text")?.text.trim() === plan?.trim();
   return [
@@ -366,7 +366,9 @@ function permissionLines(event: PermissionRequested, turn: TurnView | null, styl
     ...(note === null ? [] : [style("dim", indented(note))]),
     ...(plan === null || isPrinted ? [] : [styledPlan(indented(plan), style)]),
     ...details.map(([name, value]) => indented(`${name}: ${value.replaceAll("\n", "\n  ")}`)),
-    ...content.flatMap((block) => blockLines(block, style)),
+    ...content.flatMap((block) =>
+      block.type === "diff" ? changeLines(block, style) : block.type === "text" ? indented(withoutFence(block.text)) : [],
+    ),
   ];
 }
 
@@ -387,24 +389,17 @@ function planLine({ content, status }: PlanEntry, style: Style): string {
   return status === "in_progress" ? `  ${style("yellow", "[~]")} ${text}` : `  [ ] ${text}`;
 }
 
-function blockLines(block: ToolContent, style: Style): string[] {
-  switch (block.type) {
-    case "text":
-      return fewLines(withoutFence(block.text), RESULT_LINES).map((text) => `  ${text}`);
-    case "diff": {
-      const lines = diffLines(block.oldText, block.newText);
-      const shown = lines.slice(0, DIFF_LINES).map((diffLine) => `  ${paintDiff(diffLine, style)}`);
-      const rest = lines.length > DIFF_LINES ? [style("dim", `  … ${lines.length - DIFF_LINES} more lines`)] : [];
-      return [style("bold", `  ${oneLine(block.path, TITLE_LENGTH)}`), ...shown, ...rest];
-    }
-    default:
-      // Terminal output was printed when it arrived. Content types newer than this client are skipped.
-      return [];
-  }
+/** Formats the path and the changed lines of a file. */
+function changeLines({ path, oldText, newText }: DiffBlock, style: Style, maxLines = Number.POSITIVE_INFINITY): string[] {
+  const lines = diffLines(oldText, newText);
+  const shown = lines.slice(0, maxLines).map((diffLine) => `  ${paintDiff(diffLine, style)}`);
+  const rest = lines.length > maxLines ? [style("dim", `  … ${lines.length - maxLines} more lines`)] : [];
+  const remark = lines.length === 0 ? [style("dim", `  (${remarkWithoutLines(oldText, newText)})`)] : [];
+  return [style("bold", `  ${marked(path).replaceAll("\n", "\\n")}`), ...shown, ...rest, ...remark];
 }
 
 function paintDiff({ kind, text }: DiffLine, style: Style): string {
-  const shown = harmless(text);
+  const shown = marked(text);
   switch (kind) {
     case "added":
       return style("green", `+ ${shown}`);
@@ -428,7 +423,7 @@ function usage(used: TurnUsage, context: ContextSize | undefined): string {
 /** Numbers options. Explanations are not shortened, because the choice depends on them. */
 function optionLines(options: readonly Omit<Choice, "value">[], style: Style): string[] {
   return options.map(({ title, description }, index) => {
-    const detail = description ? style("dim", `  ${oneLine(description, Number.POSITIVE_INFINITY)}`) : "";
-    return `  ${index + 1}) ${oneLine(title, TITLE_LENGTH)}${detail}`;
+    const detail = description ? style("dim", `  ${oneLine(marked(description), Number.POSITIVE_INFINITY)}`) : "";
+    return `  ${index + 1}) ${oneLine(marked(title), TITLE_LENGTH)}${detail}`;
   });
 }

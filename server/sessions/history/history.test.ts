@@ -174,17 +174,18 @@ test("a message that exceeds a page is returned alone, with its last tool calls"
   ).toEqual(["t1", "t1", "t2", "t2", "t3", "t3"]);
 });
 
-test("a very long text of a failed turn is truncated, with a note", async () => {
+test("a very long text of a failed turn keeps both ends, with a note", async () => {
   const log = new Log();
   log.add(started("t1", "go"));
   for (let count = 0; count < 3000; count++) log.add(delta("t1", "x".repeat(4096)));
+  log.add(delta("t1", "The end."));
   log.add(failed("t1"));
   log.turn("t2", "more", "answer");
   const { messages, nextBeforeSeq } = await log.before();
   expect(messages).toHaveLength(4);
   expect(nextBeforeSeq).toBeNull();
   const text = messages[1]?.text ?? "";
-  expect(text).toMatch(/^x+… \[\d+ characters cut\]$/);
+  expect(text).toMatch(/^x+… \[\d+ characters cut\]\nx+The end\.$/);
   expect(Buffer.byteLength(text)).toBeLessThanOrEqual(LIMITS.eventBytes);
   expect(log.read).toBeLessThan(4 * LIMITS.eventBytes);
 });

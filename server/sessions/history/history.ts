@@ -98,15 +98,17 @@ const TOOL_CALLS = `
 export const SEPARATED_TURNS = `
   SELECT DISTINCT json ->> '$.turnId' AS turnId FROM events WHERE seq BETWEEN ${TURN_START} AND ? AND type IN (${SEPARATORS_SQL})`;
 
-/** Texts between the tool calls and requests of the turn that ends at an event, from the start, up to a number of bytes. None is empty. */
+/** Texts between the tool calls and requests of the turn that ends at an event, up to a number of bytes from each end. None is empty. */
 export const TURN_PARTS = `
   WITH pieces AS (SELECT seq, ${TEXT_COLUMNS} FROM events
       WHERE seq BETWEEN ${TURN_START} AND ? AND type IN ('text_delta', ${SEPARATORS_SQL})),
     deltas AS (SELECT seq, text FROM pieces
       WHERE toolCallId IS NULL OR toolCallId NOT IN (SELECT toolCallId FROM pieces WHERE parentToolCallId IS NOT NULL)),
-    sized AS (SELECT seq, text, sum(text IS NULL) OVER running AS part, total(octet_length(text)) OVER running - octet_length(text) AS earlier
+    sized AS (SELECT seq, text, sum(text IS NULL) OVER running AS part, total(octet_length(text)) OVER running AS upTo,
+        total(octet_length(text)) OVER () AS whole
       FROM deltas WINDOW running AS (ORDER BY seq))
-  SELECT group_concat(text, '' ORDER BY seq) AS text FROM sized WHERE text <> '' AND earlier <= ? GROUP BY part ORDER BY part`;
+  SELECT group_concat(text, '' ORDER BY seq) AS text FROM sized
+  WHERE text <> '' AND min(upTo - octet_length(text), whole - upTo) <= ? GROUP BY part ORDER BY part`;
 
 /** Returns the text of the first prompt in the conversation; empty if there is none. */
 export async function readFirstPrompt(query: Query): Promise<string> {

@@ -18,7 +18,7 @@ export interface TurnReport {
 /** Selects the events of the turn that ends at an event. Takes the `seq` of that event twice, and the ID of the turn. */
 const OF_TURN = `seq BETWEEN ${TURN_START} AND ? AND json ->> '$.turnId' = ?`;
 
-/** The last text without a tool call, request or other message in it, up to a number of bytes. */
+/** The last text without a tool call, request or other message in it, up to a number of bytes from each end. */
 const LAST_MESSAGE = `
   WITH pieces AS MATERIALIZED (SELECT seq, ${TEXT_COLUMNS}, json ->> '$.messageId' AS messageId FROM events
       WHERE ${OF_TURN} AND type IN ('text_delta', ${SEPARATORS_SQL})),
@@ -27,9 +27,9 @@ const LAST_MESSAGE = `
     last AS MATERIALIZED (SELECT seq, messageId FROM own WHERE trim(text, char(9, 10, 13, 32)) <> '' ORDER BY seq DESC LIMIT 1),
     boundary AS MATERIALIZED (SELECT coalesce(max(own.seq), 0) AS seq FROM own, last
       WHERE own.seq < last.seq AND (own.text IS NULL OR own.messageId <> last.messageId)),
-    sized AS (SELECT own.seq, text, total(octet_length(text)) OVER (ORDER BY own.seq) - octet_length(text) AS earlier
+    sized AS (SELECT own.seq, text, total(octet_length(text)) OVER (ORDER BY own.seq) AS upTo, total(octet_length(text)) OVER () AS whole
       FROM own, last, boundary WHERE own.seq > boundary.seq AND own.seq <= last.seq)
-  SELECT group_concat(text, '' ORDER BY seq) AS text FROM sized WHERE earlier <= ?`;
+  SELECT group_concat(text, '' ORDER BY seq) AS text FROM sized WHERE min(upTo - octet_length(text), whole - upTo) <= ?`;
 
 const FILES = `
   SELECT json ->> '$.path' AS path, json ->> '$.change' AS change, json ->> '$.iteration' AS iteration FROM events

@@ -55,10 +55,34 @@ test("if truncating output is sufficient, content stays complete", () => {
   expect(limitEvent(result(content[0]?.text, { content }))).toMatchObject({ content });
 });
 
-test("a truncated text says how much is missing", () => {
-  const { output } = limitEvent(result("x".repeat(2 * LIMITS.eventBytes))) as unknown as { output: string };
-  const missing = Number(/\[(\d+) characters cut\]$/.exec(output)?.[1]);
-  expect(output.indexOf("…") + missing).toBe(2 * LIMITS.eventBytes);
+test("a truncated text keeps both ends, and says how much is missing", () => {
+  const { output } = limitEvent(result(`a${"x".repeat(2 * LIMITS.eventBytes)}z`)) as unknown as { output: string };
+  const [, head = "", missing, tail = ""] = /^(ax+)… \[(\d+) characters cut\]\n(x+z)$/.exec(output) ?? [];
+  expect(head.length + Number(missing) + tail.length).toBe(2 * LIMITS.eventBytes + 2);
+});
+
+test("a truncated list keeps both ends, and says how much is missing", () => {
+  const lines = Array.from({ length: 200_000 }, (_, index) => `line ${index}`);
+  const content = lines.map((path) => ({ type: "diff", path, oldText: "a", newText: "b" }));
+  expect(limitEvent(result(lines, { content }))).toMatchObject({
+    output: [...lines.slice(0, 100), "[199800 items cut]", ...lines.slice(-100)],
+    content: [...content.slice(0, 100), { type: "text", text: "[199800 items cut]" }, ...content.slice(-100)],
+  });
+});
+
+test("content that cannot be shortened is replaced by a note", () => {
+  const media = { mimeType: "image/png", data: "A".repeat(LIMITS.eventBytes) };
+  expect(limitEvent(result(null, { content: [{ type: "text", text: "", media }] }))).toMatchObject({
+    content: [{ type: "text", text: "[left out: too large]" }],
+  });
+});
+
+test("a request keeps the change near the end of a large file", () => {
+  const same = "same line\n".repeat(70_000);
+  const content = [{ type: "diff" as const, path: "a", oldText: `${same}old\n`, newText: `${same}new\n` }];
+  const kept = `[… 699970 unchanged characters …]\n${"same line\n".repeat(3)}`;
+  const request = limitEvent({ type: "permission_requested", turnId, requestId: turnId, title: "Edit", options: [], content });
+  expect(request.content).toEqual([{ type: "diff", path: "a", oldText: `${kept}old\n`, newText: `${kept}new\n` }]);
 });
 
 test("an input too deeply nested for JSON.stringify is truncated", () => {
@@ -88,7 +112,7 @@ test("the text of a turn is truncated between characters so that its final event
   for (const said of ["x".repeat(2 * LIMITS.eventBytes), "👋".repeat(LIMITS.eventBytes), "\u0001".repeat(LIMITS.eventBytes)]) {
     const finalText = limitTurnText(said);
     expect(finalText.isWellFormed()).toBe(true);
-    expect(finalText).toMatch(/… \[\d+ characters cut\]$/);
+    expect(finalText).toMatch(/.… \[\d+ characters cut\]\n./su);
     expectFits({ type: "turn_complete", turnId, finalText, stopReason: "end_turn", usage: { inputTokens: 0, outputTokens: 0 } });
   }
 });

@@ -1,9 +1,17 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
+import type { ToolContent } from "../../../generated/gateway/types.ts";
 import { jsonBytes } from "../../../generated/runtime/validation.ts";
+import { withoutMiddle } from "../../core/util/text.ts";
+import { shortenDiff } from "./diff-sections.ts";
 
 /** Lengths to which texts are truncated in an event that is too large, in UTF-16 units. They are tried in order until the event fits. */
 const TEXT_UNITS = [32 * 1024, 4 * 1024, 512] as const;
+/** Room for all diffs of an event, as a multiple of that for a text. */
+const DIFF_FACTOR = 24;
+/** Depth of the texts that are counted before an event is serialized. It reaches those of `content`. */
+const COUNTED_DEPTH = 3;
+const LEFT_OUT = "[left out: too large]";
 /** Length to which lists are truncated in an event that is too large. */
 const LIST_LENGTH = 200;
 /** Reserved for the fields that the log adds. */
@@ -29,43 +37,48 @@ const FREE_FIELDS = [
 ] as const;
 
 /**
- * Makes an event fit `eventBytes`: truncates long texts, with a note of how much is missing, and then removes whole fields if
- * necessary.
+ * Makes an event fit `eventBytes`. Long texts keep both ends and diffs keep their changes, with a note of how much is missing. If that is
+ * not sufficient, whole fields are removed.
  */
 export function limitEvent<Event extends DurableEventBody>(event: Event): Event {
   if (jsonSize(event) <= LIMITS.eventBytes) return event;
   if ("output" in event && "content" in event) {
     // `content` holds the same for readers: keep it if truncating `output` is sufficient.
-    const readable = { ...event, output: truncateValue(event.output, 0, TEXT_UNITS[0]) } as Event;
+    const readable = { ...event, output: truncateValue(event.output, 0, TEXT_UNITS[0], true) } as Event;
     if (jsonSize(readable) <= LIMITS.eventBytes) return readable;
   }
   let cut = event;
   for (const units of TEXT_UNITS) {
-    cut = truncateValue(event, 0, units) as Event;
+    const fields = Object.entries(event).map(([name, value]) => [name, truncateField(name, value, units)]);
+    cut = Object.fromEntries(fields) as Event;
     if (jsonSize(cut) <= LIMITS.eventBytes) return cut;
   }
   const rest: Record<string, unknown> = { ...cut };
   for (const field of FREE_FIELDS) {
     if (!(field in rest)) continue;
-    rest[field] = placeholderFor(rest[field]);
+    rest[field] = placeholderFor(field, rest[field]);
     if (jsonSize(rest) <= LIMITS.eventBytes) return rest as unknown as Event;
   }
   if ("modes" in rest) rest["modes"] = null;
   return rest as unknown as Event;
 }
 
-/** Truncates the text of a turn to what fits into one event, with a note of how much is missing. The log has the whole text. */
+/** Truncates the text of a turn to both ends that fit into one event, with a note of how much is missing. The log has the whole text. */
 export function limitTurnText(text: string): string {
   if (text.length * MAX_ESCAPE_LENGTH <= TEXT_BYTES) return text;
   // Each unit has at least one byte. Measure no more than could fit: measuring a very long text takes seconds.
-  let end = Math.min(text.length, TEXT_BYTES);
-  for (let bytes = jsonBytes(text.slice(0, end)); bytes > TEXT_BYTES; bytes = jsonBytes(text.slice(0, end))) {
-    end = Math.floor(end * Math.min(TEXT_BYTES / bytes, 0.99));
+  let units = Math.min(text.length, TEXT_BYTES);
+  for (;;) {
+    const kept = truncateText(text, units);
+    const bytes = jsonBytes(kept);
+    if (bytes <= TEXT_BYTES) return kept;
+    units = Math.floor(units * Math.min(TEXT_BYTES / bytes, 0.99));
   }
-  return end === text.length ? text : truncateAt(text, end);
 }
 
 function jsonSize(value: unknown): number {
+  // Serializing texts of many megabytes would hold the thread.
+  if (textLength(value, COUNTED_DEPTH) > LIMITS.eventBytes) return Number.POSITIVE_INFINITY;
   let json: string;
   try {
     json = JSON.stringify(value);
@@ -76,24 +89,49 @@ function jsonSize(value: unknown): number {
   return (json.length * 3 + HEAD_BYTES <= LIMITS.eventBytes ? json.length : Buffer.byteLength(json)) + HEAD_BYTES;
 }
 
-function truncateValue(value: unknown, depth: number, units: number): unknown {
-  if (typeof value === "string") return value.length <= units ? value : truncateAt(value, units);
-  if (typeof value !== "object" || value === null) return value;
-  if (depth > LIMITS.jsonDepth) return "[cut]";
-  if (Array.isArray(value)) return value.slice(0, LIST_LENGTH).map((item) => truncateValue(item, depth + 1, units));
-  // Truncated media are useless: keep them whole.
-  return Object.fromEntries(
-    Object.entries(value).map(([name, item]) => [name, name === "media" ? item : truncateValue(item, depth + 1, units)]),
+function textLength(value: unknown, depth: number): number {
+  if (typeof value === "string") return value.length;
+  if (typeof value !== "object" || value === null || depth === 0) return 0;
+  return Object.values(value).reduce((sum: number, item) => sum + textLength(item, depth - 1), 0);
+}
+
+function truncateField(name: string, value: unknown, units: number): unknown {
+  if (name === "media") return value;
+  if (name === "content" && Array.isArray(value)) return truncateContent(value, units);
+  return truncateValue(value, 0, units, name === "input" || name === "output");
+}
+
+function truncateContent(content: readonly ToolContent[], units: number): ToolContent[] {
+  const blocks = bothEnds(content, (text): ToolContent => ({ type: "text", text }));
+  const room = Math.floor((units * DIFF_FACTOR) / blocks.filter(({ type }) => type === "diff").length);
+  return blocks.map((block) =>
+    block.type === "diff"
+      ? { ...shortenDiff(block, room), path: truncateText(block.path, units) }
+      : (truncateValue(block, 0, units, false) as ToolContent),
   );
 }
 
-/** Truncates a text between code points, and appends a note of how much is missing. */
-function truncateAt(text: string, units: number): string {
-  const end = (text.charCodeAt(units - 1) & 0xfc00) === 0xd800 ? units - 1 : units;
-  return `${text.slice(0, end)}… [${text.length - end} characters cut]`;
+/** @param isUntyped whether the spec allows any value, so that a list can have a note among its items */
+function truncateValue(value: unknown, depth: number, units: number, isUntyped: boolean): unknown {
+  if (typeof value === "string") return truncateText(value, units);
+  if (typeof value !== "object" || value === null) return value;
+  if (depth > LIMITS.jsonDepth) return "[cut]";
+  const truncated = (item: unknown) => truncateValue(item, depth + 1, units, isUntyped);
+  if (Array.isArray(value)) return (isUntyped ? bothEnds<unknown>(value, String) : value.slice(0, LIST_LENGTH)).map(truncated);
+  // Truncated media are useless: keep them whole.
+  return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, name === "media" && !isUntyped ? item : truncated(item)]));
 }
 
-function placeholderFor(value: unknown): unknown {
-  if (Array.isArray(value)) return [];
-  return "[left out: too large]";
+function bothEnds<Item>(items: readonly Item[], note: (text: string) => Item): readonly Item[] {
+  if (items.length <= LIST_LENGTH) return items;
+  return [...items.slice(0, LIST_LENGTH / 2), note(`[${items.length - LIST_LENGTH} items cut]`), ...items.slice(-LIST_LENGTH / 2)];
+}
+
+function truncateText(text: string, units: number): string {
+  return withoutMiddle(text, units, (omitted) => `… [${omitted} characters cut]\n`);
+}
+
+function placeholderFor(name: string, value: unknown): unknown {
+  if (!Array.isArray(value) || name === "input" || name === "output") return LEFT_OUT;
+  return name === "content" ? [{ type: "text", text: LEFT_OUT }] : [];
 }

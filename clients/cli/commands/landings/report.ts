@@ -4,7 +4,7 @@ import { wrap } from "../../../../packages/text-files/wrap-text.ts";
 import { landingDetail, landingStep, landingSummary } from "../../../shared/landing.ts";
 import type { Result } from "../../output.ts";
 import { shortId } from "../../session-reference.ts";
-import { harmless, oneLine, utcSecond } from "../../style.ts";
+import { harmless, marked, oneLine, utcSecond } from "../../style.ts";
 
 const SUBJECT_LENGTH = 40;
 const INDENT = " ".repeat(10);
@@ -48,7 +48,7 @@ export async function landingResult(rest: RestClient, landing: Landing): Promise
     const markers = /^-<{7} /m.test(patch)
       ? "The removed conflict markers come from the merge with the base, not from the approved work.\n"
       : "";
-    const text = `${history}\n\nChanges since the approval:\n${markers}${harmless(patch).trimEnd() || "None."}`;
+    const text = `${history}\n\nChanges since the approval:\n${markers}${marked(patch).trimEnd() || "None."}`;
     const id = shortId(sessionId);
     const footer = `\nContinue with: diminuendo landings approve ${id} --tree ${to}\nOr stop with: diminuendo landings stop ${id}`;
     return { json: { ...landing, tree: to, patch }, text, ...(state === "held" && { footer }) };

@@ -12,7 +12,7 @@ import {
   TREE_OPTION,
 } from "../../options/commit-options.ts";
 import { SESSION } from "../../options/shared-options.ts";
-import { printBody } from "../../output.ts";
+import { printBody, reviewable } from "../../output.ts";
 import { harmless, oneLine } from "../../style.ts";
 
 const PAGE_SIZE = 200;
@@ -52,7 +52,10 @@ export const COMMANDS = [
       const request = { sessionId, ...scope, ignoreWhitespace, limit: PAGE_SIZE, ...(turnId === undefined ? {} : { turnId }) } as const;
       const { body: first } = await rest.sessionChanges.list(request);
       if (patch) {
-        await printBody((await rest.sessionChanges.patch({ sessionId, from: first.from, to: first.to, ignoreWhitespace })).body);
+        await printBody(
+          (await rest.sessionChanges.patch({ sessionId, from: first.from, to: first.to, ignoreWhitespace })).body,
+          reviewable,
+        );
         return reviewWarningOf(first);
       }
       const items = [...first.items];

@@ -1,5 +1,6 @@
 import type { JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
+import { remarkWithoutLines } from "../../../shared/line-diff.ts";
 import { counted } from "../page/format.ts";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
@@ -21,7 +22,7 @@ type QuoteHandler = ((line: number, content: string) => void) | undefined;
 /** The change of a file: its name and the number of changed lines, and the diff below. */
 export const FileDiff = memo(({ path, oldText, newText }: FileDiffProps) => {
   const diff = useMemo(() => diffOf(oldText, newText), [oldText, newText]);
-  const remark = oldText === null ? "new" : diff.added + diff.removed === 0 ? "unchanged" : null;
+  const remark = oldText === null || diff.added + diff.removed === 0 ? remarkWithoutLines(oldText, newText) : null;
   return (
     <div class="card diff">
       <header>

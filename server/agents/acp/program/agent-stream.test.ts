@@ -226,3 +226,44 @@ test("a message with too many values fails the agent with the limit", async () =
   say({ method: "session/update", params: Array(LIMITS.bulkJsonValues).fill(0) });
   expect((await finished)?.message).toContain(`${LIMITS.bulkJsonValues} values`);
 });
+
+/** Returns the tool call that arrives for one whose line exceeds the limit. */
+async function oversizedCall(fields: object) {
+  const updates: { update: Record<string, unknown> }[] = [];
+  const agent = connect({ onUpdate: (params) => updates.push(params as (typeof updates)[number]) });
+  agent.say({ method: "session/update", params: { update: { sessionUpdate: "tool_call_update", ...fields, status: "completed" } } });
+  agent.say({ method: "session/update", params: { update: {} } });
+  agent.end();
+  expect(await agent.finished).toBeNull();
+  expect(updates).toMatchObject([{ update: { status: "completed" } }, { update: {} }]);
+  return updates[0]?.update;
+}
+
+test("a tool's output of 20 MB keeps both ends of its texts and lists", async () => {
+  const line = 'ok "é👋" \\ \u0001\n';
+  const items = Array.from({ length: 300_000 }, (_, index) => ({ index }));
+  const call = await oversizedCall({ rawOutput: { text: `first\n${line.repeat(MIB)}last`, items } });
+  const { rawOutput } = call as { rawOutput: { text: string; items: object[] } };
+  const [head = "", tail = ""] = rawOutput.text.split(/… \[\d+ bytes cut\]\n/);
+  expect(head).toBe(`first\n${line.repeat(1000)}`.slice(0, Math.max(head.length, 1000)));
+  expect(tail).toBe(`${line.repeat(2000)}last`.slice(-Math.max(tail.length, 1000)));
+  expect(JSON.stringify(rawOutput.items)).toMatch(/^\[{"index":0},.+items cut.+{"index":299999}\]$/);
+});
+
+test("an oversized tool call keeps a diff whole if it can, and says what it cannot show", async () => {
+  const diff = (size: number) => ({ type: "diff", path: "a", oldText: "a".repeat(size), newText: "a".repeat(size + 1) });
+  const image = { type: "content", content: { type: "image", mimeType: "image/png", data: "A".repeat(MIB) } };
+  const { content } = (await oversizedCall({ content: [diff(9 * MIB), image] })) as { content: [{ newText: string }, object] };
+  expect(content[0].newText.length).toBe(9 * MIB + 1);
+  expect(content[1]).toMatchObject({ content: { type: "text", text: "[media left out: too large]" } });
+  expect(await oversizedCall({ content: [diff(17 * MIB)] })).toMatchObject({
+    content: [{ oldText: "[… the old text is too large to show …]\n", newText: "[… the new text is too large to show …]\n" }],
+  });
+});
+
+test("a file to write is never shortened", async () => {
+  const agent = connect();
+  agent.say({ id: 1, method: "fs/write_text_file", params: { path: "a", content: "x".repeat(LIMITS.agentLineBytes) } });
+  expect((await agent.finished)?.message).toContain("exceeds the maximum size");
+  expect(await agent.next()).toBeUndefined();
+});

@@ -2,14 +2,15 @@ import type { Readable, Writable } from "node:stream";
 import { type AnyMessage, methods, type Stream } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { wellFormedJson } from "../../../../packages/event-log/well-formed-json.ts";
-import { LineSplitter } from "../../../../packages/text-files/line-splitter.ts";
+import { type Excess, LineSplitter } from "../../../../packages/text-files/line-splitter.ts";
 import { hasTooManyValues } from "../../../core/util/json.ts";
 import { isRecord } from "../../../core/util/objects.ts";
 import { SMALL_JSON } from "../../../core/util/sliced-json.ts";
-import { decodeInSlices, pause, pauseIfLarge } from "../../../core/util/time-slice.ts";
+import { decodeInSlices, pause, pauseIfLarge, yieldIfBusy } from "../../../core/util/time-slice.ts";
 import { Backpressure, OutputThrottle, readChunks } from "../../process/output-flow.ts";
 import { AgentError } from "../../runtime/agent-runtime.ts";
 import { requestErrorText } from "../requests/handle-request.ts";
+import { OversizedLine, repairToolCall } from "../updates/oversized-line.ts";
 import type { AgentLog } from "./agent-log.ts";
 import { splitLongText } from "./long-text.ts";
 import { classifyLine, classifyLongLine, type RpcId, type RpcMessage } from "./rpc-message.ts";
@@ -18,6 +19,8 @@ import { classifyLine, classifyLongLine, type RpcId, type RpcMessage } from "./r
 const MAX_OPEN_REQUESTS = 256;
 /** Reading from the agent pauses while more bytes than this wait to be read by it. */
 const MAX_UNREAD_BYTES = 16 * 1024 * 1024;
+
+const LINE_TOO_LONG = `The agent wrote a line that exceeds the maximum size of ${LIMITS.agentLineBytes} bytes.`;
 
 /** Depth up to which secrets are removed from an agent's error. */
 const CLEANED_LEVELS = 4;
@@ -79,6 +82,7 @@ export class AgentStream {
   readonly #open = new Map<RpcId, () => void>();
   /** Open requests of the gateway. */
   readonly #sent = new Map<RpcId, SentRequest>();
+  #oversized: OversizedLine | null = null;
 
   constructor(options: AgentStreamOptions) {
     this.#options = options;
@@ -94,9 +98,10 @@ export class AgentStream {
     const lines = new LineSplitter(LIMITS.agentLineBytes);
     try {
       await readChunks(this.#options.stdout, (chunk) => {
-        const taken = this.#takeAll(lines.push(chunk), incoming);
+        const taken = this.#takeAll(lines.pushWithExcess(chunk), incoming);
         return taken === undefined ? this.#pace(chunk.length) : taken.then(() => this.#pace(chunk.length));
       });
+      if (this.#oversized !== null) throw failed(LINE_TOO_LONG);
       await this.#take(lines.rest(), incoming);
       return null;
     } catch (error) {
@@ -111,10 +116,9 @@ export class AgentStream {
   }
 
   /** Handles lines in order. Returns a promise if one of them has to wait. */
-  #takeAll(lines: Iterator<Buffer | null>, incoming: ReadableStreamDefaultController<AnyMessage>): Promise<void> | undefined {
+  #takeAll(lines: Iterator<Buffer | Excess>, incoming: ReadableStreamDefaultController<AnyMessage>): Promise<void> | undefined {
     for (let line = lines.next(); !line.done; line = lines.next()) {
-      if (line.value === null) throw failed(`The agent wrote a line that exceeds the maximum size of ${LIMITS.agentLineBytes} bytes.`);
-      const taken = this.#take(line.value, incoming);
+      const taken = Buffer.isBuffer(line.value) ? this.#take(line.value, incoming) : this.#takeExcess(line.value, incoming);
       if (taken !== undefined) return taken.then(() => this.#takeAll(lines, incoming));
     }
     return undefined;
@@ -139,6 +143,22 @@ export class AgentStream {
     const text = (await decodeInSlices(line)).trim();
     if (text !== "") await this.#handle(await classifyLongLine(text), text, incoming);
     await pauseIfLarge(line);
+  }
+
+  /** Shortens the report of a tool call that is too long. Any other such line ends the agent. */
+  async #takeExcess({ pieces, isLast }: Excess, incoming: ReadableStreamDefaultController<AnyMessage>): Promise<void> {
+    this.#oversized ??= new OversizedLine();
+    const line = this.#oversized;
+    for (const piece of pieces) {
+      if (!line.add(piece)) throw failed(LINE_TOO_LONG);
+      await yieldIfBusy();
+    }
+    if (!isLast) return;
+    this.#oversized = null;
+    const text = await decodeInSlices(line.bytes);
+    const message = await classifyLongLine(text);
+    if (!("method" in message) || !repairToolCall(message)) throw failed(LINE_TOO_LONG);
+    await this.#handle(message, text, incoming);
   }
 
   #handle(message: RpcMessage, text: string, incoming: ReadableStreamDefaultController<AnyMessage>): Promise<void> | undefined {

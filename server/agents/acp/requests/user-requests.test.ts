@@ -9,16 +9,17 @@ const OPTIONS = [
   { optionId: "always", name: "Always allow", kind: "allow_always" },
 ];
 
-test.each<[string, AgentContext["isAllowed"], number, string]>([
+test.each<[string, AgentContext["isAllowed"], number, string, string?]>([
   ["a rule allows a request once, without the user", async () => true, 0, "once"],
   ["the agent gets a single approval for what has become a rule", async (_request, optionId) => optionId === "always", 1, "once"],
   ["the agent keeps what no rule replaces", async () => false, 1, "always"],
   ["rules that fail allow nothing", () => Promise.reject(new Error("FORBIDDEN")), 1, "always"],
-])("%s", async (_name, isAllowed, questions, optionId) => {
+  ["no rule allows a command that was shortened", async () => true, 1, "always", "make … [20000000 bytes cut]\nmake"],
+])("%s", async (_name, isAllowed, questions, optionId, command = "make") => {
   let asked = 0;
   const events: unknown[] = [];
   const turn = {
-    mapper: { toolCall: () => ({ toolCallId: "c", input: { command: "make" } }) },
+    mapper: { toolCall: () => ({ toolCallId: "c", input: { command } }) },
     askUser: (signal: AbortSignal, ask: (signal: AbortSignal) => unknown) => ask(signal),
     output: {
       emit: (event: unknown) => events.push(event),

@@ -10,10 +10,12 @@ import type { PermissionOption } from "../../../../generated/gateway/types.ts";
 import { jsonBytes } from "../../../../generated/runtime/validation.ts";
 import { truncate } from "../../../core/security/error-message.ts";
 import { isRecord } from "../../../core/util/objects.ts";
+import { withoutMiddle } from "../../../core/util/text.ts";
 import type { AgentContext, AgentPermission, TurnOutput } from "../../runtime/agent-runtime.ts";
 import type { RequestAnswer } from "../../runtime/turn-outcome.ts";
 import type { AcpTurn } from "../acp-turn.ts";
 import { keepLargeMedia } from "../updates/content-blocks.ts";
+import { hasGap } from "../updates/oversized-line.ts";
 import type { PlanApproval } from "./plan-approval.ts";
 
 /** Maximum length of a question, in code points. */
@@ -76,7 +78,7 @@ async function answerWithRules(
   const [once] = request.options.filter(({ kind }) => kind === "allow_once");
   const always = request.options.filter(({ kind }) => kind === "allow_always");
   if (isAllowed === undefined || once === undefined || always.length === 0) return ask();
-  if (request.input === undefined || jsonBytes(request.input) > RULE_INPUT_BYTES) return ask();
+  if (request.input === undefined || jsonBytes(request.input) > RULE_INPUT_BYTES || hasGap(request.input)) return ask();
   // Rules that cannot be read, or whose user may no longer approve, allow nothing.
   const hasRule = (optionId?: string) => isAllowed(request, optionId).catch(() => false);
   const allowed = { dismissed: false, optionId: once.optionId };
@@ -107,7 +109,7 @@ export async function elicit(
   const fields: Record<string, unknown> = { ...request.requestedSchema };
   if (jsonBytes(fields) > FORM_BYTES)
     throw RequestError.invalidParams(undefined, `the form exceeds the maximum size of ${FORM_BYTES} bytes`);
-  const question = truncate(request.message, QUESTION_LENGTH);
+  const question = withoutMiddle(request.message, QUESTION_LENGTH);
   const answer = await turn.askUser(withdrawn, (signal) => turn.output.ask({ question, fields }, signal));
   if (answer === null) return { action: "cancel" };
   return answer.dismissed ? { action: "decline" } : { action: "accept", content: elicitationContent(answer.answers ?? {}) };

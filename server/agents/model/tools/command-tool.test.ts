@@ -26,12 +26,12 @@ test("a command runs in the workspace, and people see its output", async () => {
   expect((await call("run_command", { command: "true", folder: ".." })).isError).toBe(true);
 });
 
-test("a model receives the end of a long output, without colours and overwritten lines", async () => {
+test("a model receives both ends of a long output, without colours and overwritten lines", async () => {
   const { call } = await testTools({ mode: "auto", contextTokens: 200 });
   const { text } = await call("run_command", {
     command: `${node("console.log('x'.repeat(1000))")}; printf '1%%\\r2%%\\r\\033[31mdone\\033[0m\\n'`,
   });
-  expect(text).toMatch(/^…x{94}\ndone\n\n\[Only the end of the output is shown.]$/);
+  expect(text).toMatch(/^x{50}\n\[… 906 characters omitted …]\nx{44}\ndone\n$/);
 });
 
 test("a command ends after its time limit, and with the turn", async () => {

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { z } from "zod";
 import { shellQuoted } from "../../../../packages/text-files/shell-words.ts";
-import { withoutEscapes } from "../../../core/util/text.ts";
+import { withoutEscapes, withoutMiddle } from "../../../core/util/text.ts";
 import { relativeToWorkspace } from "../../../files/workspace/workspace-path.ts";
 import { HostedTerminals } from "../../acp/requests/hosted-terminals.ts";
 import { type TerminalHandler, TerminalRequests } from "../../acp/requests/terminal-requests.ts";
@@ -149,23 +149,20 @@ interface CommandEnd {
 }
 
 /**
- * Returns the output of a command for a model: its end, without colours and overwritten lines, and how the command ended.
+ * Returns the output of a command for a model: both ends, without colours and overwritten lines, and how the command ended.
  *
+ * @param isTruncated whether the terminal has dropped the start
  * @param units maximum length of the output
  */
 function describeOutput(output: string, isTruncated: boolean, end: CommandEnd, units: number): string {
   const plain = plainText(output);
-  const shown = textSuffix(plain, units);
-  const isCut = isTruncated || shown.length < plain.length;
-  return withNote(
-    isCut ? `…${shown}` : shown,
-    [isCut ? "Only the end of the output is shown." : "", describeEnd(end, plain === "")].join(" ").trim(),
-  );
+  const shown = isTruncated ? `…${textSuffix(plain, units)}` : withoutMiddle(plain, units);
+  return withNote(shown, [isTruncated ? "Only the end of the output is shown." : "", describeEnd(end, plain === "")].join(" ").trim());
 }
 
 /** Returns the first output of a command that continues in the background. */
 export function describeRunning(output: string, units: number): string {
-  return withNote(textSuffix(plainText(output), units), "The command continues in the background. Use kill to stop it.");
+  return withNote(withoutMiddle(plainText(output), units), "The command continues in the background. Use kill to stop it.");
 }
 
 function plainText(output: string): string {

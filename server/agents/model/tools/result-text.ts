@@ -1,3 +1,4 @@
+import { withoutMiddle } from "../../../core/util/text.ts";
 import type { ExtractedText } from "../../../files/documents/extracted-text.ts";
 import { lineRange } from "../../acp/requests/file-requests.ts";
 
@@ -45,10 +46,9 @@ export function withNote(text: string, note: string): string {
   return text === "" ? `[${note}]` : `${text.endsWith("\n") ? text : `${text}\n`}\n[${note}]`;
 }
 
-/** Cuts a result that is too long, with a note. */
+/** Keeps both ends of a result that is too long, with a note. */
 export function fittedResult(text: string, units: number): string {
-  const start = textPrefix(text, units);
-  return withNote(start, start.length < text.length ? "The result was too long. Only its start is shown." : "");
+  return withNote(withoutMiddle(text, units), text.length > units ? "The result was too long. Only its start and end are shown." : "");
 }
 
 /** Returns the start of a text, without splitting a character. */

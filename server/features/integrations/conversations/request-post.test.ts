@@ -21,6 +21,12 @@ test.each([
   expect(permission(fields).details).toBe(details);
 });
 
+test("the change at the end of a long file comes first", () => {
+  const same = "same\n".repeat(10_000);
+  const { details } = permission({ content: [{ type: "diff", path: "a", oldText: `${same}old`, newText: `${same}new` }] });
+  expect(details).toBe("a\n[… 49985 unchanged characters …]\n- same\n- same\n- same\n- old\n+ same\n+ same\n+ same\n+ new");
+});
+
 test("characters that hide or reorder a command are marked", () => {
   expect(permission({ input: { command: "ls \u202e# safe\u0007" } }).details).toBe("ls [U+202E]# safe[U+0007]");
 });

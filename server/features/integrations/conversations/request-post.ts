@@ -1,9 +1,11 @@
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { PermissionRequested, QuestionRequested, ToolContent } from "../../../../generated/gateway/types.ts";
 import { type ChoiceQuestion, choiceIndex, choiceQuestions, readChoiceAnswer } from "../../../../packages/text-files/schema-choices.ts";
 import { markUnseen } from "../../../../packages/text-files/unseen-characters.ts";
 import type { RequestAnswer } from "../../../agents/runtime/turn-outcome.ts";
 import { truncate } from "../../../core/security/error-message.ts";
 import { isRecord } from "../../../core/util/objects.ts";
+import { diffSections } from "../../../sessions/state/diff-sections.ts";
 import type { Choice, RequestPost } from "./post.ts";
 
 /** A question or permission request as the log has it. */
@@ -154,9 +156,9 @@ function onlyField(fields: QuestionRequested["fields"]): [string, Readonly<Recor
 
 /** Everything that a tool call will do. The diffs of an edit are complete without its input. */
 function detailsOf({ title, kind, input, content = [] }: PermissionRequest): string {
-  const diffs = content.filter(({ type }) => type === "diff");
-  const isDiff = kind === "edit" && diffs.length > 0;
-  const parts = [isDiff ? "" : inputText(input), ...(input === undefined ? content : diffs).map(contentText)];
+  const hasDiff = content.some(({ type }) => type === "diff");
+  // Beside diffs, a text may say that some are left out.
+  const parts = [kind === "edit" && hasDiff ? "" : inputText(input), ...(input === undefined || hasDiff ? content : []).map(contentText)];
   return parts.filter((part) => part !== "").join("\n\n") || title;
 }
 
@@ -173,7 +175,12 @@ function inputText(input: unknown): string {
 function contentText(content: ToolContent): string {
   if (content.type === "text") return content.text;
   if (content.type === "terminal") return "";
-  const lines = (text: string | null, sign: string) =>
-    text === null || text === "" ? [] : text.split("\n").map((line) => `${sign} ${line}`);
-  return [content.path, ...lines(content.oldText, "-"), ...lines(content.newText, "+")].join("\n");
+  const lines = (text: string, sign: string) => (text === "" ? [] : text.split("\n").map((line) => `${sign} ${line}`));
+  // Agents send whole files, of which a message has room for only the start.
+  const sections = diffSections(content.oldText ?? "", content.newText, LIMITS.eventBytes).flatMap(({ oldText, newText, gap }) => [
+    ...lines(oldText, "-"),
+    ...lines(newText, "+"),
+    ...(gap === "" ? [] : [gap.trim()]),
+  ]);
+  return [content.path, ...sections].join("\n");
 }

@@ -2,6 +2,7 @@ import { hash } from "node:crypto";
 import { markdownWithoutMentions } from "../../../core/markdown/without-mentions.ts";
 import type { IntegrationSettings } from "../../../core/modules/integration.ts";
 import { fenced } from "../../../core/util/escaping.ts";
+import { withoutMiddle } from "../../../core/util/text.ts";
 import { type Channel, type Person, type PostContext, RejectedError, type ThreadHistory } from "../conversations/channel.ts";
 import type { Post } from "../conversations/post.ts";
 import type { Progress } from "../conversations/thread-posts.ts";
@@ -141,7 +142,9 @@ function commentTexts(post: Post, { author, url }: PostContext): string[] {
       const ended = outcome === null ? open : `${escapedMarkdown(outcome.text)}${author === null ? "" : ` (${escapedMarkdown(author)})`}`;
       const listed = lists.map((lines) => lines.map(escapedMarkdown).join("\n"));
       return [
-        [escapedMarkdown(title), ...(details === "" ? [] : [fenced(details.slice(0, MAX_COMMENT_LENGTH))]), ...listed, ended].join("\n\n"),
+        [escapedMarkdown(title), ...(details === "" ? [] : [fenced(withoutMiddle(details, MAX_COMMENT_LENGTH))]), ...listed, ended].join(
+          "\n\n",
+        ),
       ];
     }
   }

@@ -81,7 +81,7 @@ export const OMITTED = {
   sources: "citations and widgets without a source",
   files: "files that the export does not contain",
   hidden: "hidden messages",
-  shortened: "ends of texts that are too long for an event",
+  shortened: "parts of texts that are too long for an event",
 } as const;
 
 /** Returns the reason for omitting a part that the reader does not know. */

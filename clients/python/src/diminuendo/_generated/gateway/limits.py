@@ -163,7 +163,7 @@ LISTED_FILES: Final = 5000
 """Maximum number of entries in a `file_list`. In entries."""
 
 EVENT_BYTES: Final = 1048576
-"""Maximum size of an event. Longer output of an agent is truncated and marked as such. In bytes."""
+"""Maximum size of an event. Of longer output of an agent, a text keeps both ends and a diff keeps its changes. Notes mark the gaps. In bytes."""
 
 EVENTS_PAGE_BYTES: Final = 4194304
 """Maximum total size of the events in an `events` reply. The reply may therefore contain fewer than `limit` events. In bytes."""
@@ -180,7 +180,9 @@ AGENT_OUTPUT_RATE: Final = 16777216
 """Maximum rate at which the output of an agent is read. Faster agents are throttled. In bytes/s."""
 
 AGENT_LINE_BYTES: Final = 16777216
-"""Maximum length of a line that an agent writes to its standard output. In bytes."""
+"""Maximum length of a line that an agent writes to its standard output. A longer report of a tool call is shortened, up to `turnBytes`.
+Any other longer line fails the turn. In bytes.
+"""
 
 REPOSITORIES: Final = 200
 """Maximum number of registered repositories of a tenant. In repositories."""

@@ -903,7 +903,11 @@ class TextBlock(TypedDict):
 
 
 class DiffBlock(TypedDict):
-    """A change to a file."""
+    """A change to a file. The texts may be parts of the file.
+
+    If the event would exceed `eventBytes`, they keep the changes with their context, and a line such as `[… 5000 unchanged characters …]`
+    replaces the rest. A change that is still too large loses its middle. Each text then has its own note, so the two always differ.
+    """
 
     type: Literal["diff"]
     path: str
@@ -1350,7 +1354,7 @@ class TurnComplete(TypedDict):
     """Time of the event, in Unix milliseconds."""
     turnId: TurnId
     finalText: str
-    """Everything that the agent wrote in the turn. Truncated with a note if it exceeds `eventBytes`; the `text_delta`
+    """Everything that the agent wrote in the turn. A note replaces its middle if it exceeds `eventBytes`; the `text_delta`
     events contain the complete text.
     """
     stopReason: Literal["end_turn", "max_tokens", "max_turn_requests", "refusal"]
@@ -9239,8 +9243,8 @@ class TurnResult(TypedDict):
     acceptedAt: Instant
     """Time at which the gateway accepted the turn. `timeLimitMs` counts from it."""
     text: str
-    """Last message of the agent: what it wrote after its last tool call or request, or else the last text before. Truncated with a note if it
-    exceeds `eventBytes`.
+    """Last message of the agent: what it wrote after its last tool call or request, or else the last text before. A note replaces its middle if
+    it exceeds `eventBytes`.
     """
     output: NotRequired[Any]
     """The JSON value in the last message, which matches `outputSchema`. Present if the request has a schema and `status` is `completed`."""

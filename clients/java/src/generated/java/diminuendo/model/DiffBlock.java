@@ -6,7 +6,9 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * A change to a file.
+ * A change to a file. The texts may be parts of the file.
+ * <p>If the event would exceed {@code eventBytes}, they keep the changes with their context, and a line such as {@code [… 5000 unchanged characters …]}
+ * replaces the rest. A change that is still too large loses its middle. Each text then has its own note, so the two always differ.
  * @param path Path of the file, relative to the workspace.
  * @param oldText Text before the change; null if the file is new.
  * @param newText Text after the change.

@@ -13,7 +13,7 @@ import java.util.List;
  * @param seq Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
  * @param ts Time of the event, in Unix milliseconds.
  * @param turnId Turn ID, assigned by the gateway.
- * @param finalText Everything that the agent wrote in the turn. Truncated with a note if it exceeds {@code eventBytes}; the {@code text_delta}
+ * @param finalText Everything that the agent wrote in the turn. A note replaces its middle if it exceeds {@code eventBytes}; the {@code text_delta}
  * events contain the complete text.
  * @param stopReason Reason why the agent ended the turn.
  * <ul>
@@ -71,7 +71,7 @@ public record TurnComplete(
     /** Turn ID, assigned by the gateway. */
     public Builder turnId(String value) { this.turnId = value; return this; }
     /**
-     * Everything that the agent wrote in the turn. Truncated with a note if it exceeds {@code eventBytes}; the {@code text_delta}
+     * Everything that the agent wrote in the turn. A note replaces its middle if it exceeds {@code eventBytes}; the {@code text_delta}
      * events contain the complete text.
      */
     public Builder finalText(String value) { this.finalText = value; return this; }

@@ -13,8 +13,8 @@ import java.util.List;
  * @param turnId The turn with the prompt. Corrections are further turns of the session.
  * @param status {@code running} only with status 202; text, usage and the lists are then empty. {@code failed} only in the field {@code turn} of an error. Values: {@code completed}, {@code running}, {@code failed}.
  * @param acceptedAt Time at which the gateway accepted the turn. {@code timeLimitMs} counts from it.
- * @param text Last message of the agent: what it wrote after its last tool call or request, or else the last text before. Truncated with a note if it
- * exceeds {@code eventBytes}.
+ * @param text Last message of the agent: what it wrote after its last tool call or request, or else the last text before. A note replaces its middle if
+ * it exceeds {@code eventBytes}.
  * @param output The JSON value in the last message, which matches {@code outputSchema}. Present if the request has a schema and {@code status} is {@code completed}. Optional.
  * @param stopReason Reason why the agent ended the turn.
  * <ul>
@@ -66,8 +66,8 @@ public record TurnResult(
     /** Time at which the gateway accepted the turn. {@code timeLimitMs} counts from it. */
     public Builder acceptedAt(Instant value) { this.acceptedAt = value; return this; }
     /**
-     * Last message of the agent: what it wrote after its last tool call or request, or else the last text before. Truncated with a note if it
-     * exceeds {@code eventBytes}.
+     * Last message of the agent: what it wrote after its last tool call or request, or else the last text before. A note replaces its middle if
+     * it exceeds {@code eventBytes}.
      */
     public Builder text(String value) { this.text = value; return this; }
     /** The JSON value in the last message, which matches {@code outputSchema}. Present if the request has a schema and {@code status} is {@code completed}. Optional. */
