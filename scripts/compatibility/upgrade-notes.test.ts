@@ -52,7 +52,8 @@ test("the doctor names the notes that concern the data of 0.3.0, before the upgr
 
 test("the doctor names no note for an installation that this version has created", async () => {
   expect(await checkUpgrade({ dataDir: await temporaryFolder(), cluster: null })).toEqual([]);
-  expect(await (await installationOf("registry-33")).notes()).toEqual([]);
+  expect(await (await installationOf("registry-34")).notes()).toEqual([]);
+  expect(await (await installationOf("registry-33")).notes()).toEqual([BACK_UP]);
 });
 
 test("the doctor refers to the earlier notes for older data, and says so if it cannot read the data", async () => {

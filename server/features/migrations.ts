@@ -20,6 +20,7 @@ import {
 } from "../repositories/repositories-migration.ts";
 import { REVIEW_TABLE } from "../repositories/reviews/reviews-migration.ts";
 import { ATTEMPT_ACCESS_COLUMNS, VISIBILITY_TABLES } from "../sessions/api/sharing/visibility-migration.ts";
+import { IMPORT_TIME_COLUMN } from "../sessions/import-time-migration.ts";
 import { INSTRUCTIONS_COLUMN } from "../sessions/instructions-migration.ts";
 import { MCP_SERVER_TABLES } from "../sessions/mcp/mcp-servers-migration.ts";
 import { NAME_INDEX_TABLES } from "../sessions/name-index-migration.ts";
@@ -49,6 +50,7 @@ export const MIGRATIONS = orderMigrations([
   COMPARISON_TABLES,
   DIRECTORY_TABLES,
   GITHUB_POST_COLUMN,
+  IMPORT_TIME_COLUMN,
   INSTRUCTIONS_COLUMN,
   JOB_TABLES,
   LOOKUP_TABLES,

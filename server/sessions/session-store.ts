@@ -16,6 +16,8 @@ export interface StoredSession extends SessionRecord {
   readonly isCopying: boolean;
   /** Number of events at the start of the log that were copied or imported. */
   readonly copiedSeq: number;
+  /** Unix milliseconds; null unless it was imported. Its other times are those of the original, and can be much older. */
+  readonly importedAt: number | null;
   /** User who started the last turn; null if the agent did. */
   readonly turnUser: string | null;
 }
@@ -79,6 +81,7 @@ const COLUMNS: Columns<Omit<StoredSession, "isProjectDenied" | "hasUnstoredFiles
   ...RECORD,
   isCopying: flag("is_copying"),
   copiedSeq: "copied_seq",
+  importedAt: "imported_at",
   turnUser: "turn_user",
 };
 

@@ -8,6 +8,7 @@ import { CORE_TABLES, LINEAGE_COLUMN } from "./tables/core.ts";
 import { COUNTER_TABLES } from "./tables/counters.ts";
 import { BUCKET_COLUMN } from "./tables/file-store.ts";
 import { firstStatistics } from "./tables/first-statistics.ts";
+import { IMPORT_TIME_COLUMN } from "./tables/import-time.ts";
 import { KEY_FILE_TABLE } from "./tables/key-files.ts";
 import { LANDING_TABLES } from "./tables/landings.ts";
 import { MIRROR_TABLES } from "./tables/mirrors.ts";
@@ -55,6 +56,7 @@ export const MIGRATIONS: readonly string[] = [
     "\n",
   ),
   [TRUST_COLUMNS, STATUS_TABLES, LANDING_TABLES].join("\n"),
+  IMPORT_TIME_COLUMN,
 ];
 
 /** SQL for the key of the advisory lock that gateways take while they migrate. Each schema has its own. */

@@ -27,7 +27,7 @@ export async function placeSessions(read: readonly MeasuredSession[], run: Impor
   const records = sessions.flatMap(({ record }) => record ?? []);
   if (records.length === 0) return;
   const ids = records.map(({ id }) => id);
-  const statements = () => records.flatMap((record) => registration(record, job.id, actor));
+  const statements = () => records.flatMap((record) => registration(record, job.id, actor, run.now()));
   const sizes = read.flatMap(({ id, record, bytes }) => (record === null ? [] : countItem("session", id, bytes)));
   const total = read.reduce((sum, { bytes }) => sum + bytes, 0);
   const commit = await uploads.quota.admit(tenantId, total, "next part of the import");
@@ -43,11 +43,11 @@ export async function placeSessions(read: readonly MeasuredSession[], run: Impor
     await broadcaster.announceEverywhere(textFrame(serializeSessionCreated({ session: toSession(record) })), audienceOf(tenantId, record));
 }
 
-function registration(record: SessionRecord, importId: string, actor: Actor): Statement[] {
+function registration(record: SessionRecord, importId: string, actor: Actor, importedAt: number): Statement[] {
   const { id, agentType, lastSeq } = record;
   const change = { before: null, after: auditedSession(record) };
   return [
-    insertSession({ ...record, copiedSeq: lastSeq }),
+    insertSession({ ...record, copiedSeq: lastSeq, importedAt }),
     journalEntry(actor, { type: "session.imported", subject: `sessions/${id}`, data: { agentType, importId }, ...change }),
   ];
 }

@@ -10,7 +10,7 @@ const REVIEWER = { id: "reviewer", attemptOf: "s", metadata: { review: {} }, res
 function groupOf(...sessions: Partial<StoredSession>[]): SessionGroup {
   const metadata = { automation: { automationId: "a", runId: "r" } };
   const record = newRecord("s", { agentType: "echo", name: "Test", projectId: null, metadata, cwd: null, createdBy: "ada" }, 0);
-  const stored = { ...record, isCopying: false, copiedSeq: 0, turnUser: null };
+  const stored = { ...record, isCopying: false, copiedSeq: 0, importedAt: null, turnUser: null };
   const groups = groupSessions(sessions.map((fields) => toCandidate({ ...stored, ...fields }, new Set())));
   expect(groups).toHaveLength(1);
   return groups[0] as SessionGroup;

@@ -9,8 +9,10 @@ import type { StoredAutomation } from "../automations/automation.ts";
 /* Decides which sessions have expired. All functions are pure. */
 
 /** The facts about a session that retention needs. */
-export interface Candidate extends Pick<StoredSession, "id" | "name" | "archived" | "updatedAt" | "createdBy" | "attemptOf"> {
+export interface Candidate extends Pick<StoredSession, "id" | "name" | "archived" | "createdBy" | "attemptOf"> {
   readonly readers: Readers;
+  /** Time of its last update or its import, in Unix milliseconds. */
+  readonly lastUsedAt: number;
   /** Whether an agent, a queued turn, a copy or an automation needs it. */
   readonly isNeeded: boolean;
   /** Whether somebody has changed it, other than by archiving it. */
@@ -38,12 +40,13 @@ export interface Expiry {
 
 /** @param ofAutomations IDs of the sessions that automations need */
 export function toCandidate(session: StoredSession, ofAutomations: ReadonlySet<string>): Candidate {
-  const { id, name, archived, updatedAt, createdBy, attemptOf, status, metadata } = session;
+  const { id, name, archived, updatedAt, importedAt, createdBy, attemptOf, status, metadata } = session;
   // The metadata outlasts the row of the run. Forks and imports copy it.
   const { automationId, runId } = session.copiedSeq === 0 && isRecord(metadata["automation"]) ? metadata["automation"] : {};
   const isLive = (status !== "inactive" && status !== "error") || session.queuedTurns > 0;
   return {
-    ...{ id, name, archived, updatedAt, createdBy, attemptOf },
+    ...{ id, name, archived, createdBy, attemptOf },
+    lastUsedAt: Math.max(updatedAt, importedAt ?? 0),
     readers: readersOf(session),
     isNeeded: isLive || session.isCopying || (!archived && ofAutomations.has(id)),
     isChanged: session.version > (archived ? 2 : 1),
@@ -59,7 +62,7 @@ export function groupSessions(all: readonly Candidate[]): SessionGroup[] {
   const withAttempts = (session: Candidate): Candidate[] => [...(byParent.get(session.id) ?? []).flatMap(withAttempts), session];
   const groups = (byParent.get(null) ?? []).map((root) => {
     const sessions = withAttempts(root);
-    const lastUsedAt = Math.max(...sessions.map(({ updatedAt }) => updatedAt));
+    const lastUsedAt = Math.max(...sessions.map((session) => session.lastUsedAt));
     return { root, sessions, lastUsedAt, isNeeded: sessions.some(({ isNeeded }) => isNeeded) };
   });
   return groups.sort((one, other) => one.lastUsedAt - other.lastUsedAt);

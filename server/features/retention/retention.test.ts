@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
 import { expect, test, vi } from "vitest";
 import type { Session } from "../../../generated/gateway/types.ts";
@@ -6,6 +7,8 @@ import { DAY_MS } from "../../core/util/durations.ts";
 import { AgentDriver } from "../../sessions/agent/agent-driver.ts";
 import { AccessTenant } from "../../test/fixtures/access-tenant.ts";
 import { startTestGateway, type TestGatewayOptions } from "../../test/fixtures/test-gateway.ts";
+import { archiveOf, sessionOf } from "../import-export/testing/archives.ts";
+import { TransferClient } from "../import-export/testing/transfer-client.ts";
 
 const AUTOMATION = { name: "Run", agentType: "echo", prompt: "Go" };
 const PREVIEW = "POST retention/preview";
@@ -60,6 +63,23 @@ test("the policy of a tenant does what its preview shows, counts from the last u
     expect(items).toContainEqual(
       expect.objectContaining({ type, subject: `sessions/${old}`, actor: "system", correlationid: "retention" }),
     );
+});
+
+test("the periods of an imported session count from its import, and it keeps its dates", async () => {
+  const { gateway, tenant, sweepOn } = await start();
+  await tenant.ok("ada", "PATCH settings", { settings: { "retention.archiveAfterDays": 10, "retention.deleteAfterDays": 500 } });
+  const ada = new TransferClient(gateway);
+  await ada.import(await archiveOf(sessionOf(randomUUID(), "archive")));
+  const messages = [{ uuid: randomUUID(), sender: "human", text: "Hello", created_at: "2020-01-01T00:00:00Z" }];
+  const chat = { uuid: randomUUID(), name: "chat", created_at: "2020-01-01T00:00:00Z", chat_messages: messages };
+  await ada.import(JSON.stringify([chat]), { agentType: "echo", visibility: "tenant" });
+  expect((await ada.sessions()).map(({ updatedAt }) => updatedAt < "2025-07")).toEqual([true, true]);
+  expect(await tenant.ok("ada", PREVIEW, {})).toMatchObject({ archiveCount: 0, deleteCount: 0 });
+  expect(await sweepOn(9)).toEqual(["archive", "chat"]);
+  expect(await sweepOn(11)).toEqual(["(archive)", "(chat)"]);
+  // The journal has lost the import by then.
+  expect(await sweepOn(499)).toEqual(["(archive)", "(chat)"]);
+  expect(await sweepOn(501)).toEqual([]);
 });
 
 test("the policy of an automation needs its creator's permission, and spares what people and automations still use", async () => {

@@ -62,6 +62,8 @@ export const UPGRADE_NOTES: readonly UpgradeNote[] = [
   },
 ];
 
+/** Number of migrations since the release from which `UPGRADE_NOTES` lead. */
+const MIGRATIONS_SINCE_NOTES = 2;
 /** Time after the last session of the previous version for which the notes are reported, in ms. */
 const REPORTED_MS = 30 * 24 * 3_600_000;
 /** Number of tenants that a finding names. */
@@ -94,11 +96,12 @@ export async function checkUpgrade({ dataDir, cluster }: Pick<Config, "dataDir" 
 }
 
 async function findNotes({ pending, tenantsWith }: Registries, hasBucket: boolean, now: number): Promise<Finding[]> {
-  // This release has one migration, and older data lacks some of the tables.
-  if (pending > 1) return [BACK_UP, SKIPS_RELEASES];
-  // Only earlier versions create a session without an authorship.
-  if (pending === 0 && (await tenantsWith("sessions", `authorship IS NULL AND created_at > ${now - REPORTED_MS}`)).length === 0) return [];
+  // Older data lacks some of the tables.
+  if (pending > MIGRATIONS_SINCE_NOTES) return [BACK_UP, SKIPS_RELEASES];
   const findings = pending === 0 ? [] : [BACK_UP];
+  // Only earlier versions create a session without an authorship.
+  const isRecent = `authorship IS NULL AND created_at > ${now - REPORTED_MS}`;
+  if (pending < MIGRATIONS_SINCE_NOTES && (await tenantsWith("sessions", isRecent)).length === 0) return findings;
   for (const { title, table, condition, remedy, needsBucket } of UPGRADE_NOTES) {
     const tenants = needsBucket && !hasBucket ? [] : await tenantsWith(table, condition);
     const names = tenants.slice(0, NAMED).join(", ") + (tenants.length > NAMED ? ` and ${tenants.length - NAMED} more` : "");

@@ -28,7 +28,9 @@ type Reason = "archived" | "ended" | "chosen" | number;
 const DELAYS_MS = [0, 250, 1000, 2000, 5000, 15_000, 60_000, 600_000, 3_600_000];
 /** Waits for the brief work that follows a checkpoint or the exit of an agent, in ms. */
 const BRIEF_DELAYS_MS = [0, 50, 250, 1000, 2000];
-const IDLE_SESSIONS = "SELECT id, archived, updated_at FROM sessions WHERE updated_at <= ? ORDER BY updated_at";
+/** An import counts as use. */
+const IDLE_SESSIONS = `SELECT id, archived, CASE WHEN imported_at > updated_at THEN imported_at ELSE updated_at END AS used_at
+  FROM sessions WHERE updated_at <= ? ORDER BY updated_at`;
 
 /** Decides when workspaces are reduced, one at a time. */
 export class WorkspaceReducer {
@@ -117,14 +119,14 @@ export class WorkspaceReducer {
     const isInGrace = (updatedAt: number) => updatedAt < since && now() < since + LIMITS.workspaceIdle;
     for (const tenantId of await directory.tenants()) {
       if (this.#closed.signal.aborted) return;
-      const reading = storage.query<{ id: string; archived: number; updated_at: number }>({ kind: "registry", tenantId }, IDLE_SESSIONS, [
+      const reading = storage.query<{ id: string; archived: number; used_at: number }>({ kind: "registry", tenantId }, IDLE_SESSIONS, [
         now(),
       ]);
-      for (const { id, archived, updated_at } of (await reading.catch((error: unknown) => this.#warn({ tenantId, error }))) ?? []) {
+      for (const { id, archived, used_at } of (await reading.catch((error: unknown) => this.#warn({ tenantId, error }))) ?? []) {
         await yieldIfBusy();
-        if (isInGrace(updated_at) || this.#failed.has(id) || !this.#hasFiles(id)) continue;
+        if (isInGrace(used_at) || this.#failed.has(id) || !this.#hasFiles(id)) continue;
         const unusedSince = now() - (archived || this.#isLow ? LIMITS.workspaceIdleOnLowDisk : LIMITS.workspaceIdle);
-        if (archived || updated_at < unusedSince) await this.#attempt({ tenantId, sessionId: id }, unusedSince);
+        if (archived || used_at < unusedSince) await this.#attempt({ tenantId, sessionId: id }, unusedSince);
       }
     }
   }
