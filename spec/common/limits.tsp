@@ -374,7 +374,7 @@ enum Limit {
   /** Maximum number of running processes in all sessions of a tenant, on each gateway. */
   @unit("processes") tenantProcesses: 64,
 
-  /** Time without an attached connection or a turn after which the processes of a session end. */
+  /** Time without a job, output, an attached connection or a turn after which the terminals of a session close. */
   @unit("ms") processIdle: 1800000,
 
   /** Interval at which the terminal interface of an agent is checked. It ends after one without output and without a client. */

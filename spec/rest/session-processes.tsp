@@ -80,8 +80,9 @@ interface SessionProcesses {
 
   /**
    * Starts a shell or a command on a terminal, in the workspace and the sandbox of the session. Use `attach_process` on `/ws` to see it.
-   * It outlives the agent and a restart of the gateway. It ends when the session is rewound, archived or deleted, when its user loses the
-   * permission, and after `processIdle`. Without a sandbox, fails with `FORBIDDEN` unless the gateway is in development mode or the session's
+   * It outlives the agent and a restart of the gateway. It ends when the session is rewound, archived or deleted, and when its user loses
+   * the permission. Shells close after `processIdle`, but only if no terminal of the session runs a job, in the foreground or background.
+   * Without a sandbox, fails with `FORBIDDEN` unless the gateway is in development mode or the session's
    * agent runs commands. Fails with `INVALID_STATE` beyond `sessionProcesses` or `tenantProcesses`.
    *
    * Closing a terminal sends SIGHUP. Programs that `nohup` has kept end with the session's last terminal, and so do the agent's daemons

@@ -28,6 +28,8 @@ export interface Sandbox {
    * @param variable name of a variable that their environment must have
    */
   processes(variable?: string): Promise<SandboxProcess[]>;
+  /** Whether a detached process runs that `processes` misses because it has cleared its environment. Omitted if `close` misses it too. */
+  hasUnmarkedDaemons?(): Promise<boolean>;
   /** Sends a signal to processes. Resolves when they have exited, or after a short time. */
   signal(ids: readonly number[], signal: NodeJS.Signals): Promise<void>;
   /** Kills every process inside. A later `start` opens the sandbox again. Never rejects. */

@@ -65,6 +65,10 @@ export class RunnerSandbox implements Sandbox {
     return (await this.#ifOpen((runner) => this.#ownProcesses(runner, variable))) ?? [];
   }
 
+  async hasUnmarkedDaemons(): Promise<boolean> {
+    return (await this.#activeStay?.opened.then(({ runner }) => runner.hasUnmarkedDaemons())) ?? false;
+  }
+
   async signal(ids: readonly number[], signal: NodeJS.Signals): Promise<void> {
     await this.#ifOpen((runner) => runner.signal(ids, signal));
   }

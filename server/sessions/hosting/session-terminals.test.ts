@@ -32,3 +32,36 @@ test("a process shows a host that was rejected before its terminal had opened", 
   });
   expect(await exited.promise).toMatchObject([{ exitCode: 0, notices: [notice] }]);
 });
+
+test.each([
+  ["nothing", "true; MARK", false],
+  ["a silent command", "MARK; sleep 600", true],
+  ["a command in the background", "env -i sleep 600 & MARK", true],
+  ["a detached command", "(nohup sleep 600 >/dev/null 2>&1 &); MARK", true],
+  ["a command in the place of the shell", `exec sh -c 'MARK; exec sleep 600'`, true],
+  ["a builtin", "MARK; read -t 600", true],
+])("a shell that runs %s (%s) has a job: %s", async (_case, line, hasJob) => {
+  vi.mocked(createSandbox).mockImplementation(() => new NoSandbox());
+  let screen = "";
+  const terminals = new SessionTerminals("session", {
+    send(message) {
+      if (message.type === "screen") screen += message.update.data;
+    },
+    drained: async () => undefined,
+  });
+  onTestFinished(() => terminals.end());
+  const workspace = await temporaryFolder();
+  await terminals.start({
+    tenantId: "main",
+    process: { id: "process", createdBy: "ada", createdAt: 1 },
+    entry: { runtime: "acp", command: "true" },
+    workspace,
+    provisions: { ...NO_LAUNCH_SETTINGS, environment: { SHELL: "/bin/bash", HOME: workspace, PS1: "$ " } },
+    columns: 80,
+    rows: 24,
+  });
+  terminals.write("process", `${line.replace("MARK", "echo $((6 * 7))ready")}\r`);
+  await expect.poll(() => screen).toContain("42ready");
+  if (hasJob) expect(await terminals.hasJob()).toBe(true);
+  else await expect.poll(() => terminals.hasJob()).toBe(false);
+});

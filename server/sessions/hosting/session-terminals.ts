@@ -50,7 +50,10 @@ export interface ProcessOrder extends Size {
 }
 
 /** Methods that the gateway calls. */
-export type ProcessMethods = Pick<SessionTerminals, "start" | "write" | "resize" | "requestSnapshot" | "remove" | "end" | "ports">;
+export type ProcessMethods = Pick<
+  SessionTerminals,
+  "start" | "write" | "resize" | "requestSnapshot" | "remove" | "end" | "hasJob" | "ports"
+>;
 
 interface Terminal {
   view: SessionProcess;
@@ -139,6 +142,15 @@ export class SessionTerminals {
       await this.#closeUnused();
       this.#gateway.send(this.summary);
     });
+  }
+
+  /** Whether anything runs but shells at their prompts, also in the background or detached from its terminal. */
+  async hasJob(): Promise<boolean> {
+    const ptys = this.#running.map(({ pty }) => pty);
+    if ((await Promise.all(ptys.map((pty) => pty.isAtPrompt()))).includes(false)) return true;
+    if (await this.#sandbox?.hasUnmarkedDaemons?.()) return true;
+    const processes = (await this.#sandbox?.processes()) ?? [];
+    return processes.some(({ id, ancestors: [parent] }) => !ptys.some(({ pid }) => pid === id || pid === parent));
   }
 
   /** Returns the ports on which the terminals or the agent listen. */

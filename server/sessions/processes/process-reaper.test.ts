@@ -29,6 +29,29 @@ test("the reaper has a timer only while there are processes, and the idle time o
 });
 
 test.each([
+  ["a job runs", async () => true, false],
+  ["the host cannot answer", () => Promise.reject(new Error("No answer.")), false],
+  ["they print", async () => false, true],
+])("terminals without a viewer stay while %s, and close a whole idle time later", async (_case, hasJob, prints) => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const [call, endProcesses] = [vi.fn(hasJob), vi.fn()];
+  const hosts = { processes: [{ sessionId: "s", items: [] }], processesOf: () => ({ call }), endProcesses };
+  const reaper = new ProcessReaper(stub({ hosts, isInUse: async () => false, now: Date.now, logger: testLog() }));
+  reaper.start();
+  for (let round = 0; round < 5; round++) {
+    await vi.advanceTimersByTimeAsync(LIMITS.processIdle / 2);
+    if (prints) reaper.touch("s");
+  }
+  call.mockResolvedValue(false);
+  reaper.touch("s");
+  await vi.advanceTimersByTimeAsync(LIMITS.processIdle - 1);
+  expect(endProcesses).not.toHaveBeenCalled();
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(endProcesses).toHaveBeenCalledWith("s");
+});
+
+test.each([
   ["nothing changes", {}, []],
   ["their tenant is suspended", { isActive: false }, ["of ada", "of bob"]],
   ["they are removed", { bob: null }, ["of bob"]],

@@ -14,7 +14,7 @@ export interface ProcessReaperOptions extends Pick<ModuleContext, "logger" | "no
   readonly isPermitted: (tenantId: string, userId: string, sessionId: string) => Promise<boolean>;
 }
 
-/** Ends the processes that nobody uses, and those of users who have lost their access. */
+/** Ends the terminals that run nothing and that nobody uses, and the processes of users who have lost their access. */
 export class ProcessReaper {
   readonly #options: ProcessReaperOptions;
   /** By session, in Unix milliseconds. A restart begins the time again. */
@@ -51,6 +51,11 @@ export class ProcessReaper {
     }, REAP_MS).unref();
   }
 
+  /** Begins the idle time of a session again, because one of its terminals has printed or exited. */
+  touch(sessionId: string): void {
+    if (this.#usedAt.has(sessionId)) this.#usedAt.set(sessionId, this.#options.now());
+  }
+
   /** Never rejects. */
   async #run(): Promise<void> {
     const { hosts, now, logger } = this.#options;
@@ -67,10 +72,21 @@ export class ProcessReaper {
     const { hosts, isInUse, isPermitted, now } = this.#options;
     const { tenantId, sessionId, items } = session;
     const usedAt = this.#usedAt.get(sessionId) ?? now();
-    if (await isInUse(session, usedAt)) this.#usedAt.set(sessionId, now());
-    else if (now() - usedAt >= LIMITS.processIdle) return hosts.endProcesses(sessionId);
+    if (await isInUse(session, usedAt)) this.touch(sessionId);
+    else if (this.#isDue(sessionId)) {
+      // A host that cannot answer may have a job.
+      const asking = hosts.processesOf(sessionId)?.call(sessionId, "hasJob");
+      if (await asking?.catch(() => true)) this.touch(sessionId);
+      // Somebody may have returned meanwhile.
+      if (this.#isDue(sessionId)) return hosts.endProcesses(sessionId);
+    }
     for (const { id, createdBy } of items) {
       if (!(await isPermitted(tenantId, createdBy, sessionId))) await hosts.processesOf(sessionId)?.call(sessionId, "remove", id);
     }
+  }
+
+  #isDue(sessionId: string): boolean {
+    const now = this.#options.now();
+    return now - (this.#usedAt.get(sessionId) ?? now) >= LIMITS.processIdle;
   }
 }

@@ -47,6 +47,7 @@ export function processesModule({ storage, config, gate, logger, now }: ModuleCo
     onLoaded: (_tenantId, session) => agents.resume(session),
     onProcesses(message) {
       service.receive(message);
+      reaper.touch(message.sessionId);
       if (message.type !== "processes") return;
       reaper.schedule();
       storage.files.sessions.touch(message.sessionId);

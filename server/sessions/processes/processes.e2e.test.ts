@@ -63,13 +63,14 @@ test("a terminal needs the permission at all times, and ends with it, with the s
   await ada.request({ type: "manage_members", action: "add", userId: "bob", role: "member" }, "member_list");
   const bob = await gateway.connect("acme~bob");
   const [shared, unused] = [await ada.createSession("scripted"), await ada.createSession("scripted")];
-  const start = (sessionId: string) =>
-    gateway.request("POST", `/api/v1/sessions/${sessionId}/processes`, { token, body: { command: "cat" } });
+  const working = await ada.createSession("scripted");
+  const start = (sessionId: string, body = {}) => gateway.request("POST", `/api/v1/sessions/${sessionId}/processes`, { token, body });
   const untilLeft = (sessionId: string, count: number) =>
     ada.next("processes.updated", (event) => event.sessionId === sessionId && event.processes.length === count);
   expect((await start(await ada.createSession("echo"))).status).toBe(403);
   await Promise.all([ada.join(shared), ada.join(unused), bob.join(shared)]);
   await start(unused);
+  await start(working, { command: "cat" });
   await TestTerminal.open(gateway.url, bob, shared, { token: "acme~bob" });
   await untilLeft(shared, 1);
   const own = await TestTerminal.open(gateway.url, ada, shared, { token });
@@ -83,6 +84,8 @@ test("a terminal needs the permission at all times, and ends with it, with the s
 
   skipped = LIMITS.processIdle;
   await untilLeft(unused, 0);
+  const left = await gateway.request("GET", `/api/v1/sessions/${working}/processes`, { token });
+  expect(await left.json()).toMatchObject({ items: [{ command: "cat" }] });
   const pid = Number(await own.run("trap '' HUP; echo $$"));
   await ada.request({ type: "archive_session", sessionId: shared }, "session_archived");
   await untilAll([pid], "ended");

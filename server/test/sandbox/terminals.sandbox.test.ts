@@ -1,12 +1,15 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { AgentCatalogue } from "../../agents/catalogue.ts";
 import { startedWith } from "../../agents/process/testing/processes.ts";
 import { detachedSleep, SHELL_AGENT } from "../../agents/sandbox/testing/shell-agent-entry.ts";
 import { TestTerminal } from "../../sessions/processes/testing/test-terminal.ts";
 import { GatewayProcess } from "../fixtures/gateway-process.ts";
 import { temporaryFolder } from "../fixtures/temporary-folder.ts";
 import { TestClient } from "../fixtures/test-client.ts";
+import { startTestGateway } from "../fixtures/test-gateway.ts";
 
 const SERVE = `${process.execPath} -e 'net.createServer((c) => c.end("served")).listen(4321, () => console.log("up" + 1))' &`;
 const CALL = `${process.execPath} -e 'net.connect(4321).on("error", (e) => console.log(e.code)).pipe(process.stdout)'`;
@@ -77,4 +80,28 @@ test("a process shows each rejected host once without any turn, also after its e
   await gateway.replace();
   expect(await (await fetch(url)).json()).toMatchObject({ items: [processes[0], { notices: [{ host: "h.invalid:443" }] }] });
   await gateway.end("SIGTERM");
+});
+
+test("without a viewer, a shell at its prompt closes, and one with a silent, detached job stays", async () => {
+  let skipped = 0;
+  const catalogue = new AgentCatalogue({ shell: SHELL_AGENT });
+  const gateway = await startTestGateway({ catalogue, env: { SANDBOX: "required" }, now: () => Date.now() + skipped });
+  const client = await gateway.connect();
+  const job = detachedSleep();
+  const open = async (line: string) => {
+    const sessionId = await client.createSession("shell");
+    await client.join(sessionId);
+    const path = `/api/v1/sessions/${sessionId}/processes`;
+    const { id: processId } = (await (await gateway.request("POST", path, { body: {} })).json()) as { id: string };
+    await (await new TestTerminal(client, { sessionId, processId }).attach()).run(line);
+    return async () => ((await (await gateway.request("GET", path)).json()) as { items: unknown[] }).items.length;
+  };
+  const [working, idle] = [await open(`${job.command} true`), await open("true")];
+  client.close();
+  const afterIdleTime = () => {
+    skipped += LIMITS.processIdle;
+    return idle();
+  };
+  await expect.poll(afterIdleTime, { timeout: 20_000 }).toBe(0);
+  expect([await working(), startedWith(job.mark).length]).toEqual([1, 1]);
 });

@@ -15,6 +15,8 @@ import { PTY_PROGRAM, type PtyLibraries, ptyLibraries, RUNNER_OPTIONS } from "./
 /** Time in ms for the program to open its terminal, and to exit. */
 const START_MS = 15_000;
 const END_MS = 1_500;
+/** Time in ms for the program to report whether its shell is at the prompt. */
+const PROBE_MS = 5_000;
 const STDERR_BYTES = 2048;
 /** Room for the other fields of an event, in bytes. */
 const EVENT_FIELDS_BYTES = 1024;
@@ -59,6 +61,7 @@ export class PtyProcess {
   readonly #onUpdate: PtyOptions["onUpdate"];
   readonly #opened = Promise.withResolvers<boolean>();
   #snapshot: ScreenUpdate | undefined;
+  #probe: PromiseWithResolvers<boolean> | undefined;
   #isFull = false;
   #hasExited = false;
 
@@ -117,6 +120,18 @@ export class PtyProcess {
     else if (this.#snapshot !== undefined) void this.#onUpdate(this.#snapshot);
   }
 
+  /** ID in the sandbox of the parent of the shell or command. */
+  get pid(): number {
+    return this.#program.pid;
+  }
+
+  /** Whether it is an interactive shell that waits for a command. False if the terminal does not respond. */
+  async isAtPrompt(): Promise<boolean> {
+    if (this.#probe === undefined) this.#program.stdin.write('{"probe":true}\n');
+    this.#probe ??= Promise.withResolvers();
+    return (await waitAtMost(this.#probe.promise, PROBE_MS)) === true;
+  }
+
   /** Closes the terminal. Resolves when it has exited. */
   async end(): Promise<void> {
     // Rejects if the sandbox ends meanwhile.
@@ -143,7 +158,12 @@ export class PtyProcess {
     }
   }
 
-  #receive({ data, columns, rows, snapshot, isFull }: Readonly<Record<string, unknown>>): Promise<void> | undefined {
+  #receive({ data, columns, rows, snapshot, isFull, isAtPrompt }: Readonly<Record<string, unknown>>): Promise<void> | undefined {
+    if (typeof isAtPrompt === "boolean") {
+      this.#probe?.resolve(isAtPrompt);
+      this.#probe = undefined;
+      return undefined;
+    }
     if (typeof isFull === "boolean") {
       this.#isFull = isFull;
       return undefined;

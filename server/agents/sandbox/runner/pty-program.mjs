@@ -6,7 +6,8 @@
  * One file of plain JavaScript, because it runs without the gateway's files.
  */
 
-const { constants, existsSync, openSync, readSync, writeSync } = process.getBuiltinModule("node:fs");
+const { constants, existsSync, openSync, readFileSync, readSync, writeSync } = process.getBuiltinModule("node:fs");
+const { basename } = process.getBuiltinModule("node:path");
 const { createInterface } = process.getBuiltinModule("node:readline");
 const { StringDecoder } = process.getBuiltinModule("node:string_decoder");
 const { ReadStream } = process.getBuiltinModule("node:tty");
@@ -20,6 +21,8 @@ const HANGUP_MS = 500;
 const BURST_BYTES = 128 * 1024;
 /** Modes that the serializer omits, with their defaults: the visible cursor, and the encodings of the mouse. */
 const OMITTED_MODES = { 25: true, 1006: false, 1016: false };
+/** Mode that most shells set while they show their prompt. */
+const BRACKETED_PASTE = 2004;
 
 /** @type {import("./pty-process.ts").PtySettings} */
 const { libraries, command, banner, limits, ...size } = JSON.parse(process.argv[2]);
@@ -36,9 +39,11 @@ const screen = new (load(libraries.screen).Terminal)({
 const serializer = new (load(libraries.serializer).SerializeAddon)();
 screen.loadAddon(serializer);
 const modes = { ...OMITTED_MODES };
+let marksPrompt = false;
 for (const final of ["h", "l"]) {
   screen.parser.registerCsiHandler({ prefix: "?", final }, (numbers) => {
     for (const mode of numbers) if (mode in modes) modes[mode] = final === "h";
+    marksPrompt ||= final === "h" && numbers.includes(BRACKETED_PASTE);
     return false;
   });
 }
@@ -149,6 +154,17 @@ function readRest() {
   }
 }
 
+/** Whether the program is an interactive shell that runs nothing: no child, no builtin, and no program in its place. */
+function isAtPrompt() {
+  if (command !== undefined || process.argv.length > 3 || (marksPrompt && !screen.modes.bracketedPasteMode)) return false;
+  const children = `/proc/${pid}/task/${pid}/children`;
+  try {
+    return basename(addon.process(fd, pty)) === basename(shell) && !(existsSync(children) && readFileSync(children, "utf8") !== "");
+  } catch {
+    return false;
+  }
+}
+
 function hangUp() {
   const signal = (name) => {
     try {
@@ -177,7 +193,8 @@ screen.onData((data) => isFull || type(data));
 
 createInterface({ input: process.stdin })
   .on("line", (line) => {
-    const { input, columns, rows } = JSON.parse(line);
+    const { input, columns, rows, probe } = JSON.parse(line);
+    if (probe) return afterOutput(() => send({ isAtPrompt: isAtPrompt() }));
     if (input !== undefined) return type(input);
     if (columns === undefined) return sendSnapshot();
     if (!master.destroyed) addon.resize(fd, columns, rows);

@@ -131,6 +131,11 @@ export class RunnerClient {
     return this.#call("processes", { variable }, parseProcesses);
   }
 
+  /** See `Sandbox`. */
+  hasUnmarkedDaemons(): Promise<boolean> {
+    return this.#call("daemons", {}, ({ found }) => (typeof found === "boolean" ? found : null));
+  }
+
   async signal(ids: readonly number[], signal: NodeJS.Signals): Promise<void> {
     await this.#call("signal", { ids, signal }, Object);
   }

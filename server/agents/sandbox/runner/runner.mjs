@@ -75,6 +75,13 @@ const CALLS = {
     return { processes };
   },
 
+  daemons() {
+    const table = processTable();
+    const known = new Set([bypass?.pid, ...programs.values()]);
+    for (let id = process.pid; id > 0 && !known.has(id); id = table.find((row) => row.id === id)?.parent) known.add(id);
+    return { found: table.some(({ id, parent }) => parent === 1 && !known.has(id) && !hasVariable(id, MARKER)) };
+  },
+
   socketTable() {
     const listening = socketLines().filter((line) => line.includes(" 0A "));
     return { table: listening.length > MAX_LISTENERS ? "" : listening.join("\n") };
