@@ -881,8 +881,9 @@ func (s *SessionProcessesService) List(ctx context.Context, sessionID string, op
 }
 
 // Create starts a shell or a command on a terminal, in the workspace and the sandbox of the session. Use `attach_process` on `/ws` to see it.
-// It outlives the agent and a restart of the gateway. It ends when the session is rewound, archived or deleted, when its user loses the
-// permission, and after `processIdle`. Without a sandbox, fails with `FORBIDDEN` unless the gateway is in development mode or the session's
+// It outlives the agent and a restart of the gateway. It ends when the session is rewound, archived or deleted, and when its user loses
+// the permission. Shells close after `processIdle`, but only if no terminal of the session runs a job, in the foreground or background.
+// Without a sandbox, fails with `FORBIDDEN` unless the gateway is in development mode or the session's
 // agent runs commands. Fails with `INVALID_STATE` beyond `sessionProcesses` or `tenantProcesses`.
 //
 // Closing a terminal sends SIGHUP. Programs that `nohup` has kept end with the session's last terminal, and so do the agent's daemons
@@ -3657,7 +3658,7 @@ func (s *ExportsService) ListAll(ctx context.Context, params ExportsListParams, 
 //
 //   - A workspace keeps its symlinks, executable bits, private permissions and read-only files. Other permissions, such as `0666`, are reset.
 //   - The export warns of sockets, pipes, unreadable files, names with a backslash, and names or targets of symlinks that are not UTF-8. It leaves them out unless the checkpoint has them.
-//   - A repository is exported as a checkpoint with HEAD, branch, index and files. Of a submodule, the archive has only the files, and of git's settings only the author and the remotes. A checkpoint with more than 500,000 files or 2 GiB is left out and reported.
+//   - A repository is exported as a checkpoint with HEAD, branch, index and files, and with its other branches, tags and stash. The content hash covers all of these. Of a submodule, the archive has only the files, and of git's settings only the author and the remotes. A checkpoint with more than 500,000 files or 2 GiB is left out and reported.
 //   - Folders that the set-up command or a build creates again are left out. Without a set-up command, nothing could rebuild dependencies such as `node_modules`, so the archive has them.
 //   - A running turn is ended in the archive, and continues in the original. The provider's messages of a model agent are left out.
 //   - Uploaded files that only private sessions use are left out, and so are the secrets and URLs of automations' webhooks.

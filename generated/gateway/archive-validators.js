@@ -31,6 +31,8 @@ const pattern_0c384b868124 = new RegExp("^[ -~]*$");
 
 const pattern_1401a3e7c43e = new RegExp("^[0-9a-f]{40}$");
 
+const pattern_288a994173f3 = new RegExp("^[^\\u0000\\n]+$");
+
 const pattern_2cc762e757a6 = new RegExp("^[a-z0-9][a-z0-9._-]*$");
 
 const pattern_2d869bb73753 = new RegExp("^https?://\\S+$");
@@ -78,6 +80,8 @@ const pattern_cfff0627bab8 = new RegExp("^[^,\\s\\x00-\\x1f]([^,\\x00-\\x1f]*[^,
 const pattern_d5982f8a3cdc = new RegExp("^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$");
 
 const pattern_d718591ce245 = new RegExp("^[a-z0-9._-]*$");
+
+const pattern_e0b93f7d5f8a = new RegExp("^refs/[^\\u0000-\\u0020]+$");
 
 const pattern_ed0a923071ed = new RegExp("^(?!\\.{1,2}$)[^\\u0000-\\u001f\\u007f-\\u009f\\ud800-\\udfff]*(?:[\\ud800-\\udbff][\\udc00-\\udfff][^\\u0000-\\u001f\\u007f-\\u009f\\ud800-\\udfff]*)*$");
 
@@ -2374,6 +2378,68 @@ var valid0 = _errs9 === errors;
 else {
 var valid0 = true;
 }
+if(valid0){
+if(data.refs !== undefined){
+let data4 = data.refs;
+const _errs12 = errors;
+if(errors === _errs12){
+if(Array.isArray(data4)){
+var valid5 = true;
+const len1 = data4.length;
+for(let i1=0; i1<len1; i1++){
+const _errs14 = errors;
+if(!(validate_type_ArchivedRef(data4[i1], {instancePath:instancePath+"/refs/" + i1,parentData:data4,parentDataProperty:i1,rootData}))){
+vErrors = vErrors === null ? validate_type_ArchivedRef.errors : vErrors.concat(validate_type_ArchivedRef.errors);
+errors = vErrors.length;
+}
+var valid5 = _errs14 === errors;
+if(!valid5){
+break;
+}
+}
+}
+else {
+validate_type_ArchivedCheckpoints.errors = [{instancePath:instancePath+"/refs",schemaPath:"#/properties/refs/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs12 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.stash !== undefined){
+let data6 = data.stash;
+const _errs15 = errors;
+if(errors === _errs15){
+if(Array.isArray(data6)){
+var valid6 = true;
+const len2 = data6.length;
+for(let i2=0; i2<len2; i2++){
+const _errs17 = errors;
+if(!(validate_type_ArchivedStashEntry(data6[i2], {instancePath:instancePath+"/stash/" + i2,parentData:data6,parentDataProperty:i2,rootData}))){
+vErrors = vErrors === null ? validate_type_ArchivedStashEntry.errors : vErrors.concat(validate_type_ArchivedStashEntry.errors);
+errors = vErrors.length;
+}
+var valid6 = _errs17 === errors;
+if(!valid6){
+break;
+}
+}
+}
+else {
+validate_type_ArchivedCheckpoints.errors = [{instancePath:instancePath+"/stash",schemaPath:"#/properties/stash/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs15 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
 }
 }
 }
@@ -2711,6 +2777,71 @@ return false;
 }
 }
 validate_type_ArchivedMember.errors = vErrors;
+return errors === 0;
+}
+
+function validate_type_ArchivedRef(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((data.name === undefined) && (missing0 = "name")) || ((data.target === undefined) && (missing0 = "target"))){
+validate_type_ArchivedRef.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs1 = errors;
+if(errors === _errs1){
+if(typeof data0 === "string"){
+if(!pattern_e0b93f7d5f8a.test(data0)){
+validate_type_ArchivedRef.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/pattern",keyword:"pattern",params:{},message:"must match pattern \"^refs/[^\\u0000-\\u0020]+$\""}];
+return false;
+}
+}
+else {
+validate_type_ArchivedRef.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.target !== undefined){
+let data1 = data.target;
+const _errs3 = errors;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern_1401a3e7c43e.test(data1)){
+validate_type_ArchivedRef.errors = [{instancePath:instancePath+"/target",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
+return false;
+}
+}
+else {
+validate_type_ArchivedRef.errors = [{instancePath:instancePath+"/target",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+else {
+validate_type_ArchivedRef.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_type_ArchivedRef.errors = vErrors;
 return errors === 0;
 }
 
@@ -4295,6 +4426,71 @@ return false;
 }
 }
 validate_type_ArchivedSkill.errors = vErrors;
+return errors === 0;
+}
+
+function validate_type_ArchivedStashEntry(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((data.commit === undefined) && (missing0 = "commit")) || ((data.log === undefined) && (missing0 = "log"))){
+validate_type_ArchivedStashEntry.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.commit !== undefined){
+let data0 = data.commit;
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_1401a3e7c43e.test(data0)){
+validate_type_ArchivedStashEntry.errors = [{instancePath:instancePath+"/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
+return false;
+}
+}
+else {
+validate_type_ArchivedStashEntry.errors = [{instancePath:instancePath+"/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.log !== undefined){
+let data1 = data.log;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern_288a994173f3.test(data1)){
+validate_type_ArchivedStashEntry.errors = [{instancePath:instancePath+"/log",schemaPath:"#/properties/log/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[^\\u0000\\n]+$\""}];
+return false;
+}
+}
+else {
+validate_type_ArchivedStashEntry.errors = [{instancePath:instancePath+"/log",schemaPath:"#/properties/log/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+else {
+validate_type_ArchivedStashEntry.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_type_ArchivedStashEntry.errors = vErrors;
 return errors === 0;
 }
 

@@ -259,7 +259,7 @@ export const LIMITS = {
   sessionProcesses: 8,
   /** Maximum number of running processes in all sessions of a tenant, on each gateway. In processes. */
   tenantProcesses: 64,
-  /** Time without an attached connection or a turn after which the processes of a session end. In ms. */
+  /** Time without a job, output, an attached connection or a turn after which the terminals of a session close. In ms. */
   processIdle: 1800000,
   /** Interval at which the terminal interface of an agent is checked. It ends after one without output and without a client. In ms. */
   agentTerminalIdle: 30000,

@@ -1601,6 +1601,10 @@ export interface ArchivedCheckpoints {
   current?: GitObjectId;
   /** Commit with which the changes of the session are compared. */
   base?: GitObjectId;
+  /** Branches, tags and other refs of the repository, by name. Omits the branch of `current`, the stash and remote-tracking branches. */
+  refs?: ArchivedRef[];
+  /** Entries of the stash, oldest first. The last one can be the changes that an unfinished merge or rebase has set aside. */
+  stash?: ArchivedStashEntry[];
 }
 
 /** A credential of an exported tenant. */
@@ -1644,6 +1648,14 @@ export interface ArchivedPrivatePaths {
   paths: string[];
   /** Permission bits, such as 384 for `0600`. */
   permissions: number;
+}
+
+/** A ref of a repository. The pack of the checkpoints has its objects. */
+export interface ArchivedRef {
+  /** Full name, such as `refs/heads/main`. */
+  name: string;
+  /** The commit, or another object such as an annotated tag. */
+  target: GitObjectId;
 }
 
 /** A registered repository in an archive, without its mirror and its credential. */
@@ -1778,6 +1790,14 @@ export interface ArchivedSkill {
   createdBy: UserId;
   /** Corrections that were made when the skill was uploaded. */
   warnings?: SkillWarning[];
+}
+
+/** An entry of a repository's stash. The pack of the checkpoints has its objects. */
+export interface ArchivedStashEntry {
+  /** The commit that `git stash` has made. */
+  commit: GitObjectId;
+  /** Author, time and message, as in git's reflog: `NAME <EMAIL> SECONDS ZONE`, a tab, and the message. */
+  log: string;
 }
 
 /**
@@ -9451,7 +9471,8 @@ export interface ResumeHostedAgent {
 
 /**
  * Number of days since the last use of a session, which is the latest `updatedAt` of it, its attempts and its reviewers. A turn, a rename,
- * and archiving or unarchiving by hand count as use. Reading, and archiving by a policy, do not.
+ * and archiving or unarchiving by hand count as use. So does an import, although it keeps `updatedAt`. Reading, and archiving by a policy,
+ * do not.
  */
 export type RetentionDays = number;
 

@@ -160,6 +160,32 @@ model ArchivedCheckpoints {
 
   /** Commit with which the changes of the session are compared. */
   base?: GitObjectId;
+
+  /** Branches, tags and other refs of the repository, by name. Omits the branch of `current`, the stash and remote-tracking branches. */
+  refs?: ArchivedRef[];
+
+  /** Entries of the stash, oldest first. The last one can be the changes that an unfinished merge or rebase has set aside. */
+  stash?: ArchivedStashEntry[];
+}
+
+/** A ref of a repository. The pack of the checkpoints has its objects. */
+model ArchivedRef {
+  /** Full name, such as `refs/heads/main`. */
+  @pattern("^refs/[^\\u0000-\\u0020]+$")
+  name: string;
+
+  /** The commit, or another object such as an annotated tag. */
+  target: GitObjectId;
+}
+
+/** An entry of a repository's stash. The pack of the checkpoints has its objects. */
+model ArchivedStashEntry {
+  /** The commit that `git stash` has made. */
+  commit: GitObjectId;
+
+  /** Author, time and message, as in git's reflog: `NAME <EMAIL> SECONDS ZONE`, a tab, and the message. */
+  @pattern("^[^\\u0000\\n]+$")
+  log: string;
 }
 
 /** A symbolic link of a workspace. */

@@ -309,8 +309,9 @@ interface Exports {
    * - A workspace keeps its symlinks, executable bits, private permissions and read-only files. Other permissions, such as `0666`, are reset.
    * - The export warns of sockets, pipes, unreadable files, names with a backslash, and names or targets of symlinks that are not UTF-8. It
    *   leaves them out unless the checkpoint has them.
-   * - A repository is exported as a checkpoint with HEAD, branch, index and files. Of a submodule, the archive has only the files, and of
-   *   git's settings only the author and the remotes. A checkpoint with more than 500,000 files or 2 GiB is left out and reported.
+   * - A repository is exported as a checkpoint with HEAD, branch, index and files, and with its other branches, tags and stash. The
+   *   content hash covers all of these. Of a submodule, the archive has only the files, and of git's settings only the author and the
+   *   remotes. A checkpoint with more than 500,000 files or 2 GiB is left out and reported.
    * - Folders that the set-up command or a build creates again are left out. Without a set-up command, nothing could rebuild dependencies
    *   such as `node_modules`, so the archive has them.
    * - A running turn is ended in the archive, and continues in the original. The provider's messages of a model agent are left out.

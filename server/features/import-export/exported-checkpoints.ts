@@ -6,6 +6,7 @@ import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { textOrNull } from "../../repositories/git-commands.ts";
 import { versionBlobs } from "../../sessions/git/checkpoint-files.ts";
 import { ALTERNATES, CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
+import { limited } from "../../sessions/git/checkpoints.ts";
 import { expectSuccess, Git, GitError } from "../../sessions/git/git.ts";
 import { ReducedWorkspaces } from "../../sessions/git/reduced-workspaces.ts";
 import { mirroredRef, sessionBase } from "../../sessions/git/session-base.ts";
@@ -15,12 +16,10 @@ import type { SessionRecord } from "../../sessions/session-record.ts";
 import { workspaceOf } from "../../sessions/session-record.ts";
 import { sessionEntries } from "./archive/archive-format.ts";
 import type { ExtractedVersions, PackedCheckpoints } from "./archive/session-export.ts";
+import { findStoredRefs, storeRefs, tipsOf, unreadRefs } from "./repository-refs.ts";
 import type { ExportedState, TransferRun } from "./transfer-services.ts";
 
 const CHECKPOINT_REFS = "refs/checkpoints/";
-
-/** Maximum number of branches that a report names for a session. */
-const NAMED_REFS = 20;
 
 /** Takes the checkpoint of an export, on the gateway that owns the session. @throws GatewayError CONFLICT if git fails */
 export async function takeExportedState(
@@ -33,12 +32,12 @@ export async function takeExportedState(
     if (session.workspace.lacksFolder) await session.workspace.restoreFolder();
     const checkpoint = await git.checkpoints.take(tenantId, session, signal);
     await session.log.whenCommitted(session.log.lastSeq);
-    if (!checkpoint?.head || session.record.inPlaceFolder !== null) return { current: checkpoint?.id ?? null, otherRefs: [] };
-    const list = ["for-each-ref", `--count=${NAMED_REFS}`, "--format=%(refname:short)", "--no-merged=HEAD", "refs/heads", "refs/stash"];
-    const { output } = await git.sandboxes.use(tenantId, session.record, {}, ({ sandbox, workspace }) =>
-      new Git(sandbox, workspace, { GIT_ALLOW_PROTOCOL: "" }).run(list, { signal }),
-    );
-    return { current: checkpoint.id, otherRefs: output.toString().split("\n").slice(0, -1) };
+    if (checkpoint === null) return { current: null, otherRefs: [] };
+    const store = await git.checkpoints.storeOf(tenantId, session.record);
+    const refs = await limited("Reading the branches", [signal], (stop) =>
+      git.checkpoints.between(tenantId, session.record, (place) => storeRefs(place, store, checkpoint, stop)),
+    ).catch(unreadRefs);
+    return { current: checkpoint.id, ...refs };
   } catch (error) {
     throw error instanceof GitError ? new GatewayError("CONFLICT", error.message) : error;
   }
@@ -56,7 +55,7 @@ export async function checkpointForExport(record: SessionRecord, run: TransferRu
 }
 
 /**
- * Writes all checkpoints of a session to a pack that borrows nothing. Returns null if there is none, or if that fails, which is reported.
+ * Writes all checkpoints and refs of a session to a pack that borrows nothing. Returns null if there is none, or if that fails, which is reported.
  *
  * @param layout see `SessionFiles.read`
  */
@@ -70,20 +69,28 @@ export async function packCheckpoints(
   const [sessionId, isCopy] = [record.id, layout.files !== storage.layout.files];
   try {
     const mayBeHeld = state.current === null && !storage.files.sessions.checkpointsWhileHeld;
-    const { current, otherRefs } = isCopy || mayBeHeld ? await completeCopy(record, state, layout, run) : state;
+    const complete = isCopy || mayBeHeld ? await completeCopy(record, state, layout, run) : state;
+    const { current, stored = {} } = complete;
     const store = await (isCopy ? CheckpointStore.open(layout.checkpoints(sessionId), null) : git.checkpoints.storeOf(tenantId, record));
     const refs = await store.git.text(["for-each-ref", "--format=%(objectname)", CHECKPOINT_REFS]);
     if (refs === "") return null;
     const ids = refs.split("\n");
     const base = await baseCommit(store, record, current, run);
     const path = join(folder, `${sessionId}.pack`);
-    const input = `${[...ids, ...(base === null ? [] : [base])].join("\n")}\n`;
+    const input = `${[...ids, ...tipsOf(stored), ...(base === null ? [] : [base])].join("\n")}\n`;
     const pack = ["pack-objects", "--revs", "--stdout", "--delta-base-offset", "--quiet"];
     expectSuccess(await store.git.read(pack, { input, signal }, (output) => pipeline(output, createWriteStream(path))));
-    return { path, otherRefs, described: { ids, ...(current === null ? {} : { current }), ...(base === null ? {} : { base }) } };
+    const described = { ids, ...(current === null ? {} : { current }), ...(base === null ? {} : { base }), ...stored };
+    return { path, described, missingRefs: missingRefs(complete) };
   } catch (error) {
     return reportFailure(error, record, run);
   }
+}
+
+/** Returns the report of the refs that a state lacks; null if it has all. Pure. */
+function missingRefs({ stored, otherRefs, failure = "Export again when a worker can run the session." }: ExportedState): string | null {
+  if (stored === undefined) return `Other branches, tags and the stash are not exported. ${failure}`;
+  return otherRefs.length === 0 ? null : `Some refs are not exported, such as ${otherRefs.join(", ")}. ${failure}`;
 }
 
 /** Restores the copy of a reduced workspace. Its checkpoint takes the place of one that no worker was there to take. */
@@ -91,7 +98,7 @@ async function completeCopy(
   record: SessionRecord,
   state: ExportedState,
   layout: Layout,
-  { tenantId, tally }: TransferRun,
+  { tenantId, tally, signal }: TransferRun,
 ): Promise<ExportedState> {
   const workspaces = new ReducedWorkspaces(layout);
   const current = (await workspaces.checkpointOf(record.id)) ?? state.current;
@@ -102,7 +109,11 @@ async function completeCopy(
       "The files are exported, but their repository is incomplete. Export again when a worker can run the session.",
     );
   }
-  return { ...state, current };
+  if (current === null || state.stored !== undefined || state.failure !== undefined) return { ...state, current };
+  const store = await CheckpointStore.open(layout.checkpoints(record.id), null);
+  const checkpoint = await store.read(current);
+  if (checkpoint === null) return { ...state, current };
+  return { ...(await findStoredRefs(layout.workspace(record.id), store, checkpoint, signal).catch(unreadRefs)), current };
 }
 
 /** Throws errors again that another attempt of the job may not meet. */

@@ -4,7 +4,8 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ArchivedCheckpoints } from "../../../generated/gateway/types.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { isRegistered } from "../../sessions/clone-source.ts";
-import { type Git, GitError } from "../../sessions/git/git.ts";
+import { limited } from "../../sessions/git/checkpoints.ts";
+import { type Git, GitError, returnGitError } from "../../sessions/git/git.ts";
 import { objectHeaders, readObjects } from "../../sessions/git/read-objects.ts";
 import { adoptSessionBranch, isBranchNameFor, sessionBranch } from "../../sessions/git/session-branch.ts";
 import { resolveRevisions } from "../../sessions/git/store-queries.ts";
@@ -13,6 +14,7 @@ import { sessionEntries, waitingPack } from "./archive/archive-format.ts";
 import { hasDiskSpace } from "./archive/disk-space.ts";
 import type { ReadSession } from "./archive/session-source.ts";
 import type { ImportContext } from "./parts/archive-part.ts";
+import { restoreRefs, tipsOf } from "./repository-refs.ts";
 import type { TransferRun } from "./transfer-services.ts";
 
 /** Suffixes of a checkpoint's ID that name its working files, index, conflicts and HEAD. */
@@ -56,7 +58,9 @@ export async function restoreRepository({ originalId, id, record, checkpoints }:
   try {
     // If the pack is missing, the thread has reported why.
     const leftOut =
-      checkpoints !== undefined && existsSync(pack) ? await unpack(record, { ...checkpoints, isCopy: originalId !== id }, pack, run) : 0;
+      checkpoints !== undefined && existsSync(pack)
+        ? await unpack(record, { ...checkpoints, isCopy: originalId !== id, entry }, pack, run)
+        : 0;
     if (leftOut > 0) run.tally.error({ entry }, `Checkpoints that exceed ${maximumOf(run)} are left out: ${leftOut}.`);
   } catch (error) {
     if (!(error instanceof GitError)) throw error;
@@ -74,11 +78,11 @@ export async function restoreRepository({ originalId, id, record, checkpoints }:
 /** Returns the number of checkpoints that are left out because they are too large. */
 async function unpack(
   record: SessionRecord,
-  archived: ArchivedCheckpoints & { isCopy: boolean },
+  archived: ArchivedCheckpoints & { isCopy: boolean; entry: string },
   pack: string,
   run: TransferRun,
 ): Promise<number> {
-  const { ids, current, base, isCopy } = archived;
+  const { ids, current, base, isCopy, entry } = archived;
   const { git, storage, limits, tenantId, signal } = run;
   const store = await git.checkpoints.storeOf(tenantId, record);
   // A checkpoint without its ref cannot be restored.
@@ -99,6 +103,13 @@ async function unpack(
       throw new GitError("The disk has no room for its checkpoint.");
     }
     await git.checkpoints.restore(tenantId, record, current, signal);
+    if (tipsOf(archived).length > 0) {
+      await limited("Restoring the branches", [signal], (stop) =>
+        git.checkpoints.between(tenantId, record, (place) => restoreRefs(place, store, archived, stop)),
+      ).catch((error: unknown) => {
+        run.tally.error({ entry }, `The session lacks its other branches, tags and stash. ${returnGitError(error).message}`);
+      });
+    }
     if (isCopy) await adoptSessionBranch(git.sandboxes, tenantId, record, checkpoint.branch);
   }
   return ids.length - fitting.length;

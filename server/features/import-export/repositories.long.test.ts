@@ -14,7 +14,7 @@ import { archiveOf, type Entries, entriesOf, lines, sessionOf } from "./testing/
 import { countsOf, TransferClient } from "./testing/transfer-client.ts";
 
 const STATE =
-  "git status --porcelain; git log --format=%H; git ls-files --stage; readlink link; ./run.sh; stat -c %a .env a.txt test; cat .env";
+  "git status --porcelain; git stash list; git log --format=%H; git ls-files --stage; readlink link; ./run.sh; stat -c %a .env a.txt test; cat .env";
 
 async function started(withTokens = false) {
   const gateway = await useGateway({ withTokens, catalogue: shellAgents(), config: { integrationNetworks: ["127.0.0.1"] } });
@@ -48,7 +48,7 @@ test("a session moves with its repository, and its next turn has the remote, the
   await mkdir(lfs);
   await writeFile(join(lfs, hash), "large");
   const { archive, problems, report } = await here.ada.export();
-  expect(problems).toEqual([expect.stringContaining("Only the branch that is checked out is exported, and not: stash.")]);
+  expect(problems).toEqual([]);
 
   const imported = await there.ada.import(archive);
   expect([imported.problems, countsOf(imported)]).toEqual([[], { sessions: "1 done", repositories: "1 done" }]);

@@ -21,14 +21,13 @@ import type { ConfigStore } from "../settings/config-store.ts";
 import type { Settings } from "../settings/settings-module.ts";
 import type { SkillsService } from "../skills/skills-service.ts";
 import type { ArchiveThreadOptions } from "./archive/archive-thread.ts";
+import type { StoredRefs } from "./repository-refs.ts";
 import type { SessionStore } from "./session-store.ts";
 
 /** State of the repository of a session when it is exported. */
-export interface ExportedState {
+export interface ExportedState extends StoredRefs {
   /** ID of the checkpoint; null if the workspace is not a repository. */
   readonly current: string | null;
-  /** Branches and stash of the workspace with commits that HEAD lacks. */
-  readonly otherRefs: string[];
 }
 
 /** The parts of the gateway that exports read and imports write. */

@@ -356,7 +356,7 @@ export class Checkpoints {
 }
 
 /** Runs work within `checkpointTimeout`. @throws GitError if it is stopped, too slow, or meets a symlink out of the workspace */
-async function limited<Result>(
+export async function limited<Result>(
   name: string,
   stops: readonly (AbortSignal | undefined)[],
   work: (signal: AbortSignal) => Promise<Result>,

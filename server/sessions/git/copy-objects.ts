@@ -5,6 +5,8 @@ export interface ObjectCopy {
   readonly to: Git;
   /** Arguments of `git rev-list` that name the objects. */
   readonly revisions: readonly string[];
+  /** Further revisions, of which there may be too many for arguments. Excluded ones begin with `^`. */
+  readonly tips?: readonly string[];
   /** Called with the objects that `to` lacks, before they are copied. */
   readonly prepare?: (missing: readonly string[]) => Promise<void>;
   /** Adds a pack to `to`. Not called if it has all objects. */
@@ -17,8 +19,11 @@ export interface ObjectCopy {
 const MAX_PLAIN_OBJECTS = 64;
 
 /** Copies those objects that a repository lacks. Returns false if there were none. @throws GitError */
-export async function copyObjects({ from, to, revisions, prepare, receive, isPlain, signal }: ObjectCopy): Promise<boolean> {
-  const listed = await from.run(["rev-list", "--objects", "--no-object-names", ...revisions, "--"], { signal });
+export async function copyObjects({ from, to, revisions, tips = [], prepare, receive, isPlain, signal }: ObjectCopy): Promise<boolean> {
+  const listed = await from.run(["rev-list", "--objects", "--no-object-names", "--stdin", ...revisions, "--"], {
+    input: tips.map((tip) => `${tip}\n`).join(""),
+    signal,
+  });
   expectSuccess(listed, "The repository is incomplete.");
   // `--missing=print` marks objects with a question mark.
   const input = listed.output.toString().replaceAll("?", "");

@@ -219,7 +219,7 @@ async function restoreHead(git: Git, { head, branch }: Checkpoint, signal: Abort
 }
 
 /** Returns git with the workspace's own configuration, for commands that run no other program of it than hooks and the monitor. */
-function workspaceGit({ sandbox, workspace }: GitPlace): Git {
+export function workspaceGit({ sandbox, workspace }: GitPlace): Git {
   const settings = configVariables(NO_HOOKS);
   return new Git(sandbox, workspace, { GIT_DIR: join(workspace, ".git"), GIT_ALLOW_PROTOCOL: "none", ...settings, ...COMMITTER });
 }

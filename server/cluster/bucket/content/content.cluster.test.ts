@@ -13,11 +13,13 @@ import type { FreedStorage, StorageUsage } from "../../../../generated/gateway/t
 import { type BucketConfig, readObjects } from "../../../core/config/objects.ts";
 import { testLog } from "../../../core/observability/testing/test-log.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
+import { entriesOf } from "../../../features/import-export/testing/archives.ts";
 import { TransferClient } from "../../../features/import-export/testing/transfer-client.ts";
 import { DATA_BYTES, fillWorkspace } from "../../../features/storage/testing/filled-workspace.ts";
 import { ADA, apiOf, filesWith, formWith, GIL, OPERATOR, whenPurged } from "../../../features/tenants/testing/test-tenants.ts";
 import { S3Store } from "../../../files/uploads/objects/s3-store.ts";
 import { beginAppending, FilesUser, hashOf } from "../../../files/uploads/testing/files-gateway.ts";
+import { sh } from "../../../sessions/restoring/testing/git-work.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { useBucketClusters } from "../../testing/seaweedfs-cluster.ts";
 import { restoreContent, storeContent } from "./move-content.ts";
@@ -103,6 +105,7 @@ test("a front searches, measures, exports and purges the files of a worker; an i
   expect(readFileSync(join(workspace, ".agents/skills/review/SKILL.md"), "utf8")).toBe(SKILL);
   await expect.poll(async () => JSON.stringify(await ada.call("GET", "search?q=pumpernickel"))).toContain(sessionId);
   writeFileSync(join(workspace, "late.txt"), "late");
+  sh(workspace, "git branch other $(git -c user.name=A -c user.email=a@example.com commit-tree -m Other HEAD^{tree})");
   const live = await ada.export({ what: "session", sessionId });
 
   const usage = () => ada.call<StorageUsage>("GET", "storage");
@@ -114,6 +117,9 @@ test("a front searches, measures, exports and purges the files of a worker; an i
   expect(await (await ada.fetch("GET", `sessions/${sessionId}/export?format=jsonl`)).text()).toContain(attachments[0]?.data);
   const stored = await ada.export({ what: "session", sessionId });
   expect([live.problems, stored.problems]).toEqual([[], []]);
+  for (const { archive } of [live, stored]) {
+    expect(String((await entriesOf(archive))[`sessions/${sessionId}/session.json`])).toContain("refs/heads/other");
+  }
 
   await addForeign("acme/other/a");
   await addForeign("acme-2/a");

@@ -56,7 +56,7 @@ export function sessionEntries(sessionId: string) {
 export function contentHashOf(entries: readonly ArchiveEntry[]): string {
   const digest = createHash("sha256");
   const names = new Set(entries.map(({ name }) => name));
-  // These bytes depend on how git has stored the objects. The IDs of the checkpoints in `session.json` identify their content.
+  // These bytes depend on how git has stored the objects. The checkpoints and refs in `session.json` identify their content.
   const isStoredByGit = (name: string) => names.has(`${GIT_ENTRY.exec(name)?.[1]}checkpoints.pack`);
   for (const { name, hash, executable } of entries) {
     if (!REPORTED.has(name) && !isStoredByGit(name)) digest.update(`${hash} ${executable ? "x" : "-"} ${name}\0`);

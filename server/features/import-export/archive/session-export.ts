@@ -39,8 +39,8 @@ import type { EntryDetails } from "./zip-writer.ts";
 export interface PackedCheckpoints {
   readonly path: string;
   readonly described: ArchivedCheckpoints;
-  /** Branches and stash of the workspace that the checkpoints may lack. */
-  readonly otherRefs: readonly string[];
+  /** Report of the branches, tags and stash that the file lacks; null if it has all. */
+  readonly missingRefs: string | null;
 }
 
 /** Paths of files with the versions whose content the checkpoints have, by hash. */
@@ -100,9 +100,7 @@ export async function exportSession(record: SessionRecord, options: SessionExpor
   const workspace = workspaceOf(layout, record);
   // A checkpoint replaces a repository that is useless without the mirror, or belongs to the user.
   const isReplaced = isRestored && (record.inPlaceFolder !== null || (await statWorkspaceEntry(workspace, ALTERNATES)) !== null);
-  if (isReplaced && packed.otherRefs.length > 0) {
-    tally.warn({ entry: names.checkpoints }, `Only the branch that is checked out is exported, and not: ${packed.otherRefs.join(", ")}.`);
-  }
+  if (isReplaced && packed.missingRefs !== null) tally.error({ entry: names.checkpoints }, packed.missingRefs);
   const omissions = await selectOmissions(layout, id);
   const isSkipped = (path: string) =>
     omissions.paths.has(toBytePath(`workspace/${path}`)) ||

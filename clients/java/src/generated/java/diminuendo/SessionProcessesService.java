@@ -20,8 +20,9 @@ public final class SessionProcessesService {
 
   /**
    * Starts a shell or a command on a terminal, in the workspace and the sandbox of the session. Use {@code attach_process} on {@code /ws} to see it.
-   * It outlives the agent and a restart of the gateway. It ends when the session is rewound, archived or deleted, when its user loses the
-   * permission, and after {@code processIdle}. Without a sandbox, fails with {@code FORBIDDEN} unless the gateway is in development mode or the session's
+   * It outlives the agent and a restart of the gateway. It ends when the session is rewound, archived or deleted, and when its user loses
+   * the permission. Shells close after {@code processIdle}, but only if no terminal of the session runs a job, in the foreground or background.
+   * Without a sandbox, fails with {@code FORBIDDEN} unless the gateway is in development mode or the session's
    * agent runs commands. Fails with {@code INVALID_STATE} beyond {@code sessionProcesses} or {@code tenantProcesses}.
    * <p>Closing a terminal sends SIGHUP. Programs that {@code nohup} has kept end with the session's last terminal, and so do the agent's daemons
    * that have cleared their environment. All processes end when their tenant is suspended.

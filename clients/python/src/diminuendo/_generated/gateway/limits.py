@@ -362,7 +362,7 @@ TENANT_PROCESSES: Final = 64
 """Maximum number of running processes in all sessions of a tenant, on each gateway. In processes."""
 
 PROCESS_IDLE: Final = 1800000
-"""Time without an attached connection or a turn after which the processes of a session end. In ms."""
+"""Time without a job, output, an attached connection or a turn after which the terminals of a session close. In ms."""
 
 AGENT_TERMINAL_IDLE: Final = 30000
 """Interval at which the terminal interface of an agent is checked. It ends after one without output and without a client. In ms."""

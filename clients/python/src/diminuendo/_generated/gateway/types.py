@@ -4460,7 +4460,8 @@ class GithubResults(TypedDict):
 
 RetentionDays: TypeAlias = int
 """Number of days since the last use of a session, which is the latest `updatedAt` of it, its attempts and its reviewers. A turn, a rename,
-and archiving or unarchiving by hand count as use. Reading, and archiving by a policy, do not.
+and archiving or unarchiving by hand count as use. So does an import, although it keeps `updatedAt`. Reading, and archiving by a policy,
+do not.
 """
 
 
