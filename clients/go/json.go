@@ -101,18 +101,23 @@ func Unmarshal(data []byte, pointer any) error {
 
 var usesNumber atomic.Bool
 
-// UseNumber sets whether numbers in free-form fields, such as Metadata, are decoded as [json.Number], which keeps
-// the digits of 64-bit integers. By default they are float64. It applies to all clients of the program.
+// UseNumber sets whether all numbers in free-form fields, such as Metadata, are decoded as [json.Number]. By default,
+// only integers whose digits a float64 would change are. It applies to all clients of the program.
 func UseNumber(enabled bool) { usesNumber.Store(enabled) }
 
 func decodePlain(data []byte, pointer any) error {
+	keepsAll := usesNumber.Load()
 	// A decoder would ignore what follows the value.
-	if !usesNumber.Load() || !json.Valid(data) {
+	if !keepsAll && !hasLongInteger(data) || !json.Valid(data) {
 		return json.Unmarshal(data, pointer)
 	}
 	decoder := json.NewDecoder(bytes.NewReader(data))
 	decoder.UseNumber()
-	return decoder.Decode(pointer)
+	err := decoder.Decode(pointer)
+	if !keepsAll {
+		restoreFloats(reflect.ValueOf(pointer))
+	}
+	return err
 }
 
 func holdsUnion(t reflect.Type) bool {

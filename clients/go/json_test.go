@@ -2,6 +2,7 @@ package diminuendo
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -81,18 +82,28 @@ func collectTypes(services reflect.Type, types map[reflect.Type]bool) {
 	}
 }
 
-func TestUseNumberKeepsTheDigitsOfIntegers(t *testing.T) {
-	data := []byte(`{"metadata":{"id":1234567890123456789}}`)
-	var session Session
-	equal(t, Unmarshal(data, &session), nil)
-	equal(t, session.Metadata["id"], any(float64(1234567890123456789)))
+func TestIntegersKeepTheirDigits(t *testing.T) {
+	for _, id := range []string{"9007199254740993", "-1234567890123456789", "1152921504606846976", "1000000000000000000000"} {
+		for padding := range 2 * longDigits {
+			data := fmt.Appendf(nil, `{"metadata":{"a":"%*s","id":%s,"list":[{"n":1.5},1000000000000000000]}}`, padding, "", id)
+			var session Session
+			equal(t, Unmarshal(data, &session), nil)
+			equal(t, session.Metadata["id"], any(json.Number(id)))
+			equal(t, session.Metadata["list"], any([]any{map[string]any{"n": 1.5}, 1e18}))
+			sent, err := encode(SessionPatch{Metadata: session.Metadata})
+			equal(t, err, nil)
+			equal(t, string(sent), string(data))
+			equal(t, Unmarshal(append(data, '1'), &session) != nil, true)
+		}
+	}
+}
+
+func TestUseNumberAppliesToAllNumbers(t *testing.T) {
 	UseNumber(true)
 	defer UseNumber(false)
-	equal(t, Unmarshal(data, &session), nil)
-	sent, err := encode(SessionPatch{Metadata: session.Metadata})
-	equal(t, err, nil)
-	equal(t, string(sent), string(data))
-	equal(t, Unmarshal(append(data, '1'), &session) != nil, true)
+	var session Session
+	equal(t, Unmarshal([]byte(`{"metadata":{"n":1}}`), &session), nil)
+	equal(t, session.Metadata["n"], any(json.Number("1")))
 }
 
 func TestARequestSurvivesEncodingJSON(t *testing.T) {

@@ -3,11 +3,10 @@
  * value, and is not mistaken for an object.
  *
  * Importing this module lets `JSON.stringify` write a `bigint` in the whole thread. Therefore only programs import it, and libraries get
- * `parseExact` as an option.
+ * `parseExact` as an option or use `parseLossless`.
  */
 
-/** Older browsers lack it. They get rounded numbers. */
-const { rawJSON } = JSON as { rawJSON?: (text: string) => object };
+import { parseIntegersAs, rawJSON } from "./large-integers.ts";
 
 Object.defineProperty(BigInt.prototype, "toJSON", {
   value(this: bigint): object | bigint {
@@ -17,10 +16,6 @@ Object.defineProperty(BigInt.prototype, "toJSON", {
   configurable: true,
 });
 
-/** The first 16 digits of an integer, from which a number can round. Spelled out, because `\d{16}` searches ten times slower. */
-const LONG_RUN = new RegExp(String.raw`${String.raw`\d`.repeat(16)}(?<![\d."]\d{16})`);
-/** An escape, a quote, or a long integer. */
-const TOKEN = /\\.|"|(?<![\d.eE+-])-?\d{16,}(?![\d.eE])/g;
 /** Number of typed fields that `validateExact` rounds one by one. Each takes a validation of the whole value. */
 const MAX_TYPED_FIELDS = 16;
 
@@ -29,30 +24,7 @@ const MAX_TYPED_FIELDS = 16;
  * from a number is always read as a number.
  */
 export function parseExact(text: string): unknown {
-  const value: unknown = JSON.parse(text);
-  // A reviver could read the digits too, but takes a second for a million values.
-  return rawJSON !== undefined && LONG_RUN.test(text) ? withDigits(value, JSON.parse(quoteLongIntegers(text))) : value;
-}
-
-/** Converts the integers of valid JSON that a number would change to strings. */
-function quoteLongIntegers(json: string): string {
-  let isInString = false;
-  return json.replace(TOKEN, (token) => {
-    if (token === '"') isInString = !isInString;
-    if (isInString || token === '"') return token;
-    const number = Number(token);
-    return Number.isFinite(number) && String(number) !== token ? `"${token}"` : token;
-  });
-}
-
-/** Replaces the numbers of a value that are strings in its quoted copy. */
-function withDigits(value: unknown, quoted: unknown): unknown {
-  if (typeof value === "number") return typeof quoted === "string" ? BigInt(quoted) : value;
-  if (typeof value !== "object" || value === null) return value;
-  if (Array.isArray(value)) return value.map((item, index) => withDigits(item, (quoted as unknown[])[index]));
-  const fields = value as Record<string, unknown>;
-  for (const name of Object.keys(fields)) fields[name] = withDigits(fields[name], (quoted as typeof fields)[name]);
-  return fields;
+  return parseIntegersAs(BigInt, text);
 }
 
 /** A validator of Ajv. */

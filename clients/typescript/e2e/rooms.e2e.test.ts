@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { expect, test } from "vitest";
 import { shareGateway } from "../../testing/gateway-process.ts";
 import { startRelay } from "../../testing/tcp-relay.ts";
+import { parseLossless } from "../src/generated/large-integers.ts";
 import { type DiminuendoClient, JoinedRoom, type NewRoom, RestClient, RoomEndedError, type RoomItem } from "../src/index.ts";
 import { UNREAD_ITEMS } from "../src/rooms/room-stream.ts";
 import { all, nextState, rejection, testClient } from "../src/testing/test-client.ts";
@@ -174,4 +175,14 @@ test("a visitor renews the token, gets a new one after it has expired, and stops
   await room.trigger("message");
   expect((await room.events().next()).value).toMatchObject({ from: "visitor:17" });
   await Promise.all([nextState(client, "closed"), rest.roomTokens.revoke({ body: { visitorId: "17" } })]);
+});
+
+test("a large integer keeps its digits when it is read and written back, over REST and WebSocket", async () => {
+  const json = '{"id":1234567890123456789}';
+  const { id, rest } = await createRoom();
+  const room = await JoinedRoom.join(await connected(), id);
+  await room.trigger("order", parseLossless(json));
+  const [received] = await read(room, 1);
+  const { body } = await rest.sessions.create({ body: { agentType: "echo", metadata: received as Record<string, unknown> } });
+  expect(JSON.stringify(body.metadata)).toBe(json);
 });

@@ -1,3 +1,4 @@
+import { parseLossless } from "../generated/large-integers.ts";
 import type { RequestProgress, TurnRequest, TurnResult } from "../generated/types.ts";
 import { ConnectionLostError, RequestTimeoutError, UnexpectedAnswerError } from "../shared/errors.ts";
 import { BAD_GATEWAY } from "../shared/foreign-response.ts";
@@ -43,7 +44,7 @@ export interface RestOptions {
   readonly retry?: Partial<Backoff>;
   /** `fetch` implementation. The global one by default. */
   readonly fetch?: typeof globalThis.fetch;
-  /** Parses the JSON that is received. The default, `JSON.parse`, rounds integers beyond 2^53. */
+  /** Parses the JSON that is received. By default, an integer that a number would change becomes a `BigInt` object. */
   readonly parseJson?: (text: string) => unknown;
   /** Called before a request is repeated or a stream is opened again. Without it, the client warns of lasting failures. */
   readonly onRetry?: (retry: Retry) => void;
@@ -112,7 +113,7 @@ export class RestTransport implements RestCaller {
     this.onRetry = options.onRetry;
     this.firstContact = new FirstContact(this.#base);
     this.firstContact.isQuiet = this.onRetry !== undefined;
-    this.parseJson = options.parseJson ?? JSON.parse;
+    this.parseJson = options.parseJson ?? parseLossless;
     this.#onProgress = options.onProgress;
     this.timeoutMs = timeLimit("requestTimeoutMs", options.requestTimeoutMs ?? 30_000);
     this.probeAfterMs = options.probeAfterMs ?? 5000;

@@ -1,3 +1,4 @@
+import { parseLossless } from "../generated/large-integers.ts";
 import { explainFailedUpgrade } from "./failed-upgrade.ts";
 import { type Backoff, type Disconnect, resolveBackoff } from "./reconnect.ts";
 import { SilenceLimits } from "./response-watch.ts";
@@ -31,7 +32,7 @@ export interface ConnectingOptions {
   readonly maxQueuedCalls?: number;
   /** WebSocket implementation. The global one by default. */
   readonly WebSocket?: typeof globalThis.WebSocket;
-  /** Parses the JSON that is received. The default, `JSON.parse`, rounds integers beyond 2^53. */
+  /** Parses the JSON that is received. By default, an integer that a number would change becomes a `BigInt` object. */
   readonly parseJson?: (text: string) => unknown;
 }
 
@@ -71,7 +72,7 @@ export function resolveConnectionOptions(options: ConnectingOptions, path: strin
     backoff: resolveBackoff(options.reconnect),
     maxQueuedCalls: options.maxQueuedCalls ?? 1000,
     WebSocket,
-    parseJson: options.parseJson ?? JSON.parse,
+    parseJson: options.parseJson ?? parseLossless,
     // Another implementation may take a route that `fetch` does not know.
     explain: async () => (WebSocket === globalThis.WebSocket ? explainFailedUpgrade(url) : null),
   };

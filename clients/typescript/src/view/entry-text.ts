@@ -227,7 +227,7 @@ function compare(before: unknown, after: unknown, name: string, isMap = false): 
 }
 
 function isObject(value: unknown): boolean {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
+  return typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof BigInt);
 }
 
 /** Returns a name such as `allowedAddresses` as words. */

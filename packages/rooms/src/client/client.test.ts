@@ -1,5 +1,6 @@
 import { expect, test, vi } from "vitest";
 import { DATA_BYTES, META_BYTES } from "../core/limits.ts";
+import { parseLossless } from "../generated/large-integers.ts";
 import { defineEvent, Err, Ok } from "../index.ts";
 import { dataOf, first, testClient } from "../testing/acceptance-client.ts";
 import { FaultyNetwork } from "../testing/faulty-network.ts";
@@ -184,4 +185,18 @@ test("an unknown option is reported", () => {
   using warn = vi.spyOn(console, "warn").mockReturnValue();
   testClient({ url: "http://127.0.0.1", autoConnect: false, reconect: false } as never);
   expect(warn).toHaveBeenCalledWith(expect.stringContaining("'reconect' is not an option"));
+});
+
+test("a large integer that is received and sent back keeps its digits", async () => {
+  const { dialogue, client } = await unreliable();
+  await client.connect();
+  const room = await client.join("open");
+  const data = dataOf(room);
+  const json = '{"id":1234567890123456789}';
+  await dialogue.trigger("open", "order", parseLossless(json));
+  await vi.waitFor(() => expect(JSON.stringify(data)).toBe(`[${json}]`));
+  const packets: unknown[] = [];
+  dialogue.getClients("ada")[0]?.socket.conn.on("data", (packet) => packets.push(packet));
+  room.trigger("order", data[0]);
+  await vi.waitFor(() => expect(packets.join()).toContain(json));
 });

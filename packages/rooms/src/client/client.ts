@@ -1,5 +1,6 @@
 import { io, type Socket } from "socket.io-client";
 import type { RoomConfigs, RoomId, RoomOf } from "../event-types.ts";
+import { parseLossless } from "../generated/large-integers.ts";
 import { TokenRenewal } from "../generated/token.ts";
 import type { Connected, Left, TokenLifetime } from "../generated/types.ts";
 import {
@@ -97,6 +98,8 @@ export class DialogueClient<Configs extends RoomConfigs = RoomConfigs> {
       // Socket.IO restarts its backoff whenever a transport opens, also if the authentication then fails.
       reconnection: false,
     });
+    // The decoder's only option for parsing is a reviver, which would slow down every packet.
+    Object.assign(Reflect.get(this.socket.io, "decoder"), { tryParse });
     this.#maxRetries = reconnection ? reconnectionAttempts : 0;
     this.#firstDelayMs = reconnectionDelay;
     this.#requests = new Requests(this.socket, reconnectionDelay);
@@ -337,4 +340,13 @@ export class DialogueClient<Configs extends RoomConfigs = RoomConfigs> {
 
 function connectionFailed(message: string): DialogueError {
   return new DialogueError({ code: "CONNECTION_FAILED", message });
+}
+
+/** Parses the payload of a packet. Returns false for invalid JSON, as the decoder of Socket.IO expects. */
+function tryParse(text: string): unknown {
+  try {
+    return parseLossless(text);
+  } catch {
+    return false;
+  }
 }

@@ -2,6 +2,7 @@ import type { Socket } from "socket.io-client";
 import { DATA_BYTES, MESSAGE_BYTES, META_BYTES, TRIGGER_RATE } from "../core/limits.ts";
 import { DropGate } from "../generated/drop-gate.ts";
 import { eventJson } from "../generated/event-json.ts";
+import { parseLossless } from "../generated/large-integers.ts";
 import { MAX_TIMER_MS } from "../generated/time-limit.ts";
 import type { Acknowledgement } from "../protocol.ts";
 import { DialogueError } from "./dialogue-error.ts";
@@ -191,10 +192,10 @@ function checkedCopy({ data, meta, ...others }: { readonly data?: unknown; reado
   const invalid = (message: string) => new DialogueError({ code: "INVALID_REQUEST", message });
   const copy = (value: unknown, field: string, maxBytes: number) => {
     const json = eventJson(value, field, maxBytes, invalid);
-    return json && JSON.parse(json);
+    return json && parseLossless(json);
   };
   const event = { data: copy(data, "data", DATA_BYTES), meta: copy(meta, "meta", META_BYTES) };
-  return { ...copy(others, "The request", MESSAGE_BYTES - DATA_BYTES - META_BYTES - ENVELOPE_BYTES), ...event };
+  return { ...(copy(others, "The request", MESSAGE_BYTES - DATA_BYTES - META_BYTES - ENVELOPE_BYTES) as object), ...event };
 }
 
 export function disconnected(): DialogueError {
