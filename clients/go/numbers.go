@@ -37,7 +37,9 @@ func restoreFloats(value reflect.Value) {
 		restoreFloats(value.Elem())
 	case reflect.Struct:
 		for index := range value.NumField() {
-			if field := value.Type().Field(index); field.IsExported() && field.Tag.Get("json") != "-" || field.Anonymous {
+			field := value.Type().Field(index)
+			isEmbedded := field.Anonymous && field.Type.Kind() == reflect.Struct
+			if (field.IsExported() || isEmbedded) && field.Tag.Get("json") != "-" {
 				restoreFloats(value.Field(index))
 			}
 		}

@@ -4,6 +4,7 @@ import { ConcordanceError } from "./cluster/errors.ts";
 import { type ClientState, Router } from "./cluster/router.ts";
 import { type Authorities, readTrust } from "./cluster/tls.ts";
 import type { ParamsOf, ResultOf, StreamMethod } from "./generated/calls.ts";
+import { parseLossless } from "./generated/large-integers.ts";
 import type {
   BatchResult,
   ClusterId,
@@ -43,7 +44,7 @@ export interface ClientOptions {
   readonly timeoutMs?: number | undefined;
   /** Name recorded as the author of changes. `api` by default. */
   readonly actor?: string | undefined;
-  /** Parses the JSON that is received. The default, `JSON.parse`, rounds integers beyond 2^53. */
+  /** Parses the JSON that is received. By default, an integer that a number would change becomes a `BigInt` object. */
   readonly parseJson?: ((text: string) => unknown) | undefined;
   /** Called when a connection opens or closes, and when the leader changes. */
   readonly onState?: ((state: ClientState) => void) | undefined;
@@ -131,7 +132,15 @@ export class ConcordanceClient {
   readonly #actor: string | undefined;
 
   /** Creates a client without connecting it; the first call connects. @throws TypeError if an address is invalid or missing */
-  constructor({ addresses, apiKey, ca, timeoutMs = TIMEOUT_MS, actor, parseJson = JSON.parse, onState = () => undefined }: ClientOptions) {
+  constructor({
+    addresses,
+    apiKey,
+    ca,
+    timeoutMs = TIMEOUT_MS,
+    actor,
+    parseJson = parseLossless,
+    onState = () => undefined,
+  }: ClientOptions) {
     if (addresses.length === 0) throw new TypeError("addresses must contain at least one node.");
     if (!(timeoutMs > 0)) throw new TypeError("timeoutMs must be a positive number.");
     const trust = readTrust(addresses, ca);
