@@ -195,7 +195,7 @@ function checkedCopy({ data, meta, ...others }: { readonly data?: unknown; reado
     return json && parseLossless(json);
   };
   const event = { data: copy(data, "data", DATA_BYTES), meta: copy(meta, "meta", META_BYTES) };
-  return { ...(copy(others, "The request", MESSAGE_BYTES - DATA_BYTES - META_BYTES - ENVELOPE_BYTES) as object), ...event };
+  return { ...(copy(others, "The request", MESSAGE_BYTES - DATA_BYTES - META_BYTES - ENVELOPE_BYTES) as Request["payload"]), ...event };
 }
 
 export function disconnected(): DialogueError {
