@@ -19,6 +19,11 @@ export function withoutFence(text: string): string {
   return fence === undefined || code.split("\n").includes(fence) ? text : code;
 }
 
+/** Describes the `missingFolders` of a fork. */
+export function missingFoldersText(folders: readonly string[]): string {
+  return `The fork lacks these ignored folders of the original, or files in them: ${folders.join(", ")}`;
+}
+
 /** Describes the event `files_lost`. */
 export function lossText({ storedAt, lostEvents }: { readonly storedAt?: number; readonly lostEvents?: number }): string {
   if (lostEvents !== undefined) {

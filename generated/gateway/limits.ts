@@ -98,6 +98,10 @@ export const LIMITS = {
   pathMatches: 50,
   /** Maximum total size of the file versions stored for one turn. `files_skipped` reports the files beyond it. In bytes. */
   turnVersionBytes: 2147483648,
+  /** Maximum number of files in ignored folders that are stored before a turn, for a rewind. A folder with more entries is not stored. In entries. */
+  ignoredFiles: 1000,
+  /** Maximum total size of the files in ignored folders that are stored before a turn. The smallest files of a folder come first. In bytes. */
+  ignoredBytes: 16777216,
   /** Maximum number of paths in a `session_rewound`. In entries. */
   rewindPaths: 20,
   /** Maximum size of the `changedPaths` of a `checkpoint.created`. In bytes. */

@@ -739,6 +739,7 @@ export function serializeSession(value: Session): string {
   if (value.excludesCreator !== undefined) json += ",\"excludesCreator\":" + value.excludesCreator;
   if (value.cwd !== undefined) json += ",\"cwd\":" + JSON.stringify(value.cwd);
   if (value.inPlace !== undefined) json += ",\"inPlace\":" + value.inPlace;
+  if (value.missingFolders !== undefined) json += ",\"missingFolders\":" + (JSON.stringify(value.missingFolders) ?? "null");
   if (value.repository !== undefined) json += ",\"repository\":" + serializeSessionRepository(value.repository);
   if (value.source !== undefined) json += ",\"source\":" + serializeSessionSource(value.source);
   if (value.changes !== undefined) json += ",\"changes\":" + serializeChangeTotals(value.changes);

@@ -149,6 +149,12 @@ enum Limit {
   /** Maximum total size of the file versions stored for one turn. `files_skipped` reports the files beyond it. */
   @unit("bytes") turnVersionBytes: 2147483648,
 
+  /** Maximum number of files in ignored folders that are stored before a turn, for a rewind. A folder with more entries is not stored. */
+  @unit("entries") ignoredFiles: 1000,
+
+  /** Maximum total size of the files in ignored folders that are stored before a turn. The smallest files of a folder come first. */
+  @unit("bytes") ignoredBytes: 16777216,
+
   /** Maximum number of paths in a `session_rewound`. */
   @unit("entries") rewindPaths: 20,
 

@@ -276,6 +276,12 @@ model Session {
    */
   inPlace?: boolean;
 
+  /**
+   * Ignored folders of the original session that its fork lacks, wholly or in part, at most `rewindPreviewPaths`. Only the response to a
+   * fork has this field, and only if there are any.
+   */
+  missingFolders?: WorkspacePath[];
+
   /** Repository at GitHub that is in the workspace. Absent if the session began without one, or with `source`. */
   repository?: SessionRepository;
 

@@ -21,7 +21,7 @@ export function rewindPreview(preview: RewindPreview, style: Style): string {
     ...(earlier ? [style("yellow", `Also rewinds ${counted(earlier, "earlier turn")} from the same terminal.`)] : []),
     ...section(style("red", "Deletes:"), files(deleted)),
     ...section("Restores:", files(restored)),
-    ...section(style("yellow", "Leaves unchanged, because the earlier content is unknown or not stored:"), files(left)),
+    ...section(style("yellow", "Does not restore:"), files(left)),
     ...section(style("red", "Drops the commits:"), commitLines),
     ...(branch === undefined ? [] : [`Checks out the branch ${oneLine(branch, LINE_LENGTH)}.`]),
   ];

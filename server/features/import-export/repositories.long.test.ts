@@ -94,7 +94,7 @@ test("an archive has the versions of a turn that ends during the export", async 
   vi.spyOn(VersionBlobs.prototype, "extract").mockImplementationOnce(() => session.turn("echo late > a").then(() => new Map()));
   const { archive, problems } = await new TransferClient(gateway).export({ what: "session", sessionId });
   const versions = Object.entries(await entriesOf(archive)).filter(([name]) => name.includes("/versions/"));
-  expect([problems, versions.map(([, content]) => String(content)).sort()]).toEqual([[], ["a\n", "late\n"]]);
+  expect([problems, versions.map(([, content]) => String(content)).sort()]).toEqual([[], ["a\n", "late\n", "results\n"]]);
 });
 
 test("a repository that an agent has created keeps its branches and its author, but no hooks", async () => {

@@ -4,6 +4,7 @@ import { openInside } from "./workspace-path.ts";
 
 /** Folders created by tools. */
 const TOOL_FOLDERS: ReadonlySet<string> = new Set([".git", "node_modules", ".venv", "__pycache__", ".cache"]);
+const DEPENDENCIES = /(^|\/)(node_modules|\.?venv|Pods|vendor\/bundle)$/;
 /** Maximum length read from a `.gitignore`, in bytes. */
 const RULES_BYTES = 64 * 1024;
 const RULES_FILE = ".gitignore";
@@ -69,6 +70,11 @@ export class IgnoredFolders {
     }
     return rules;
   }
+}
+
+/** Whether a package manager fills a folder. */
+export function hasDependencies(path: string): boolean {
+  return DEPENDENCIES.test(path);
 }
 
 /** Reads a `.gitignore` of a workspace; null if it is missing or unreadable, or a symlink out of the workspace. */

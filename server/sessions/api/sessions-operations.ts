@@ -165,7 +165,8 @@ export class SessionsOperations implements rest.SessionsOperations<SessionCall> 
   }
 
   async fork({ body }: rest.SessionsForkInput, call: SessionCall) {
-    const store = (record: SessionRecord) => call.storeResponse(respondCreated(toSession(record)));
+    const store = (record: SessionRecord, lacking: Partial<Session>) =>
+      call.storeResponse(respondCreated({ ...toSession(record), ...lacking }));
     return respondCreated(await this.#options.forker.fork(call, body, store));
   }
 }

@@ -2,9 +2,10 @@ import { WORKSPACE_CACHE } from "../../agents/home/package-caches.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { type BytePath, toBytePath } from "../../core/util/byte-path.ts";
 import { untrackedFolders } from "../../files/workspace/git-index.ts";
+import { hasDependencies } from "../../files/workspace/ignored-folders.ts";
 import { readInside } from "../../files/workspace/workspace-path.ts";
 import { homeCaches } from "./home-caches.ts";
-import { hasDependencies, listWorkspace } from "./rebuildable.ts";
+import { listWorkspace } from "./rebuildable.ts";
 import { SetupFiles } from "./setup-files.ts";
 import { readSetup } from "./setup-record.ts";
 

@@ -3,25 +3,22 @@ import type { Stats } from "node:fs";
 import { lstat, readdir } from "node:fs/promises";
 import { posix } from "node:path";
 import type { OpenFolder } from "../../core/util/open-folder.ts";
-import { IgnoredFolders } from "../../files/workspace/ignored-folders.ts";
+import { hasDependencies, IgnoredFolders } from "../../files/workspace/ignored-folders.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { withEntry, withFolder } from "../../files/workspace/workspace-path.ts";
 
 /* Decides which ignored folders of a workspace can be rebuilt. In doubt, a folder cannot. */
 
-const DEPENDENCIES = /(^|\/)(node_modules|\.?venv|Pods|vendor\/bundle)$/;
 /** Folders that a build creates whenever they are missing. Others declare that with a `CACHEDIR.TAG`. */
 const BUILD_CACHE = /(^|\/)\.(next|nuxt|parcel-cache|svelte-kit|turbo)$/;
 /** Folders that appear among dependencies when they are used. */
 const INNER_CACHE = /^(__pycache__|\.cache|\.tmp|\.vite|\.vite-temp|\.vitest)$/;
-/** Files that npm, pnpm and Yarn write at the end of an installation, which their manifests can repeat. */
+/** Files that npm, pnpm and Yarn write again even if an installation changes nothing. */
 const INSTALL_MARKS = [".package-lock.json", ".modules.yaml", ".pnpm-workspace-state-v1.json", ".yarn-integrity", ".yarn-state.yml"];
 /** Size below which other folders than dependencies stay, in bytes. They may hold hooks or generated keys. */
 const MIN_BYTES = 64 * 1024;
-
-export function hasDependencies(path: string): boolean {
-  return DEPENDENCIES.test(path);
-}
+/** Time by which the timestamps of one change can differ. */
+const TICK_MS = 10;
 
 /** Whether a folder is a virtual environment of Python, whose scripts name its absolute path. */
 export async function isVirtualEnvironment(workspace: string, path: string): Promise<boolean> {
@@ -31,39 +28,43 @@ export async function isVirtualEnvironment(workspace: string, path: string): Pro
 export async function isBuildCache(workspace: string, path: string): Promise<boolean> {
   if (BUILD_CACHE.test(path)) return true;
   const isTagged = (await statWorkspaceEntry(workspace, `${path}/CACHEDIR.TAG`).catch(nullIfUnreadable)) !== null;
-  return isTagged && !(await isVirtualEnvironment(workspace, path));
+  return isTagged && !hasDependencies(path) && !(await isVirtualEnvironment(workspace, path));
 }
 
 /**
- * Whether a folder has nothing but what a set-up command wrote until a time, and is worth removing.
+ * Whether a folder is exactly as a set-up command left it at a time. A later installation counts as a change, because its files cannot be
+ * distinguished from edits.
  *
- * @param installMarks files that extend that time to their own
+ * @param minBytes size below which the result is false, except for dependencies
  */
-export async function isAsBuilt(workspace: string, path: string, builtAt: number, installMarks = INSTALL_MARKS): Promise<boolean> {
+export async function isAsBuilt(workspace: string, path: string, builtAt: number, minBytes = MIN_BYTES): Promise<boolean> {
   const isDependency = hasDependencies(path);
   let bytes = 0;
-  const isUnchanged = async (folder: OpenFolder, own: Stats, until: number): Promise<boolean> => {
+  const isUnchanged = async (folder: OpenFolder, own: Stats): Promise<boolean> => {
+    // A deletion or a move shows only in the time of the folder, unless that is the time at which a cache appeared.
+    let hasSameNames = writtenAt(own) <= builtAt;
     for (const raw of await readdir(folder.location, "buffer")) {
       if (!isUtf8(raw)) return false;
       const name = raw.toString();
       const facts = await lstat(folder.entry(name));
-      if (isDependency && facts.isDirectory() && INNER_CACHE.test(name)) continue;
-      const isWritten = writtenAt(facts) > until;
-      // An entry that was moved here keeps its time of writing. A new hard link elsewhere changes the status too.
-      const isMoved = !isWritten && writtenAt(own) > until && facts.ctimeMs > until && (facts.isDirectory() || facts.nlink === 1);
-      if (isMoved || (isWritten && !facts.isDirectory())) return false;
+      if (isDependency && (facts.isDirectory() ? INNER_CACHE.test(name) : INSTALL_MARKS.includes(name))) {
+        hasSameNames ||= Math.abs(own.mtimeMs - (facts.birthtimeMs || facts.mtimeMs)) <= TICK_MS;
+        continue;
+      }
+      // `chmod`, `mv` and `cp -p` keep the time of writing. A new hard link elsewhere, or a copy of the data folder, changes the status too.
+      const isCopy = facts.birthtimeMs > builtAt && writtenAt(own) <= builtAt;
+      const hasNewStatus = facts.ctimeMs > builtAt && !isCopy && (facts.isDirectory() ? writtenAt(facts) <= builtAt : facts.nlink === 1);
+      if (hasNewStatus || (!facts.isDirectory() && writtenAt(facts) > builtAt)) return false;
       if (!facts.isDirectory()) bytes += facts.size;
-      else if (!(await (await folder.child(name)).use((child) => isUnchanged(child, facts, until)))) return false;
+      else if (!(await (await folder.child(name)).use((child) => isUnchanged(child, facts)))) return false;
     }
-    return true;
+    return hasSameNames;
   };
   const isSame = await withEntry(workspace, path, { follows: "none" }, async ({ folder, name, facts }) => {
     if (builtAt === 0 || !facts?.isDirectory()) return false;
-    const marks = await Promise.all(installMarks.map((mark) => statWorkspaceEntry(workspace, `${path}/${mark}`)));
-    const until = Math.max(builtAt, ...marks.map((mark) => mark?.mtimeMs ?? 0));
-    return (await folder.child(name)).use((child) => isUnchanged(child, facts, until));
+    return (await folder.child(name)).use((child) => isUnchanged(child, facts));
   }).catch(nullIfUnreadable);
-  return isSame === true && (isDependency || bytes >= MIN_BYTES);
+  return isSame === true && (isDependency || bytes >= minBytes);
 }
 
 /**

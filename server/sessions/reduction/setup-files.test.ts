@@ -36,7 +36,14 @@ async function setUp({ isAlone = true, report = "" } = {}) {
 test.each([
   ["mkdir notes; head -c 70000 /dev/zero > notes/a", BUILT],
   ["mkdir node_modules/.cache .venv/bin/__pycache__; touch node_modules/.cache/a .venv/bin/__pycache__/a", BUILT],
-  ["mkdir node_modules/b; touch node_modules/b/index.js node_modules/.package-lock.json", BUILT],
+  ["touch node_modules/.package-lock.json", BUILT],
+  ["mkdir node_modules/b; touch node_modules/b/index.js node_modules/.package-lock.json", [".venv", "data"]],
+  ["echo patch >> node_modules/a/index.js; sleep 0.02; touch node_modules/.package-lock.json", [".venv", "data"]],
+  ["echo patch >> node_modules/a/index.js; touch node_modules/CACHEDIR.TAG", [".venv", "data"]],
+  ["rm node_modules/a/index.js", [".venv", "data"]],
+  ["chmod +x node_modules/a/index.js", [".venv", "data"]],
+  ["cp -p old node_modules/a/index.js", [".venv", "data"]],
+  ["ln node_modules/a/index.js linked", BUILT],
   ["mkdir target; touch target/CACHEDIR.TAG", [...BUILT, "target"]],
   ["touch .venv/CACHEDIR.TAG .venv/bin/added", ["data", "node_modules"]],
   ["echo patch >> node_modules/a/index.js", [".venv", "data"]],
@@ -119,6 +126,16 @@ test("a folder that a repeated run has left incomplete is completed by the next 
   expect(sh("wc -c < data/seed; cat data/notes")).toBe("70000\nmine\n");
 });
 
+test("a patch stays after the command has run again in its folder", async () => {
+  const { sh, files, removed } = await setUp();
+  sh("echo patch > node_modules/a/index.js");
+  await files.during(
+    async () => sh("touch node_modules/b"),
+    () => true,
+  );
+  expect(await removed()).toEqual([".venv"]);
+});
+
 test("a run that never ended has overwritten nothing after the next one", async () => {
   const { sh, files, run, removed } = await setUp();
   sh("echo mine > .env; echo row >> data/seed");
@@ -147,4 +164,5 @@ test.each(["this", "an earlier"])("after a move, a virtual environment of %s rel
     () => true,
   );
   expect(moved.sh("cat .venv/bin/activate .env")).toBe(moved.sh("pwd; echo mine"));
+  expect(moved.sh("ls .git/diminuendo-replaced/.venv-*/bin")).toBe("activate\nadded\n");
 });

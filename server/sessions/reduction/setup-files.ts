@@ -4,9 +4,10 @@ import { replaceFile } from "../../core/util/durable-files.ts";
 import { readIfExists, syncPath } from "../../core/util/files.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { whenNotHeld } from "../../core/util/work-guard.ts";
+import { hasDependencies } from "../../files/workspace/ignored-folders.ts";
 import { PERMISSIONS, removeTreeInside, statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { nullIfOutside, openInside, readInside, withEntry } from "../../files/workspace/workspace-path.ts";
-import { hasDependencies, isAsBuilt, isBuildCache, isVirtualEnvironment, listWorkspace, nullIfUnreadable } from "./rebuildable.ts";
+import { isAsBuilt, isBuildCache, isVirtualEnvironment, listWorkspace, nullIfUnreadable } from "./rebuildable.ts";
 import { readSetup } from "./setup-record.ts";
 
 /** Content of `Layout.setupFiles`. */
@@ -25,8 +26,18 @@ interface Written {
   readonly isDue?: boolean;
   /** Folders that a repeated run has created, until one succeeds. The next run may complete them. */
   readonly unfinished?: readonly string[];
-  /** The run that has begun and not ended. `others` are the further ignored folders. Each of `kept` is in `KEPT`, named by its index. */
-  readonly run?: { readonly startedAt: number; readonly others: readonly string[]; readonly kept: readonly string[] } | undefined;
+  /** The run that has begun and not ended. */
+  readonly run?: Run | undefined;
+}
+
+interface Run {
+  readonly startedAt: number;
+  /** The further ignored folders. */
+  readonly others: readonly string[];
+  /** Each of these is in `KEPT`, named by its index. */
+  readonly kept: readonly string[];
+  /** Folders of the command that somebody had changed, and in which it runs again. */
+  readonly patched?: readonly string[];
 }
 
 /** Folders in the workspace, because that may be on another file system than the rest of the session. */
@@ -78,7 +89,8 @@ export class SetupFiles {
       await this.#write({ ...written, isDue });
       for (const [path, builtAt] of written.folders) {
         const isBroken = written.workspace !== workspace && (await isVirtualEnvironment(workspace, path));
-        if (isBroken || (await isAsBuilt(workspace, path, builtAt, []))) await this.#remove(path);
+        if (await isAsBuilt(workspace, path, builtAt)) await this.#remove(path);
+        else if (isBroken) await this.#move(path, `${REPLACED}/${path}-${Date.now()}`).catch(nullIfUnreadable);
       }
     }
     const kept: string[] = [];
@@ -88,7 +100,12 @@ export class SetupFiles {
       if ((await statWorkspaceEntry(workspace, path).catch(nullIfOutside))?.isFile()) kept.push(path);
     }
     const others = (await listWorkspace(workspace)).folders.filter((path) => !own.includes(path));
-    const running = { ...written, workspace, isDue, edited, run: { startedAt: await this.#clock(), others, kept } };
+    const patched: string[] = [];
+    for (const [path, builtAt] of written.folders) {
+      const stays = !kept.includes(path) && (await statWorkspaceEntry(workspace, path)) !== null;
+      if (stays && !(await isAsBuilt(workspace, path, builtAt, 0))) patched.push(path);
+    }
+    const running = { ...written, workspace, isDue, edited, run: { startedAt: await this.#clock(), others, kept, patched } };
     try {
       await keeping.run(workspace, async () => {
         await this.#write(running);
@@ -110,6 +127,12 @@ export class SetupFiles {
       if (facts?.isFile() && facts.mtimeMs > endedAt) all.add(path);
     }
     return [...all];
+  }
+
+  /** Returns the folders that the next run creates again if they are missing; none unless a run is due. */
+  async pendingFolders(): Promise<string[]> {
+    const written = await this.#read();
+    return written?.isDue ? written.folders.map(([path]) => path) : [];
   }
 
   /** Protects the `edited` files of a fork's original from the first run in the fork. */
@@ -183,14 +206,14 @@ export class SetupFiles {
   /** Records what a run has written, and puts back what was kept. Can be repeated. */
   async #finish(written: Written, isAlone: boolean): Promise<Written> {
     if (written.run === undefined) return written;
-    const { startedAt, others, kept } = written.run;
+    const { startedAt, others, kept, patched = [] } = written.run;
     const endedAt = await this.#clock();
     const opened = others.filter((path) => !hasDependencies(path) && !written.unfinished?.includes(path));
     const found = await listWorkspace(this.#workspace, startedAt, opened);
     const folders = new Map(written.folders);
     const created = new Set(found.folders).difference(new Set([...kept, ...others]));
     const changed = new Set(found.files);
-    for (const path of created) folders.set(path, isAlone || hasDependencies(path) ? endedAt : 0);
+    for (const path of created) folders.set(path, (isAlone || hasDependencies(path)) && !patched.includes(path) ? endedAt : 0);
     const unfinished = written.isDue ? [...new Set([...(written.unfinished ?? []), ...created])] : [];
     for (const [index, path] of kept.entries()) {
       if ((await statWorkspaceEntry(this.#workspace, `${KEPT}/${index}`)) === null) continue;

@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import type { FileMode } from "../../../generated/gateway/types.ts";
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
 import { IgnoreRules } from "../../files/workspace/ignore-rules.ts";
 import { readRules } from "../../files/workspace/ignored-folders.ts";
@@ -18,7 +19,7 @@ const MAX_ENTRIES = 1_000_000;
 
 /** The paths of a workspace whose state a checkpoint determines: those that it contains, and those that it would have contained. */
 export class CheckpointScope {
-  /** See `keepOlderFiles`. */
+  /** See `keepOlderFiles` and `protectIgnoredFiles`. */
   readonly kept = new Set<string>();
   readonly #git: Git;
   readonly #workspace: string;
@@ -67,6 +68,18 @@ export class CheckpointScope {
   /** Whether the checkpoint contains a file. */
   has(path: string): boolean {
     return this.#target.has(path);
+  }
+
+  /** Whether the present checkpoint contains a file. */
+  isSaved(path: string): boolean {
+    return this.#present?.has(path) === true;
+  }
+
+  /** Returns a file of the checkpoint as git stores it; null if it lacks the file. */
+  async contentOf(path: string): Promise<{ bytes: Buffer; mode: FileMode } | null> {
+    const entry = this.#target.get(path);
+    const mode = (["file", "executable", "link"] as const).find((one) => GIT_MODES[one] === entry?.mode);
+    return entry && mode ? { bytes: await this.#git.bytes(["cat-file", "blob", entry.id]), mode } : null;
   }
 
   /** Whether restoring the checkpoint gives a file its earlier state. */

@@ -3,16 +3,20 @@ import { existsSync } from "node:fs";
 import { lstat, readdir, readlink, rm, utimes } from "node:fs/promises";
 import Database from "better-sqlite3";
 import { expect, test } from "vitest";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { Work } from "../../files/workspace/testing/work.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { filesOf, rewind, run } from "./testing/rewinds.ts";
 
 const IGNORED = "echo data/ > .gitignore; mkdir data; echo a > data/a; echo b > data/b";
+const DATA = { ".gitignore": "data/", "data/a": "a", "data/b": "b" };
+/** Gives `data` too many entries for a copy. */
+const TOO_LARGE = `mkdir data/many; cd data/many; seq ${LIMITS.ignoredFiles} | xargs mkdir`;
 
 test.each([false, true])("a folder that a turn no longer ignores stays, and new files go (after a restart: %s)", async (restarts) => {
   let work = await Work.begin();
-  await run(work, IGNORED);
+  await run(work, `${IGNORED}; ${TOO_LARGE}`);
   if (restarts) work = await work.restart();
   const turn = await run(work, "echo > .gitignore; echo edited > edit; mv edit data/b; echo new > new");
   expect(turn.changes).toEqual([".gitignore modified", "data/b created unknown", "new created absent"]);
@@ -26,7 +30,7 @@ test("a file that was deleted, and created again while it was ignored, stays", a
   const work = await Work.begin(useGateway);
   await run(work, "mkdir data; echo one > data/a");
   await run(work, "rm data/a; echo data/ > .gitignore");
-  await run(work, "echo two > data/a");
+  await run(work, `echo two > data/a; ${TOO_LARGE}`);
   expect(await rewind(work, await run(work, "rm .gitignore; echo three >> data/a"))).toEqual(["data/a"]);
   expect(await filesOf(work)).toEqual({ ".gitignore": "data/", "data/a": "two\nthree" });
 });
@@ -38,7 +42,7 @@ test("files without a version stay when a turn has moved them, and versioned one
   const turn = await run(work, "mv data results; mv app main; echo more >> main");
   await run(work, "mv results/b b");
   expect(await rewind(work, turn)).toEqual(["by-hand", "results/a", "results/b"]);
-  expect(await filesOf(work)).toEqual({ ".gitignore": "data/", app: "code", "by-hand": "placed", "results/a": "a", "results/b": "b" });
+  expect(await filesOf(work)).toEqual({ ...DATA, app: "code", "by-hand": "placed", "results/a": "a", "results/b": "b" });
 });
 
 test("a rewind neither deletes nor writes through links, and restores a link that a file has replaced", async () => {
@@ -71,7 +75,7 @@ test("a file is reported as left if a file that stays is in its way", async () =
   const work = await Work.begin(useGateway);
   await run(work, `${IGNORED}; echo file > x; echo file > y`);
   expect(await rewind(work, await run(work, "rm x y; mv data x; mkdir -p y/empty"))).toEqual(["x", "x/a", "x/b"]);
-  expect(await filesOf(work)).toEqual({ ".gitignore": "data/", "x/a": "a", "x/b": "b", y: "file" });
+  expect(await filesOf(work)).toEqual({ ...DATA, "x/a": "a", "x/b": "b", y: "file" });
 });
 
 test("content without a stored version is moved back, and a file that may be all that remains of it stays", async () => {
@@ -99,6 +103,7 @@ test("in a log without a record of earlier states, ignored and old files stay, a
       .run(turn.turnId).changes,
   ).toBe(4);
   database.close();
+  await rm(`${new Layout(work.gateway.dataDir).baseline(work.sessionId)}/ignored`, { recursive: true });
   work = await work.restart();
   expect(await rewind(work, turn)).toEqual(["by-hand", "data/a"]);
   expect(existsSync(work.at("new"))).toBe(false);

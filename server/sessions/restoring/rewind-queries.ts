@@ -33,6 +33,14 @@ export interface TurnStart {
   readonly earlierTerminalTurns?: number;
 }
 
+/** The time in which a turn ran, in Unix milliseconds. */
+export interface TurnSpan {
+  readonly startedAt: number;
+  readonly endedAt: number;
+  /** `seq` of the event that has ended it. */
+  readonly endSeq: number;
+}
+
 /** An event that shows which state the repository had at the start of a turn. */
 export interface CheckpointMark {
   /** `change`: files have changed, or a crash has hidden whether they have. */
@@ -87,6 +95,10 @@ const LAST_END = `
   SELECT json ->> '$.code' AS code FROM events
   WHERE seq > ? AND type IN ('turn_complete', 'turn_stopped', 'turn_error') AND json ->> '$.withdrawn' IS NULL ORDER BY seq DESC LIMIT 1`;
 
+const STARTS_AND_ENDS = `
+  SELECT seq, type, json ->> '$.ts' AS ts FROM events
+  WHERE seq >= ? AND type IN ('turn_started', 'turn_complete', 'turn_stopped', 'turn_error') AND json ->> '$.withdrawn' IS NULL ORDER BY seq`;
+
 /** The first event of each kind. */
 const MARKS = `
   SELECT min(seq) AS seq, json ->> '$.turnId' AS turnId, json ->> '$.checkpoint' AS checkpoint,
@@ -117,6 +129,15 @@ export async function isRewoundAfter(query: Query, seq: number): Promise<boolean
 export async function startOfTurn(query: Query, turnId: string): Promise<TurnStart | null> {
   const [row] = await query<TurnStart>(START, [turnId]);
   return row ?? null;
+}
+
+/** Returns the turns from an event on, oldest first. Includes those that were rewound before. */
+export async function turnsFrom(query: Query, seq: number): Promise<TurnSpan[]> {
+  const rows = await query<{ seq: number; type: string; ts: number }>(STARTS_AND_ENDS, [seq]);
+  return rows.flatMap(({ type, ts }, index) => {
+    const end = rows[index + 1];
+    return type === "turn_started" ? [{ startedAt: ts, endedAt: end?.ts ?? ts, endSeq: end?.seq ?? Number.POSITIVE_INFINITY }] : [];
+  });
 }
 
 /** Returns the files that have changed after an event, by path. */

@@ -16,6 +16,7 @@ import type { SessionCall } from "../session-call.ts";
 import { workspaceOf } from "../session-record.ts";
 import type { SessionServices } from "../session-services.ts";
 import { CheckpointScope } from "./checkpoint-scope.ts";
+import { protectIgnoredFiles, withIgnoredFolders } from "./ignored-plan.ts";
 import { persisted } from "./persisted.ts";
 import { planRepository, type RepositoryPlan } from "./repository-plan.ts";
 import { RepositoryRewinder } from "./repository-rewinder.ts";
@@ -27,6 +28,7 @@ import {
   formerPermissions,
   startOfTurn,
   type TurnStart,
+  turnsFrom,
   wasLastTurnInterrupted,
 } from "./rewind-queries.ts";
 
@@ -116,7 +118,10 @@ export class RewindService {
           )
         : null;
     await scope?.keepOlderFiles(start.ts - CLOCK_LAG_MS, restored);
-    return { workspace, files, repository, scope, unversioned: await countUnversionedChanges(query) };
+    const ignored = { layout, sessionId: session.record.id, workspace, scope, turns: await turnsFrom(query, start.seq) };
+    const all = await withIgnoredFolders(files, ignored);
+    all.targets.push(...(await protectIgnoredFiles(all, ignored)));
+    return { workspace, files: all, repository, scope, unversioned: await countUnversionedChanges(query) };
   }
 
   /** @param onAppended waits until the events are committed */

@@ -224,7 +224,7 @@ export class SessionWorkspace {
     const { record, log } = session;
     const taking = services.checkpoints.beforeTurn(log.tenantId, session, turn, stop);
     const warn = (error: unknown) => logger.warn({ error }, "storing the versions before a turn failed");
-    const storeStart = () => files.storeTurnStart(turn.turnId)?.catch(warn);
+    const storeStart = () => files.storeTurnStart(turn.turnId, log.lastSeq)?.catch(warn);
     if (turn.startedBy === "agent") {
       void storeStart();
       return null;
@@ -288,7 +288,7 @@ export class SessionWorkspace {
     const { services, session, files } = this.#options;
     const taken = await services.checkpoints.take(session.log.tenantId, session).catch(() => null);
     await files.beforeTurn(readingOf(taken), true, new AbortController().signal);
-    await files.storeTurnStart(processId);
+    await files.storeTurnStart(processId, session.log.lastSeq);
   }
 
   /** Records the changes since `beforeTerminal`: as those of a turn, or without one as edits of the user. Never rejects. */

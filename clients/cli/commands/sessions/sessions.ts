@@ -4,7 +4,7 @@ import { UNSTORED_WARNING } from "../../../../packages/text-files/unstored-warni
 import { collect } from "../../../shared/collect.ts";
 import { moneyText } from "../../../shared/cost-text.ts";
 import { localMinute } from "../../../shared/local-time.ts";
-import { lossText } from "../../../shared/turn-text.ts";
+import { lossText, missingFoldersText } from "../../../shared/turn-text.ts";
 import { command } from "../../command.ts";
 import { isConfirmed } from "../../confirmation.ts";
 import { UsageError } from "../../errors.ts";
@@ -25,6 +25,8 @@ import { harmless, oneLine } from "../../style.ts";
 const DEFAULT_LIMIT = 20;
 const SHOWN_MESSAGES = 10;
 const NAME_LENGTH = 80;
+
+const PATH_LENGTH = 200;
 
 export const COMMANDS = [
   command({
@@ -80,7 +82,8 @@ export const COMMANDS = [
         ...(await readSource(rest, { source, uncommitted })),
       };
       const { body: session } = await rest.sessions.fork({ sessionId, body });
-      return { json: session, text: session.id };
+      const missing = session.missingFolders?.map((path) => oneLine(path, PATH_LENGTH));
+      return { json: session, text: session.id, ...(missing && { note: missingFoldersText(missing) }) };
     },
   }),
   command({

@@ -1,13 +1,13 @@
 import type { JSX } from "preact";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
+import { openFork } from "../page/open-fork.ts";
 import { attempt } from "../page/problems.ts";
-import { open } from "../page/router.ts";
 import { Button } from "../ui/button.tsx";
 
 /** In place of the text field of another person's personal session: the reason, and the way to continue it. */
 export function PersonalNote({ sessionId, onStop }: { sessionId: string; onStop: (() => void) | undefined }): JSX.Element {
-  const fork = async () => open({ page: "conversation", sessionId: (await rest.sessions.fork({ sessionId, body: {} })).body.id });
+  const fork = async () => openFork((await rest.sessions.fork({ sessionId, body: {} })).body);
   return (
     <p class="soft closed">
       This session uses a personal key or sign-in of its creator.

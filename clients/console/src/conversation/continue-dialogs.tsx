@@ -7,7 +7,8 @@ import { SettingFields, settingsIn } from "../composer/setting-fields.tsx";
 import { useCurrentLimits } from "../gateway/agents.ts";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
-import { open, route } from "../page/router.ts";
+import { openFork } from "../page/open-fork.ts";
+import { route } from "../page/router.ts";
 import { agentChoices } from "../shell/features-in-use.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
@@ -96,7 +97,7 @@ export function ForkDialog({ session, seq, onClose }: ContinueProps & { readonly
     const shown = route.peek();
     if (!("sessionId" in shown) || shown.sessionId !== sessionId) return;
     onClose();
-    open({ page: "conversation", sessionId: body.id });
+    openFork(body);
   };
   return (
     <Dialog title="Fork the session" onClose={onClose}>

@@ -8192,7 +8192,10 @@ export interface Rewind {
 /**
  * Effects that a rewind would have on the workspace as it is now.
  *
- * The ignore rules from before the turn decide which folders stay untouched. If a rewound turn has created a nested repository, its `.git`
+ * The ignore rules from before the turn decide which folders are ignored. Such a folder gets its deleted files back, within `ignoredFiles`
+ * and `ignoredBytes`, and keeps its new ones.
+ *
+ * If a rewound turn has created a nested repository, its `.git`
  * stays. Private files and folders get their permissions back, and files in read-only folders are restored like any others. A large file
  * that was only moved is moved back. If the gateway is killed during a rewind, the next rewind completes it.
  */
@@ -8208,6 +8211,9 @@ export interface RewindPreview {
    * - Files that had no version, because they were placed between turns, moved out of an ignored folder, unreadable, or beyond
    * `workspaceFiles`.
    * - Files that a turn has written in a folder which it no longer ignores.
+   * - Files of an ignored folder that were changed, or that were deleted and are too large. A path that ends with a slash is a
+   * folder with too many files, which was deleted wholly or in part.
+   * - Files that were written between turns, and that only a rewound turn has made git ignore.
    * - Files that only the last turn has changed, if a crash of the gateway has ended that turn.
    * - Files above 100 MiB that were changed or deleted. Other files of that size then stay too, because one of them may be an archive of
    * it.
@@ -9037,6 +9043,11 @@ export interface Session {
    * Deleting the session leaves that folder as it is. A fork or an import has its own workspace.
    */
   inPlace?: boolean;
+  /**
+   * Ignored folders of the original session that its fork lacks, wholly or in part, at most `rewindPreviewPaths`. Only the response to a
+   * fork has this field, and only if there are any.
+   */
+  missingFolders?: WorkspacePath[];
   /** Repository at GitHub that is in the workspace. Absent if the session began without one, or with `source`. */
   repository?: SessionRepository;
   /** Registered repository that is in the workspace. Absent if the session began without one. */

@@ -10,7 +10,7 @@ import type { ObjectStore } from "../../../core/storage/file-store/object-store.
 import type { FileActivity, FileLoss } from "../../../core/storage/file-store/session-files.ts";
 import { syncDisk } from "../../../core/util/durable-files.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
-import { hasDependencies } from "../../../sessions/reduction/rebuildable.ts";
+import { hasDependencies } from "../../../files/workspace/ignored-folders.ts";
 import type { Query } from "../../database/database.ts";
 import type { CopyRecords } from "./copy-records.ts";
 import { FolderScan, type Listing, type Stamps } from "./folder-scan.ts";

@@ -14,6 +14,7 @@ import { statWorkspaceEntry } from "../workspace.ts";
 import { normalizePath, resolveInside, withEntry } from "../workspace-path.ts";
 import type { CheckpointReading, CheckpointSource, TreeFile } from "./checkpoint-source.ts";
 import { EarlierState, fileSystemTime } from "./earlier-state.ts";
+import { IgnoredCopies } from "./ignored-copies.ts";
 import { isNewest, type KnownFile } from "./known-file.ts";
 import { type ListedFile, NewestVersions, type VersionPlaces } from "./newest-versions.ts";
 import { listPresentFiles, type PresentFile, type PresentFiles, presentFile, type Selection, unlistedReason } from "./present-files.ts";
@@ -76,6 +77,7 @@ export class FileVersions {
   readonly #project: ProjectRef;
   readonly #isInPlace: boolean;
   readonly #tracked: TrackedFiles;
+  readonly #ignored: IgnoredCopies;
   readonly #queue = new SerialQueue();
   /** The latest listing of the workspace, without the `TrackedFiles`; undefined if there is none, or if it is outdated. */
   #listing: PresentFiles | undefined;
@@ -94,6 +96,7 @@ export class FileVersions {
     this.newest = new NewestVersions(this.places, isNew);
     this.#isInPlace = inPlaceFolder !== null;
     this.#tracked = new TrackedFiles({ ...this.places, checkpoints });
+    this.#ignored = new IgnoredCopies(this.places, isNew);
     if (isNew) this.#privatePaths = PrivatePaths.empty(storage.layout, sessionId);
     this.#hasRunTurns = hasRunTurns;
     if (!hasRunTurns) this.#hasUnreported = false;
@@ -110,9 +113,14 @@ export class FileVersions {
     this.#turnStartedAt = fileSystemTime(layout.session(this.places.sessionId), layout.hasLocalFiles);
   }
 
-  /** Stores what the end of a turn is compared with, so that a restart does not lose it. Returns null if there is nothing to store. */
-  storeTurnStart(turnId: string): Promise<void> | null {
-    if (!this.#tracked.tree && !this.#listing?.present.size && !this.#listing?.unlisted.size) return null;
+  /**
+   * Stores what the end of a turn is compared with, so that a restart does not lose it, and the ignored folders. Returns null if there is
+   * nothing to store.
+   *
+   * @param seq that of the session's last event
+   */
+  storeTurnStart(turnId: string, seq: number): Promise<void> | null {
+    if (!this.#tracked.tree && !this.#listing?.present.size && !this.#listing?.unlisted.size && !this.#ignored.mayExist) return null;
     return this.exclusively(async () => {
       const [listing, paths] = [this.#listing, await this.#readPrivatePaths()];
       if (listing === undefined) return;
@@ -127,6 +135,10 @@ export class FileVersions {
       await paths.save();
       const files = { present: [...present], unlisted: [...unlisted], isWhole, ...this.#tracked.stored };
       await writeTurnStart(this.places, { turnId, startedAt: await this.#turnStartedAt, ...files });
+      const excluded = [...unlisted].flatMap(([path, reason]) => (reason === "excluded" ? [path] : []));
+      const folders = isWhole ? excluded : await this.#ignoredAmong(excluded);
+      paths.update((await this.#ignored.record(folders, seq)).flatMap((file) => (file.version ? [[file.path, file.permissions]] : [])));
+      await paths.save();
     });
   }
 
@@ -442,6 +454,15 @@ export class FileVersions {
       this.places.workspace,
       placed.map(({ folder }) => folder),
     );
+  }
+
+  /** Returns the ignored folders among the paths that an incomplete listing has excluded. */
+  async #ignoredAmong(paths: readonly string[]): Promise<string[]> {
+    const [ignored, folders]: [IgnoredFolders, string[]] = [await this.#ignoredFolders(), []];
+    for (const path of paths) {
+      if ((await ignored.has(path)) && (await statWorkspaceEntry(this.places.workspace, path))?.isDirectory()) folders.push(path);
+    }
+    return folders;
   }
 
   /** Returns the files of a folder that have a version and no longer exist. */

@@ -5,6 +5,7 @@ import type { FileMode } from "../../../../generated/gateway/types.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { isSameMode, modeOf } from "../../../files/workspace/file-mode.ts";
 import { BaselinePack, type PackEntry } from "../../../files/workspace/versions/baseline-pack.ts";
+import { listIgnoredFolder, ownFolders } from "../../../files/workspace/versions/ignored-copies.ts";
 import { isUnreported } from "../../../files/workspace/versions/known-file.ts";
 import { PrivatePaths } from "../../../files/workspace/versions/private-paths.ts";
 import { removeFile } from "../../../files/workspace/versions/staged-restore.ts";
@@ -13,13 +14,30 @@ import { restorePermissions, writeVersion } from "../../../files/workspace/versi
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
 import { nullIfMissing, nullIfOutside, readInside } from "../../../files/workspace/workspace-path.ts";
 import { versionBlobs } from "../../git/checkpoint-files.ts";
-import { nullIfUnreadable } from "../../reduction/rebuildable.ts";
+import { listWorkspace, nullIfUnreadable } from "../../reduction/rebuildable.ts";
 import { SetupFiles } from "../../reduction/setup-files.ts";
 import { type SessionRecord, workspaceOf } from "../../session-record.ts";
 import type { ForkedLog } from "./forked-log.ts";
 
 type NewestVersion = Omit<PackEntry, "stamp">;
 type CopiedLog = Pick<ForkedLog, "files" | "kept">;
+
+/** Returns the ignored folders of a session that its fork lacks, or has with other files. */
+export async function missingFolders(layout: Layout, original: SessionRecord, forkId: string): Promise<string[]> {
+  const [from, to] = [workspaceOf(layout, original), layout.workspace(forkId)];
+  const sizeOf = async (workspace: string, path: string) => (await statWorkspaceEntry(workspace, path).catch(() => null))?.size;
+  const isMissing = async (folder: string) => {
+    if ((await sizeOf(to, folder)) === undefined) return true;
+    for (const path of (await listIgnoredFolder(from, folder)).files)
+      if ((await sizeOf(from, path)) !== (await sizeOf(to, path))) return true;
+    return false;
+  };
+  const missing: string[] = [];
+  for (const folder of await ownFolders(layout, original.id, (await listWorkspace(from)).folders)) {
+    if (missing.length < LIMITS.rewindPreviewPaths && (await isMissing(folder))) missing.push(folder);
+  }
+  return missing;
+}
 
 /** The file versions that a fork gets from its original. */
 export class ForkedFiles {

@@ -38,7 +38,7 @@ import { forkSettingsEvents } from "../initial-settings.ts";
 import type { SessionsService, SessionsServiceOptions } from "../sessions-service.ts";
 import type { AttemptAccess } from "../sharing/attempt-access.ts";
 import { inheritedAccess } from "../sharing/attempt-access.ts";
-import { ForkedFiles } from "./forked-files.ts";
+import { ForkedFiles, missingFolders } from "./forked-files.ts";
 import { afterTerminalTurns, ForkedLog, firstCheckpoint, inheritedLoss, isOfFormerAgent } from "./forked-log.ts";
 import { forkCheckpoint, forkEarlierRepository, forkedSource, forkRepository } from "./forked-repository.ts";
 
@@ -62,6 +62,8 @@ interface ForkRequest extends Fork {
   /** Gives the fork only the files of a checkpoint, and nothing of the log. */
   readonly filesOnly?: { readonly checkpoint: string } & Pick<SessionRecord, "metadata" | "restrictions">;
 }
+
+type KeepResponse = (record: SessionRecord, lacking: Pick<Session, "missingFolders">) => Statement[];
 
 /** The state of the original that a fork gets. */
 interface ForkPoint {
@@ -89,7 +91,7 @@ export class SessionForker {
    * @param keep returns the statements that store the response to the request. They are committed exactly if the fork is complete.
    * @throws GatewayError INVALID_MESSAGE if `seq` is past the end of the log, FORBIDDEN see `#admitMode`; as `check`
    */
-  async fork(call: SessionCall, request: Fork, keep: (record: SessionRecord) => Statement[]): Promise<Session> {
+  async fork(call: SessionCall, request: Fork, keep: KeepResponse): Promise<Session> {
     const storeServers = await this.#prepare(call, request);
     await this.whenCloned(call);
     const isPrivate = call.session.record.visibility === "private";
@@ -118,7 +120,7 @@ export class SessionForker {
     request: ForkRequest,
     preset: Pick<SessionRecord, "id"> & Partial<AccessState>,
     storeServers: (sessionId: string) => readonly Statement[],
-    keep: (record: SessionRecord) => Statement[],
+    keep: KeepResponse,
   ): Promise<Session> {
     const source = call.session;
     const { tenantId, userId } = call.membership;
@@ -149,6 +151,7 @@ export class SessionForker {
     const added = forkSettingsEvents({ agentType, settings, userId }, isSameAgent, project);
     const initial = await this.#options.scopeOf(call, agentType, storeServers(source.record.id).length > 0);
     const scope = (await this.isOwnWork(call)) ? initial : inheritedScope(initial, preset.attemptOf != null);
+    let lacking: Pick<Session, "missingFolders"> = {};
     const fork = await this.#options.directory.createFrom(
       tenantId,
       {
@@ -171,8 +174,13 @@ export class SessionForker {
       async (record, log) => {
         if (chosen?.includeUncommitted) await this.#options.repositories.keepUncommitted(tenantId, record.id, chosen);
         record.source = sourceOf(record);
-        if (!filesOnly) return this.#fill(tenantId, source, { untilSeq, present, isSameAgent, added }, record, log);
         const { git, storage } = this.#options;
+        if (!filesOnly) {
+          const openTurn = await this.#fill(tenantId, source, { untilSeq, present, isSameAgent, added }, record, log);
+          const missing = await missingFolders(storage.layout, source.record, record.id);
+          if (missing.length > 0) lacking = { missingFolders: missing };
+          return openTurn;
+        }
         await forkCheckpoint(
           { git, layout: storage.layout, tenantId, original: source.record, fork: record, checkpoints: [] },
           filesOnly.checkpoint,
@@ -183,7 +191,7 @@ export class SessionForker {
         await storage.applyWal({ sessionId: record.id });
         return null;
       },
-      keep,
+      (record) => keep(record, lacking),
     );
     if (taken instanceof GitError) {
       fork.warn(`This fork may lack the commits and edits since the last turn of the original session. ${taken.message}`);
@@ -191,7 +199,7 @@ export class SessionForker {
     if (!filesOnly && !(await this.#options.configuration.copySession(tenantId, source.record.id, fork.record.id))) {
       fork.warn("The configuration of the original session could not be copied. If it has values, set them in this fork, or fork again.");
     }
-    return this.#options.sessions.announceCreation(call, fork);
+    return { ...(await this.#options.sessions.announceCreation(call, fork)), ...lacking };
   }
 
   /** Checks the agent, settings and MCP servers of a fork, and changes nothing. @throws GatewayError as for a new session */

@@ -147,6 +147,12 @@ PATH_MATCHES: Final = 50
 TURN_VERSION_BYTES: Final = 2147483648
 """Maximum total size of the file versions stored for one turn. `files_skipped` reports the files beyond it. In bytes."""
 
+IGNORED_FILES: Final = 1000
+"""Maximum number of files in ignored folders that are stored before a turn, for a rewind. A folder with more entries is not stored. In entries."""
+
+IGNORED_BYTES: Final = 16777216
+"""Maximum total size of the files in ignored folders that are stored before a turn. The smallest files of a folder come first. In bytes."""
+
 REWIND_PATHS: Final = 20
 """Maximum number of paths in a `session_rewound`. In entries."""
 

@@ -6,7 +6,9 @@ import java.util.List;
 
 /**
  * Effects that a rewind would have on the workspace as it is now.
- * <p>The ignore rules from before the turn decide which folders stay untouched. If a rewound turn has created a nested repository, its {@code .git}
+ * <p>The ignore rules from before the turn decide which folders are ignored. Such a folder gets its deleted files back, within {@code ignoredFiles}
+ * and {@code ignoredBytes}, and keeps its new ones.
+ * <p>If a rewound turn has created a nested repository, its {@code .git}
  * stays. Private files and folders get their permissions back, and files in read-only folders are restored like any others. A large file
  * that was only moved is moved back. If the gateway is killed during a rewind, the next rewind completes it.
  * @param deleted Files that it would delete. {@code .git} is the repository that a rewound turn has created.
@@ -16,6 +18,8 @@ import java.util.List;
  * <ul>
  * <li>Files that had no version, because they were placed between turns, moved out of an ignored folder, unreadable, or beyond {@code workspaceFiles}.
  * <li>Files that a turn has written in a folder which it no longer ignores.
+ * <li>Files of an ignored folder that were changed, or that were deleted and are too large. A path that ends with a slash is a folder with too many files, which was deleted wholly or in part.
+ * <li>Files that were written between turns, and that only a rewound turn has made git ignore.
  * <li>Files that only the last turn has changed, if a crash of the gateway has ended that turn.
  * <li>Files above 100 MiB that were changed or deleted. Other files of that size then stay too, because one of them may be an archive of it.
  * <li>For turns whose {@code file_changed} events have no {@code earlier}: files that were ignored before the turn or are older than it, and all files if versions were skipped.
@@ -57,6 +61,8 @@ public record RewindPreview(
      * <ul>
      * <li>Files that had no version, because they were placed between turns, moved out of an ignored folder, unreadable, or beyond {@code workspaceFiles}.
      * <li>Files that a turn has written in a folder which it no longer ignores.
+     * <li>Files of an ignored folder that were changed, or that were deleted and are too large. A path that ends with a slash is a folder with too many files, which was deleted wholly or in part.
+     * <li>Files that were written between turns, and that only a rewound turn has made git ignore.
      * <li>Files that only the last turn has changed, if a crash of the gateway has ended that turn.
      * <li>Files above 100 MiB that were changed or deleted. Other files of that size then stay too, because one of them may be an archive of it.
      * <li>For turns whose {@code file_changed} events have no {@code earlier}: files that were ignored before the turn or are older than it, and all files if versions were skipped.

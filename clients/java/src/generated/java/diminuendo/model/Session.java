@@ -34,6 +34,8 @@ import java.util.Map;
  * opened for none. Optional.
  * @param inPlace True if the workspace is the folder {@code cwd} itself, which is the project of an editor on the gateway's machine; absent otherwise.
  * Deleting the session leaves that folder as it is. A fork or an import has its own workspace. Optional.
+ * @param missingFolders Ignored folders of the original session that its fork lacks, wholly or in part, at most {@code rewindPreviewPaths}. Only the response to a
+ * fork has this field, and only if there are any. Optional.
  * @param repository Repository at GitHub that is in the workspace. Absent if the session began without one, or with {@code source}. Optional.
  * @param source Registered repository that is in the workspace. Absent if the session began without one. Optional.
  * @param changes Size of the changes against the merge base, as of the newest checkpoint. Absent if there is none. Optional.
@@ -68,6 +70,7 @@ public record Session(
     SessionUsage usage,
     String cwd,
     Boolean inPlace,
+    List<String> missingFolders,
     SessionRepository repository,
     SessionSource source,
     ChangeTotals changes,
@@ -101,6 +104,7 @@ public record Session(
     private SessionUsage usage;
     private String cwd;
     private Boolean inPlace;
+    private List<String> missingFolders;
     private SessionRepository repository;
     private SessionSource source;
     private ChangeTotals changes;
@@ -167,6 +171,11 @@ public record Session(
      * Deleting the session leaves that folder as it is. A fork or an import has its own workspace. Optional.
      */
     public Builder inPlace(boolean value) { this.inPlace = value; return this; }
+    /**
+     * Ignored folders of the original session that its fork lacks, wholly or in part, at most {@code rewindPreviewPaths}. Only the response to a
+     * fork has this field, and only if there are any. Optional.
+     */
+    public Builder missingFolders(List<String> value) { this.missingFolders = value; return this; }
     /** Repository at GitHub that is in the workspace. Absent if the session began without one, or with {@code source}. Optional. */
     public Builder repository(SessionRepository value) { this.repository = value; return this; }
     /** Registered repository that is in the workspace. Absent if the session began without one. Optional. */
@@ -194,6 +203,6 @@ public record Session(
     /** The latest landing of the session. Absent if it has none. Optional. */
     public Builder landing(LandingStatus value) { this.landing = value; return this; }
 
-    public Session build() { return new Session(id, name, agentType, status, projectId, metadata, instructions, restrictions, archived, createdAt, updatedAt, lastSeq, createdBy, visibility, members, attemptOf, excludesCreator, usage, cwd, inPlace, repository, source, changes, pullRequest, isPersonal, hasUnstoredFiles, isInTerminal, failure, reviewState, landing); }
+    public Session build() { return new Session(id, name, agentType, status, projectId, metadata, instructions, restrictions, archived, createdAt, updatedAt, lastSeq, createdBy, visibility, members, attemptOf, excludesCreator, usage, cwd, inPlace, missingFolders, repository, source, changes, pullRequest, isPersonal, hasUnstoredFiles, isInTerminal, failure, reviewState, landing); }
   }
 }
