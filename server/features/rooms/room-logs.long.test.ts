@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { copyFile, readFile, rename, rm, writeFile } from "node:fs/promises";
-import { expect, test } from "vitest";
+import { join } from "node:path";
+import { expect, test, vi } from "vitest";
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { RoomsFile } from "../../../generated/gateway/types.ts";
@@ -11,6 +12,7 @@ import { openTestStorage } from "../../core/storage/testing/test-storage.ts";
 import { readRows } from "../../test/fixtures/disk-state.ts";
 import { SseClient } from "../../test/fixtures/sse-client.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { RoomLogs } from "./room-logs.ts";
 import { BOB, CAROL, joinRoom, OWNER, roomEvents, startRoomsGateway, trigger } from "./testing/rooms-gateway.ts";
 import { openSocket } from "./testing/socket-io-client.ts";
 
@@ -44,24 +46,33 @@ test("retention keeps the newest events of each name and all recent ones, and on
   expect(await resume(5, ["*"])).toEqual(["continued", 6, 7]);
 });
 
-test("deleting a room deletes its log; a log that has no room is kept for a week", async () => {
+test("a log is deleted with its room, or by the sweep if that fails, but not because its definition is missing", async () => {
   const first = await startRoomsGateway({ predefinedRooms });
   const { dataDir } = first;
   const logs = () => {
     const sql = "SELECT room_id || iif(orphaned_at IS NULL, '', '?') AS id FROM logs ORDER BY room_id";
     return readRows<{ id: string }>(new Layout(dataDir).rooms("acme"), sql).map(({ id }) => id);
   };
-  for (const id of ["deleted", "kept"]) await first.create(BOB, { id, name: id });
-  for (const id of ["deleted", "kept", "inbox:bob", "chat", "open"]) await first.call(BOB, "POST", `/${id}/events`, { event: "message" });
+  for (const id of ["deleted", "kept", "left"]) await first.create(BOB, { id, name: id });
+  for (const id of ["deleted", "kept", "left", "inbox:bob", "chat"]) await first.call(BOB, "POST", `/${id}/events`, { event: "message" });
   await first.call(BOB, "DELETE", "/deleted");
-  expect(logs()).toEqual(["chat", "inbox:bob", "kept", "open"]);
+  const failing = vi.spyOn(RoomLogs.prototype, "delete").mockRejectedValueOnce(new Error("killed"));
+  await first.call(BOB, "DELETE", "/left");
+  failing.mockRestore();
+  expect(logs()).toEqual(["chat", "inbox:bob", "kept", "left?"]);
   await first.close();
-  const without = await startRoomsGateway({ dataDir });
-  await expect.poll(logs).toEqual(["chat?", "inbox:bob", "kept", "open?"]);
-  await without.close();
-  const later = await startRoomsGateway({ dataDir, predefinedRooms: { chat: { name: "Chat" } }, now: () => Date.now() + 7 * DAY });
-  await expect.poll(logs).toEqual(["chat", "inbox:bob", "kept"]);
-  expect((await later.page(BOB, "kept")).lastSeq).toBe(1);
+  const store = join(dataDir, "concordance");
+  await rename(store, `${store}.lost`);
+  for (const days of [7, 14]) {
+    const without = await startRoomsGateway({ dataDir, now: () => Date.now() + days * DAY });
+    await without.app.opened;
+    await expect.poll(logs).toEqual(["chat", "inbox:bob", "kept"]);
+    await without.close();
+  }
+  await rm(store, { recursive: true, force: true });
+  await rename(`${store}.lost`, store);
+  const later = await startRoomsGateway({ dataDir, predefinedRooms });
+  expect([(await later.page(BOB, "kept")).lastSeq, (await later.page(BOB, "chat")).lastSeq]).toEqual([1, 1]);
   expect(readRows(new Layout(dataDir).rooms("acme"), "SELECT 1 FROM events WHERE log NOT IN (SELECT number FROM logs)")).toEqual([]);
 });
 

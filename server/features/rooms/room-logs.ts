@@ -28,7 +28,7 @@ export interface StoredLog {
   readonly roomId: string;
   /** 1 if it has events that retention has not examined. */
   readonly isUnpruned: number;
-  /** Time since which it has no room, in Unix milliseconds; null if it has one. */
+  /** Time at which its deletion was recorded, in Unix milliseconds; null if it was not. */
   readonly orphanedAt: number | null;
 }
 
@@ -150,7 +150,7 @@ export class RoomLogs implements RoomStorage {
     return Math.min(total, LIMITS.roomHistoryBytes);
   }
 
-  /** Creates a log with events, before its room exists. If the room never does, a sweep removes the log. */
+  /** Creates a log with events, before its room exists. */
   async create(logId: string, roomId: string, events: readonly string[]): Promise<void> {
     await this.open(logId, roomId);
     await this.insert(logId, events);
@@ -163,7 +163,7 @@ export class RoomLogs implements RoomStorage {
     return this.storage.query<StoredLog>(this.database, sql, []);
   }
 
-  /** Records since when a log has no room. @param time Unix milliseconds; null if it has one again */
+  /** Records that the sweep may delete a log without a room. @param time Unix milliseconds; null to withdraw that */
   async markOrphaned(logId: string, time: number | null): Promise<void> {
     await this.storage.transact(this.database, [{ sql: "UPDATE logs SET orphaned_at = ? WHERE id = ?", params: [time, logId] }]);
   }

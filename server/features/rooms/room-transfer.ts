@@ -38,7 +38,11 @@ export class RoomTransfer {
       const definition = (await import("./room-record.ts")).toDefinition(tenantId, id, record, 0);
       if (rooms.get(id)?.channel.logId === definition.logId) return null;
       if (history.length > 0) await logs.create(definition.logId, id, history);
-      const room = await rooms.create(definition, null);
+      const room = await rooms.create(definition, null).catch(async (error: unknown) => {
+        // The sweep withdraws the mark if the room was stored after all.
+        if (history.length > 0) await logs.markOrphaned(definition.logId, Date.now());
+        throw error;
+      });
       if (history.length === 0) return null;
       quota.markChanged(room);
       await quota.settle();

@@ -30,6 +30,8 @@ export interface StoredRoomsOptions extends Pick<ModuleContext, "logger" | "now"
   readonly rooms: () => Rooms;
   /** IDs of predefined rooms, which hide stored ones. */
   readonly hidden: ReadonlySet<string>;
+  /** Records that a room is about to be deleted, because a kill may leave its log behind. */
+  readonly noteDeletion: (logId: string) => Promise<void>;
 }
 
 /** Delay before the rooms are read again after a failure, in ms. */
@@ -108,8 +110,9 @@ export class StoredRooms implements DefinitionStore {
   delete(id: string, by: RoomUser | null, check?: (current: RecordedDefinition) => void): Promise<void> {
     return this.#basedOn(id, async (configuration, current) => {
       check?.(current);
+      await this.#options.noteDeletion(current.logId);
       await writeAs(by, (actor) => configuration.delete(this.#namespace, id, { cas: current.version, actor }));
-      await this.#apply(id, null);
+      await this.#apply(id, null, true);
     });
   }
 
@@ -161,7 +164,7 @@ export class StoredRooms implements DefinitionStore {
       if (change === null) return this.#readAll(configuration);
       const known = this.#known.get(change.key);
       const isKnown = known === undefined ? change.op !== "set" : known.revision >= change.revision;
-      if (!isKnown) await this.#read(configuration, change.key);
+      if (!isKnown) await this.#read(configuration, change.key, change.op !== "set");
     };
     this.#inTurn(read).catch((error: unknown) => {
       if (this.#isClosed) return;
@@ -171,9 +174,9 @@ export class StoredRooms implements DefinitionStore {
     });
   }
 
-  async #read(configuration: TenantConfiguration, id: string): Promise<void> {
+  async #read(configuration: TenantConfiguration, id: string, isDeleted = false): Promise<void> {
     const [entry = null] = await configuration.readNow([{ namespace: this.#namespace, key: id }]);
-    await this.#apply(id, entry);
+    await this.#apply(id, entry, isDeleted);
   }
 
   async #readAll(configuration: TenantConfiguration): Promise<void> {
@@ -181,13 +184,17 @@ export class StoredRooms implements DefinitionStore {
     for (const id of new Set([...this.#known.keys(), ...entries.keys()])) await this.#apply(id, entries.get(id) ?? null);
   }
 
-  /** Makes a room of this process match its entry. Other programs can write to the store, so the entry may be invalid. */
-  async #apply(id: string, entry: Entry | null): Promise<void> {
+  /**
+   * Makes a room of this process match its entry. Other programs can write to the store, so the entry may be invalid.
+   *
+   * @param isDeleted whether a missing entry is known to be deleted. Otherwise the store may have lost it, and the room's log stays
+   */
+  async #apply(id: string, entry: Entry | null, isDeleted = false): Promise<void> {
     const { tenantId, rooms, hidden, logger } = this.#options;
     if (this.#isClosed || this.#known.get(id)?.revision === entry?.revision) return;
     if (entry === null) {
       this.#known.delete(id);
-      if (!hidden.has(id)) await rooms().forget(id);
+      if (!hidden.has(id)) await rooms().forget(id, { keepsLog: !isDeleted });
       return;
     }
     const violations = isRoomId(id) ? specViolations(entry.value) : [{ path: "/id", message: "must be the ID of a room" }];

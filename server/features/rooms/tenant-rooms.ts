@@ -27,7 +27,7 @@ export interface TenantRoomsOptions extends RoomLogsOptions, Pick<ModuleContext,
   readonly members: Pick<MemberDirectory, "read">;
 }
 
-/** Time for which a log without a room is kept, in ms. The room may be missing by mistake, for example in `ROOMS_FILE`. */
+/** Time after which the sweep removes a log that the deletion of its room has left, in ms. */
 const ORPHAN_MS = 7 * 24 * 60 * 60_000;
 
 /** The rooms of a tenant, with their definitions and their logs. */
@@ -46,7 +46,10 @@ export class TenantRooms {
     this.tenantId = tenantId;
     this.#options = options;
     this.logs = logs;
-    this.stored = new StoredRooms({ tenantId, store, rooms: () => this.rooms, hidden: new Set(predefined.map(([id]) => id)), now, logger });
+    const hidden = new Set(predefined.map(([id]) => id));
+    const noteDeletion = (logId: string) =>
+      logs.markOrphaned(logId, now()).catch((error: unknown) => logger.warn({ error }, "noting the deletion of a room failed"));
+    this.stored = new StoredRooms({ tenantId, store, rooms: () => this.rooms, hidden, noteDeletion, now, logger });
     this.rooms = new Rooms({
       storage: this.logs,
       namespace: tenantId,
@@ -107,7 +110,10 @@ export class TenantRooms {
     return (config.devMode && userId.startsWith(GUEST)) || (await members.read(this.tenantId, userId)) !== undefined;
   }
 
-  /** Removes the old events that an earlier process has left, and the logs that have had no room for some days. */
+  /**
+   * Removes the old events that an earlier process has left, and the logs whose deletion is recorded. Any other log without a room stays:
+   * the store, the registry or `ROOMS_FILE` may be lost or outdated.
+   */
   async sweep(): Promise<void> {
     const { now } = this.#options;
     await this.quota.reconcile();
@@ -119,8 +125,7 @@ export class TenantRooms {
       if (isLive || stored.has(logId)) {
         if (orphanedAt !== null) await this.logs.markOrphaned(logId, null);
         if (isLive && isUnpruned === 1) await this.#prune(roomId);
-      } else if (orphanedAt === null) await this.logs.markOrphaned(logId, now());
-      else if (now() - orphanedAt >= ORPHAN_MS) await this.logs.delete(logId);
+      } else if (orphanedAt !== null && now() - orphanedAt >= ORPHAN_MS) await this.logs.delete(logId);
     }
   }
 

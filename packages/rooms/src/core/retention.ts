@@ -31,10 +31,10 @@ export class Retention {
     clearInterval(this.#timer);
   }
 
-  /** Deletes the log of a room that does not exist any longer. */
-  async forget(room: Room): Promise<void> {
+  /** Closes the log of a room that does not exist any longer, and deletes it unless it is to be kept. */
+  async forget(room: Room, keepsLog = false): Promise<void> {
     const { logId } = room.channel;
-    const deleted = this.#delete(room, this.#deletions.get(logId));
+    const deleted = this.#delete(room, keepsLog, this.#deletions.get(logId));
     const end = Promise.allSettled([deleted]).then(() => {
       if (this.#deletions.get(logId) === end) this.#deletions.delete(logId);
     });
@@ -47,14 +47,14 @@ export class Retention {
     return this.#deletions.get(logId);
   }
 
-  async #delete(room: Room, earlier: Promise<void> | undefined): Promise<void> {
+  async #delete(room: Room, keepsLog: boolean, earlier: Promise<void> | undefined): Promise<void> {
     const { channel } = room;
     await earlier;
     await channel.pruning;
     if (!channel.isClosed) await (await channel.open()).log.whenPersisted();
-    await this.#history.evictAll(room);
+    if (!keepsLog) await this.#history.evictAll(room);
     channel.close();
-    await this.#storage.delete(channel.logId);
+    if (!keepsLog) await this.#storage.delete(channel.logId);
   }
 
   /** Removes the old events of a room now. */

@@ -119,7 +119,7 @@ export class Rooms {
   }
 
   /** Removes a room and its events, but not its stored definition. Clients are notified first. */
-  async forget(roomId: string): Promise<void> {
+  async forget(roomId: string, { keepsLog = false } = {}): Promise<void> {
     const room = this.#rooms.get(roomId);
     if (room === undefined) return;
     this.#notify({ type: "deleted", room });
@@ -130,7 +130,7 @@ export class Rooms {
     }
     room.end();
     this.#rooms.delete(roomId);
-    await this.#retention.forget(room);
+    await this.#retention.forget(room, keepsLog);
     this.hooks.notify("onDeleted", room);
   }
 
