@@ -8,6 +8,7 @@ import { testLog } from "../../core/observability/testing/test-log.ts";
 import { stub } from "../../core/request/testing/access-checks.ts";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { ALONE } from "../../core/util/gateways.ts";
+import { ON_DISK } from "../../core/util/small-files.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { Objects } from "./objects/objects.ts";
 import { S3Store } from "./objects/s3-store.ts";
@@ -59,7 +60,7 @@ test("a purge fails if the store confirms deletions and keeps the objects", asyn
     stub({
       layout: new Layout(await temporaryFolder()),
       bucket,
-      files: { objectsIn: () => store, isOwner: async () => true },
+      files: { objectsIn: () => store, isOwner: async () => true, keys: ON_DISK },
       gateways: ALONE,
     }),
   );

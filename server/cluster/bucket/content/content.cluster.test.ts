@@ -17,6 +17,7 @@ import { entriesOf } from "../../../features/import-export/testing/archives.ts";
 import { TransferClient } from "../../../features/import-export/testing/transfer-client.ts";
 import { DATA_BYTES, fillWorkspace } from "../../../features/storage/testing/filled-workspace.ts";
 import { ADA, apiOf, filesWith, formWith, GIL, OPERATOR, whenPurged } from "../../../features/tenants/testing/test-tenants.ts";
+import { Objects } from "../../../files/uploads/objects/objects.ts";
 import { S3Store } from "../../../files/uploads/objects/s3-store.ts";
 import { beginAppending, FilesUser, hashOf } from "../../../files/uploads/testing/files-gateway.ts";
 import { sh } from "../../../sessions/restoring/testing/git-work.ts";
@@ -136,4 +137,27 @@ test("a front searches, measures, exports and purges the files of a worker; an i
     const read = async (path: string) => (await gil.fetch("GET", `sessions/${report?.sessionIds[0]}/files/raw?path=${path}`)).bytes();
     expect([problems, (await read("late.txt")).length, (await read("data")).length]).toEqual([[], 4, DATA_BYTES]);
   }
+});
+
+test("the sweep completes a deletion that an outage has prevented, and spares uploads that the database does not know", async () => {
+  const { cluster, start, keysIn, addForeign } = await open();
+  const first = await start("front");
+  await first.app.opened;
+  const id = await first.files.upload("deleted");
+  await addForeign(`acme/objects/${hashOf("newer").slice(0, 2)}/${hashOf("newer")}`);
+  vi.spyOn(S3Client.prototype, "send").mockRejectedValue(new Error("away"));
+  await first.files.ask("DELETE", `/files/${id}?permanent=true`);
+  vi.restoreAllMocks();
+  const stored = async () => {
+    const keys = await keysIn("acme/objects");
+    return ["deleted", "newer"].filter((text) => keys.some((key) => key?.endsWith(hashOf(text))));
+  };
+  expect(await stored()).toEqual(["deleted", "newer"]);
+  await first.close();
+  await cluster.query("DELETE FROM facts WHERE name = 'sweptAt'");
+  const sweep = vi.spyOn(Objects.prototype, "sweep");
+  onTestFinished(() => sweep.mockRestore());
+  await cluster.start({ now: () => Date.now() + 2 * 24 * 60 * 60 * 1000 });
+  await expect.poll(() => sweep.mock.settledResults[0]?.type).toBe("fulfilled");
+  expect(await stored()).toEqual(["newer"]);
 });

@@ -36,7 +36,7 @@ export interface ObjectsOptions extends Pick<ModuleContext, "gate" | "gateways" 
   /** Null if objects are kept on the disk. */
   readonly bucket: BucketConfig | null;
   /** The file store of a cluster may have opened that bucket. It checks that the bucket is the right one. */
-  readonly files: Pick<FileStore, "objectsIn" | "isOwner">;
+  readonly files: Pick<FileStore, "objectsIn" | "isOwner" | "keys">;
   /** Whether a file of the tenant, which may be deleted, has this content. */
   readonly isUsed: (tenantId: string, hash: string) => Promise<boolean>;
 }
@@ -59,8 +59,7 @@ export class Objects {
   readonly #options: ObjectsOptions;
   readonly #disk: DiskStore;
   readonly #ofCluster: Bucket | null;
-  /** Null in a cluster that has all its files in the bucket. It has no lasting disk, and sweeps by listing the bucket. */
-  readonly #loose: LooseObjects | null;
+  readonly #loose: LooseObjects;
   #opening: Promise<Bucket> | undefined;
   /** Writes and removals, by tenant and hash. */
   readonly #locks: Queue;
@@ -73,7 +72,7 @@ export class Objects {
     this.#disk = new DiskStore(options.layout);
     const store = options.files.objectsIn("objects");
     this.#ofCluster = store && { store, owner: options.files };
-    this.#loose = store === null ? new LooseObjects(options.layout.looseObjects) : null;
+    this.#loose = new LooseObjects(options.files.keys, options.layout.looseObjects);
   }
 
   /** Stores contents, and then records their files. Removes the contents again if the files are not recorded. */
@@ -133,7 +132,7 @@ export class Objects {
   /** Lets the sweep remove an object if it has no file. Call it before a file is removed, because a kill may prevent `release`. */
   async note(tenantId: string, hash: string): Promise<void> {
     // Files can be removed on a full disk, too.
-    await this.#loose?.add(tenantId, hash).catch((error: unknown) => {
+    await this.#loose.add(tenantId, hash).catch((error: unknown) => {
       this.#options.logger.warn({ tenantId, error }, "noting an object failed");
     });
   }
@@ -154,7 +153,7 @@ export class Objects {
   async sweep(tenantId: string, used: ReadonlySet<string>, before: number, signal: AbortSignal): Promise<void> {
     const isStopped = () => signal.aborted || !this.#options.gate.isActive(tenantId);
     const target = await this.#store();
-    for await (const { hash, storedAt } of (this.#loose ?? target).list(tenantId)) {
+    for await (const { hash, storedAt } of this.#loose.list(tenantId)) {
       if (isStopped()) return;
       if (storedAt < before) await (used.has(hash) ? this.#forgetUsed(tenantId, hash) : this.#removeUnused(tenantId, hash));
     }
@@ -170,7 +169,7 @@ export class Objects {
   async sweepPurged(): Promise<void> {
     // Also renews the ownership if no tenant is active.
     if (!(await (await this.#bucket())?.owner.isOwner())) return;
-    for (const tenantId of (await this.#loose?.tenantIds()) ?? []) {
+    for (const tenantId of await this.#loose.tenantIds()) {
       if (this.#options.gate.closedState(tenantId) === "purged") await this.removeAll(tenantId);
     }
   }
@@ -193,8 +192,8 @@ export class Objects {
       await store.removeUnfinished(tenantId, Number.POSITIVE_INFINITY);
       for await (const _left of store.list(tenantId)) throw notDeleted();
     }
-    await this.#loose?.removeTenant(tenantId);
-    if (!isOwner) for await (const { hash } of bucket.store.list(tenantId)) await this.#loose?.add(tenantId, hash);
+    await this.#loose.removeTenant(tenantId);
+    if (!isOwner) for await (const { hash } of bucket.store.list(tenantId)) await this.#loose.add(tenantId, hash);
     return removed;
   }
 
@@ -217,14 +216,13 @@ export class Objects {
       const bucket = await this.#bucket();
       if (bucket !== null && !(await bucket.owner.isOwner())) return;
       await bucket?.store.remove(tenantId, hash);
-      await this.#loose?.remove(tenantId, hash);
+      await this.#loose.remove(tenantId, hash);
     });
   }
 
   async #forgetUsed(tenantId: string, hash: string): Promise<void> {
-    if (this.#loose === null) return;
     // The file may have been removed meanwhile. If it is removed later, `#removeUnused` writes the note again.
-    await this.#locked(tenantId, hash, async () => (await this.#options.isUsed(tenantId, hash)) && this.#loose?.remove(tenantId, hash));
+    await this.#locked(tenantId, hash, async () => (await this.#options.isUsed(tenantId, hash)) && this.#loose.remove(tenantId, hash));
   }
 
   #move(tenantId: string, hash: string, target: ObjectStore): Promise<void> {
