@@ -43,7 +43,7 @@ const databases = (...paths: string[]) => paths.flatMap((path) => ["", "-wal", "
 /** The first rule that matches a path applies. */
 const RULES: readonly FolderRule[] = [
   { ...COPIED, isMixed: true, paths: ["identity", "tenants", "tenants/*", "sessions", "sessions/*"] },
-  { ...COPIED, paths: ["api-keys", "assistant.json", "audiences.json", "podium", "sandbox-defaults", "workspaces"] },
+  { ...COPIED, paths: ["api-keys", "assistant.json", "audiences.json", "sandbox-defaults", "workspaces"] },
   { ...COPIED, paths: below("tenants/*", "mirrors", "objects", "skills", "uploads") },
   { ...COPIED, paths: below("sessions/*", "workspace", "baseline", "blobs", "checkpoints", "checkpoints.pack", "branches", "saved") },
   { ...COPIED, paths: below("sessions/*", "home", "home.json", "agent.json", "key-placeholder", "no-sign-in", "transcripts") },
@@ -94,6 +94,8 @@ const RULES: readonly FolderRule[] = [
   { ...OMITTED, stays: true, paths: ["programs", UNPACKED, "restore-unfinished", `${REPLACED}*`] },
   // A copy must not pass for its original.
   { ...OMITTED, stays: true, paths: ["folder-id*"] },
+  // A copy must not delete the instances of its original.
+  { backup: "omit", move: "copy", stays: true, paths: ["podium"] },
 ];
 
 const MATCHERS = RULES.map((rule) => {
