@@ -17,11 +17,14 @@ if [ "${1:-}" = check ]; then
   exit
 fi
 
+# SeaweedFS syncs nothing that arrives through S3, not even with its option -fsync. The file system does, and new files inherit that.
+find . \( -type d -o -type f \) -exec chattr +S {} + ||
+  echo "This volume does not support synchronous writes (chattr +S). A power cut may lose the last writes." >&2
+
 (
   until answers; do sleep 1; done
   until has_bucket; do
     weed shell -master=127.0.0.1:9333 <<END || true
-fs.configure -locationPrefix=/buckets/diminuendo/ -fsync -apply
 s3.bucket.create -name diminuendo
 END
     sleep 1

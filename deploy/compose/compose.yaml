@@ -3,7 +3,7 @@
 # Further variables of the gateways go into gateway.env, where those that these two files set have no effect. .env can set:
 # - IMAGE: your own image, built FROM ours, with the programs of your agents. Compose never pulls it, so run `docker pull` first.
 # - GATEWAY_MEMORY, FRONT_MEMORY, DATABASE_MEMORY, BUCKET_MEMORY, PROXY_MEMORY: memory limits. The first includes the agents.
-# - OBJECTS_URL: another bucket, before the first start. SeaweedFS keeps one copy here, and may lose its last writes in a power cut.
+# - OBJECTS_URL: another bucket, before the first start. SeaweedFS keeps one copy here.
 # - SANDBOX: whether workers may start without sandboxes.
 # - SUBNET: the first three numbers of the network `gateways`. Change it if Docker reports an overlap.
 # - BLOCK_OUTGOING: `true` removes the route out of that network. Compose cannot filter by destination, so attach a forward proxy to the
