@@ -1637,7 +1637,7 @@ func (s *FilesService) Usage(ctx context.Context, options ...CallOption) (*FileU
 // Create uploads files, for example to send them with prompts (`fileId`). The body is a form (`multipart/form-data`) with one or more
 // files, at most `uploadedFiles`; other fields are ignored. Fails with `FILE_TOO_LARGE` if a file exceeds `uploadBytes`, or all
 // together exceed `uploadFormBytes`. If the request fails or is cut off, nothing is stored; `/api/v1/uploads` can resume instead. A
-// file that no prompt has used is deleted `unusedUploadTime` after its upload, unless `keep` is set.
+// file stays until somebody deletes it, except for a `draft`.
 //
 // The form has to arrive within an hour. The SDKs send one form, except that `uploadFile` of the TypeScript SDK uses a resumable upload
 // above 16 MiB, or above 1 MiB with `onProgress`. With its `resumeKey`, another process can continue that upload.

@@ -7441,9 +7441,12 @@ type FileUsage struct {
 
 // FilesCreateParams: Parameters of `POST /api/v1/files`.
 type FilesCreateParams struct {
-	// Keep the files until somebody deletes them, even if no prompt uses them. Default: `false`.
+	// Keep the files visible to others, even if their first use is in a private session. Default: `false`.
 	Keep *bool `query:"keep"`
-	// Hide the files from others until a prompt uses them, for example one in a private session. Excludes `keep`. Default: `false`.
+	// Hide the files from others until a prompt uses them, for example one in a private session. If none does, they are deleted after
+	// `unusedUploadTime`. Excludes `keep`.
+	//
+	// Default: `false`.
 	Draft *bool `query:"draft"`
 }
 
@@ -7556,9 +7559,9 @@ type UploadsCreateParams struct {
 	// Size of the file in bytes. Fails with `FILE_TOO_LARGE` above `uploadBytes`, or `importUploadBytes` for an import.
 	UploadLength int64 `header:"upload-length"`
 	// Properties of the file, separated by commas. Each is a key, a space and a value in base64. The keys are `filename` (or `name`),
-	// `filetype` (or `type`), `fingerprint`, `keep` and `purpose`; others are ignored. With `keep` set to `true`, the file stays even if
-	// no prompt uses it. With `purpose` set to `import`, only the caller can read it, and it is removed after `unusedUploadTime`. With
-	// `draft`, only the caller sees it until a prompt uses it.
+	// `filetype` (or `type`), `fingerprint`, `keep` and `purpose`; others are ignored. With `keep` set to `true`, a private session does
+	// not hide the file. With `purpose` set to `import`, only the caller can read it, and it is removed after `unusedUploadTime`. With
+	// `draft`, only the caller sees it until a prompt uses it; if none does, it is deleted after the same time.
 	UploadMetadata *string `header:"upload-metadata"`
 }
 

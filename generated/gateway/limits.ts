@@ -76,7 +76,7 @@ export const LIMITS = {
   deletedFileTime: 604800000,
   /** Maximum number of files in an upload. In files. */
   uploadedFiles: 20,
-  /** Time after its upload at which a file that no prompt has used is deleted. Checked once a day. In ms. */
+  /** Time after its upload at which a draft that no prompt has used is deleted, and an import archive is removed. Checked once a day. In ms. */
   unusedUploadTime: 604800000,
   /** Maximum size of a skill as a ZIP archive. In bytes. */
   skillBytes: 10485760,

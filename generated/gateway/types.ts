@@ -10093,7 +10093,7 @@ export type RoomVisibility = "public" | "private";
  * Content of the file named by `ROOMS_FILE`: predefined rooms by their ID.
  *
  * The file may have comments, and `diminuendo doctor` checks it. A predefined room hides a stored room with the same ID. If a room is
- * removed from the file, its events are deleted after seven days, as is the inbox of a removed member.
+ * removed from the file, its events stay, and return with the room.
  */
 export type RoomsFile = Record<string, PredefinedRoom>;
 

@@ -116,7 +116,7 @@ enum Limit {
   /** Maximum number of files in an upload. */
   @unit("files") uploadedFiles: 20,
 
-  /** Time after its upload at which a file that no prompt has used is deleted. Checked once a day. */
+  /** Time after its upload at which a draft that no prompt has used is deleted, and an import archive is removed. Checked once a day. */
   @unit("ms") unusedUploadTime: 604800000,
 
   /** Maximum size of a skill as a ZIP archive. */

@@ -183,7 +183,7 @@ interface Files {
    * Uploads files, for example to send them with prompts (`fileId`). The body is a form (`multipart/form-data`) with one or more
    * files, at most `uploadedFiles`; other fields are ignored. Fails with `FILE_TOO_LARGE` if a file exceeds `uploadBytes`, or all
    * together exceed `uploadFormBytes`. If the request fails or is cut off, nothing is stored; `/api/v1/uploads` can resume instead. A
-   * file that no prompt has used is deleted `unusedUploadTime` after its upload, unless `keep` is set.
+   * file stays until somebody deletes it, except for a `draft`.
    *
    * The form has to arrive within an hour. The SDKs send one form, except that `uploadFile` of the TypeScript SDK uses a resumable upload
    * above 16 MiB, or above 1 MiB with `onProgress`. With its `resumeKey`, another process can continue that upload.
@@ -205,10 +205,13 @@ interface Files {
   create(
     ...IdempotentRequest,
 
-    /** Keep the files until somebody deletes them, even if no prompt uses them. */
+    /** Keep the files visible to others, even if their first use is in a private session. */
     @query keep?: boolean = false,
 
-    /** Hide the files from others until a prompt uses them, for example one in a private session. Excludes `keep`. */
+    /**
+     * Hide the files from others until a prompt uses them, for example one in a private session. If none does, they are deleted after
+     * `unusedUploadTime`. Excludes `keep`.
+     */
     @query draft?: boolean = false,
 
     @header contentType: "multipart/form-data",

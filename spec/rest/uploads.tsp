@@ -89,9 +89,9 @@ interface Uploads {
 
     /**
      * Properties of the file, separated by commas. Each is a key, a space and a value in base64. The keys are `filename` (or `name`),
-     * `filetype` (or `type`), `fingerprint`, `keep` and `purpose`; others are ignored. With `keep` set to `true`, the file stays even if
-     * no prompt uses it. With `purpose` set to `import`, only the caller can read it, and it is removed after `unusedUploadTime`. With
-     * `draft`, only the caller sees it until a prompt uses it.
+     * `filetype` (or `type`), `fingerprint`, `keep` and `purpose`; others are ignored. With `keep` set to `true`, a private session does
+     * not hide the file. With `purpose` set to `import`, only the caller can read it, and it is removed after `unusedUploadTime`. With
+     * `draft`, only the caller sees it until a prompt uses it; if none does, it is deleted after the same time.
      */
     @header("Upload-Metadata") uploadMetadata?: string,
   ): {

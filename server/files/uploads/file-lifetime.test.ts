@@ -11,7 +11,7 @@ test("a deleted file can be restored until its time is over, by its uploader and
   const { ada, member, clock } = await startFilesGateway();
   const [max, eve] = [await member("max", "member"), await member("eve", "member")];
   const { id, expiresAt } = (await max.post("a")).body;
-  expect(expiresAt).toBe(new Date(clock.now + LIMITS.unusedUploadTime).toISOString());
+  expect(expiresAt).toBeUndefined();
   await max.ask("DELETE", `/files/${id}`);
   const times = { deletedAt: new Date(clock.now).toISOString(), expiresAt: new Date(clock.now + LIMITS.deletedFileTime).toISOString() };
   const lists = await Promise.all([max, ada, eve].map((user) => user.list("?deleted=true")));

@@ -115,7 +115,7 @@ export function purge(actor: Actor, row: FileRow, now: number, [condition, ...pa
   ];
 }
 
-/** Returns the version of a file. Only its expiry can change, and only once. */
+/** Returns the version of a file. It changes once, with the first use, which ends the expiry of a draft. */
 export function fileVersion({ used_at, created_at }: NewFileRow): number {
   return used_at === null || used_at === created_at ? 1 : 2;
 }
@@ -131,10 +131,10 @@ export function toUploadedFile(row: NewFileRow): UploadedFile {
 }
 
 /** Returns the time at which a file is deleted or removed; infinity if it stays. */
-function expiryTime({ created_at, used_at, deleted_at, expires_at }: NewFileRow): number {
+function expiryTime({ created_at, used_at, is_private, deleted_at, expires_at }: NewFileRow): number {
   const fixed = expires_at ?? Number.POSITIVE_INFINITY;
   if (deleted_at !== null) return Math.min(fixed, deleted_at + LIMITS.deletedFileTime);
-  return used_at === null ? created_at + LIMITS.unusedUploadTime : fixed;
+  return used_at === null && is_private === PRIVACY.draft ? created_at + LIMITS.unusedUploadTime : fixed;
 }
 
 function auditedState({ mime_type: mimeType, size, hash }: NewFileRow) {

@@ -8,6 +8,7 @@ import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { until } from "../../test/fixtures/concordance-process.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
+import { FilesUser } from "./testing/files-gateway.ts";
 
 const ADA = "acme~ada";
 
@@ -149,12 +150,14 @@ test("an upload that is repeated with its key is stored once, and the key belong
   expect(((await (await get(gateway, "")).json()) as { items: unknown[] }).items).toHaveLength(1);
 });
 
-test("a file that no prompt has used is deleted after its time, one that was used stays", async () => {
+test("a draft that no prompt has used is deleted after its time; a used one and an ordinary upload stay", async () => {
   const clock = { now: Date.now() };
   const first = await startTestGateway({ withTokens: true, now: () => clock.now });
-  const [unused, used] = [await upload(first, "unused.txt", "a"), await upload(first, "used.txt", "b")];
+  const draft = async (content: string) => (await new FilesUser(first.url, ADA).post(content, { query: "?draft=true" })).body;
+  const [ordinary, unused, used] = [await upload(first, "ordinary.txt", "d"), await draft("a"), await draft("b")];
+  expect(unused.expiresAt).toBe(new Date(clock.now + LIMITS.unusedUploadTime).toISOString());
   clock.now++;
-  const younger = await upload(first, "younger.txt", "c");
+  const younger = await draft("c");
   const session = await first.request("POST", "/api/v1/sessions", { token: ADA, body: { agentType: "echo" } });
   const turns = `/api/v1/sessions/${((await session.json()) as { id: string }).id}/turns`;
   const body = { text: "Read it", attachments: [{ fileId: used.id }] };
@@ -162,7 +165,7 @@ test("a file that no prompt has used is deleted after its time, one that was use
   await first.close();
   clock.now += LIMITS.unusedUploadTime;
   const second = await startTestGateway({ withTokens: true, dataDir: first.dataDir, now: () => clock.now });
-  const statusOf = async ({ id }: Upload) => (await get(second, `/${id}`)).status;
+  const statusOf = async ({ id }: { id: string }) => (await get(second, `/${id}`)).status;
   await until("the unused file is deleted", async () => (await statusOf(unused)) === 404);
-  expect(await Promise.all([used, younger].map(statusOf))).toEqual([200, 200]);
+  expect(await Promise.all([ordinary, used, younger].map(statusOf))).toEqual([200, 200, 200]);
 });

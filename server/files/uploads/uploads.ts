@@ -38,7 +38,7 @@ export interface NewFile {
 /** A new file whose content is in a local file. */
 export interface LocalFile extends Omit<NewFile, "mimeType">, ContentFacts {
   readonly path: string;
-  /** Whether the file stays if no prompt uses it. */
+  /** Whether the file counts as used, so that a private session does not hide it. */
   readonly isKept: boolean;
   /** Whether the file counts against the quota, or does so already as an unfinished upload. */
   readonly quota: "counted" | "reserved" | "exempt";

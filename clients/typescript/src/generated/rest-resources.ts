@@ -1491,9 +1491,12 @@ export interface FilesCreateParams {
    * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
-  /** Keep the files until somebody deletes them, even if no prompt uses them. */
+  /** Keep the files visible to others, even if their first use is in a private session. */
   readonly keep?: boolean;
-  /** Hide the files from others until a prompt uses them, for example one in a private session. Excludes `keep`. */
+  /**
+   * Hide the files from others until a prompt uses them, for example one in a private session. If none does, they are deleted after
+   * `unusedUploadTime`. Excludes `keep`.
+   */
   readonly draft?: boolean;
   /** The files, or a form that contains them. The name of a `Blob` is `blob`; use a `File` to name it. */
   readonly body: RestFiles;
@@ -1573,9 +1576,9 @@ export interface UploadsCreateParams {
   readonly uploadLength: Count;
   /**
    * Properties of the file, separated by commas. Each is a key, a space and a value in base64. The keys are `filename` (or `name`),
-   * `filetype` (or `type`), `fingerprint`, `keep` and `purpose`; others are ignored. With `keep` set to `true`, the file stays even if
-   * no prompt uses it. With `purpose` set to `import`, only the caller can read it, and it is removed after `unusedUploadTime`. With
-   * `draft`, only the caller sees it until a prompt uses it.
+   * `filetype` (or `type`), `fingerprint`, `keep` and `purpose`; others are ignored. With `keep` set to `true`, a private session does
+   * not hide the file. With `purpose` set to `import`, only the caller can read it, and it is removed after `unusedUploadTime`. With
+   * `draft`, only the caller sees it until a prompt uses it; if none does, it is deleted after the same time.
    */
   readonly uploadMetadata?: string;
 }
@@ -4932,7 +4935,7 @@ export class FilesRest {
    * Uploads files, for example to send them with prompts (`fileId`). The body is a form (`multipart/form-data`) with one or more
    * files, at most `uploadedFiles`; other fields are ignored. Fails with `FILE_TOO_LARGE` if a file exceeds `uploadBytes`, or all
    * together exceed `uploadFormBytes`. If the request fails or is cut off, nothing is stored; `/api/v1/uploads` can resume instead. A
-   * file that no prompt has used is deleted `unusedUploadTime` after its upload, unless `keep` is set.
+   * file stays until somebody deletes it, except for a `draft`.
    *
    * The form has to arrive within an hour. The SDKs send one form, except that `uploadFile` of the TypeScript SDK uses a resumable upload
    * above 16 MiB, or above 1 MiB with `onProgress`. With its `resumeKey`, another process can continue that upload.

@@ -20,9 +20,12 @@ export interface UploadSource {
 export interface UploadOptions extends Pick<RequestOptions, "signal"> {
   /** Name of the file. That of the source by default. */
   readonly name?: string;
-  /** Keep the file until somebody deletes it, even if no prompt uses it. */
+  /** Keep the file visible to others, even if its first use is in a private session. */
   readonly keep?: boolean;
-  /** `import` for the archive of an import, which may be larger and which only the caller sees. `draft` hides the file until a prompt uses it. */
+  /**
+   * `import` for the archive of an import, which may be larger and which only the caller sees. `draft` hides the file until a prompt uses
+   * it. Archives and unused drafts expire.
+   */
   readonly purpose?: "import" | "draft";
   /**
    * Identifies the content among files with the same name and size, for example by its time of modification. An unfinished upload with the

@@ -115,7 +115,7 @@ UPLOADED_FILES: Final = 20
 """Maximum number of files in an upload. In files."""
 
 UNUSED_UPLOAD_TIME: Final = 604800000
-"""Time after its upload at which a file that no prompt has used is deleted. Checked once a day. In ms."""
+"""Time after its upload at which a draft that no prompt has used is deleted, and an import archive is removed. Checked once a day. In ms."""
 
 SKILL_BYTES: Final = 10485760
 """Maximum size of a skill as a ZIP archive. In bytes."""

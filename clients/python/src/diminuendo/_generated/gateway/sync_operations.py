@@ -6501,7 +6501,7 @@ class SyncFilesOperations:
         """Uploads files, for example to send them with prompts (`fileId`). The body is a form (`multipart/form-data`) with one or more
         files, at most `uploadedFiles`; other fields are ignored. Fails with `FILE_TOO_LARGE` if a file exceeds `uploadBytes`, or all
         together exceed `uploadFormBytes`. If the request fails or is cut off, nothing is stored; `/api/v1/uploads` can resume instead. A
-        file that no prompt has used is deleted `unusedUploadTime` after its upload, unless `keep` is set.
+        file stays until somebody deletes it, except for a `draft`.
 
         The form has to arrive within an hour. The SDKs send one form, except that `uploadFile` of the TypeScript SDK uses a resumable upload
         above 16 MiB, or above 1 MiB with `onProgress`. With its `resumeKey`, another process can continue that upload.
@@ -6523,8 +6523,9 @@ class SyncFilesOperations:
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
           different request, or if the first request is still being processed.
-        - keep: Keep the files until somebody deletes them, even if no prompt uses them.
-        - draft: Hide the files from others until a prompt uses them, for example one in a private session. Excludes `keep`.
+        - keep: Keep the files visible to others, even if their first use is in a private session.
+        - draft: Hide the files from others until a prompt uses them, for example one in a private session. If none does, they are deleted after
+          `unusedUploadTime`. Excludes `keep`.
         """
         request = Request(
             "POST",
@@ -6839,9 +6840,9 @@ class SyncUploadsOperations:
         - tus_resumable: Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`.
         - upload_length: Size of the file in bytes. Fails with `FILE_TOO_LARGE` above `uploadBytes`, or `importUploadBytes` for an import.
         - upload_metadata: Properties of the file, separated by commas. Each is a key, a space and a value in base64. The keys are `filename` (or `name`),
-          `filetype` (or `type`), `fingerprint`, `keep` and `purpose`; others are ignored. With `keep` set to `true`, the file stays even if
-          no prompt uses it. With `purpose` set to `import`, only the caller can read it, and it is removed after `unusedUploadTime`. With
-          `draft`, only the caller sees it until a prompt uses it.
+          `filetype` (or `type`), `fingerprint`, `keep` and `purpose`; others are ignored. With `keep` set to `true`, a private session does
+          not hide the file. With `purpose` set to `import`, only the caller can read it, and it is removed after `unusedUploadTime`. With
+          `draft`, only the caller sees it until a prompt uses it; if none does, it is deleted after the same time.
         """
         request = Request(
             "POST",

@@ -4,8 +4,10 @@ package diminuendo.model;
 
 /**
  * Parameters of {@code POST /api/v1/files}.
- * @param keep Keep the files until somebody deletes them, even if no prompt uses them. Default: {@code false}. Optional.
- * @param draft Hide the files from others until a prompt uses them, for example one in a private session. Excludes {@code keep}. Default: {@code false}. Optional.
+ * @param keep Keep the files visible to others, even if their first use is in a private session. Default: {@code false}. Optional.
+ * @param draft Hide the files from others until a prompt uses them, for example one in a private session. If none does, they are deleted after
+ * {@code unusedUploadTime}. Excludes {@code keep}.
+ * <p>Default: {@code false}. Optional.
  */
 public record FilesCreateParams(
     Boolean keep,
@@ -18,9 +20,13 @@ public record FilesCreateParams(
 
     private Builder() {}
 
-    /** Keep the files until somebody deletes them, even if no prompt uses them. Default: {@code false}. Optional. */
+    /** Keep the files visible to others, even if their first use is in a private session. Default: {@code false}. Optional. */
     public Builder keep(boolean value) { this.keep = value; return this; }
-    /** Hide the files from others until a prompt uses them, for example one in a private session. Excludes {@code keep}. Default: {@code false}. Optional. */
+    /**
+     * Hide the files from others until a prompt uses them, for example one in a private session. If none does, they are deleted after
+     * {@code unusedUploadTime}. Excludes {@code keep}.
+     * <p>Default: {@code false}. Optional.
+     */
     public Builder draft(boolean value) { this.draft = value; return this; }
 
     public FilesCreateParams build() { return new FilesCreateParams(keep, draft); }

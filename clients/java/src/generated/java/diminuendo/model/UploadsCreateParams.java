@@ -9,9 +9,9 @@ import java.util.Objects;
  * @param tusResumable Version of the tus protocol. Fails with {@code PRECONDITION_FAILED} unless it is {@code 1.0.0}. Optional.
  * @param uploadLength Size of the file in bytes. Fails with {@code FILE_TOO_LARGE} above {@code uploadBytes}, or {@code importUploadBytes} for an import.
  * @param uploadMetadata Properties of the file, separated by commas. Each is a key, a space and a value in base64. The keys are {@code filename} (or {@code name}),
- * {@code filetype} (or {@code type}), {@code fingerprint}, {@code keep} and {@code purpose}; others are ignored. With {@code keep} set to {@code true}, the file stays even if
- * no prompt uses it. With {@code purpose} set to {@code import}, only the caller can read it, and it is removed after {@code unusedUploadTime}. With
- * {@code draft}, only the caller sees it until a prompt uses it. Optional.
+ * {@code filetype} (or {@code type}), {@code fingerprint}, {@code keep} and {@code purpose}; others are ignored. With {@code keep} set to {@code true}, a private session does
+ * not hide the file. With {@code purpose} set to {@code import}, only the caller can read it, and it is removed after {@code unusedUploadTime}. With
+ * {@code draft}, only the caller sees it until a prompt uses it; if none does, it is deleted after the same time. Optional.
  */
 public record UploadsCreateParams(
     String tusResumable,
@@ -32,9 +32,9 @@ public record UploadsCreateParams(
     public Builder uploadLength(long value) { this.uploadLength = value; return this; }
     /**
      * Properties of the file, separated by commas. Each is a key, a space and a value in base64. The keys are {@code filename} (or {@code name}),
-     * {@code filetype} (or {@code type}), {@code fingerprint}, {@code keep} and {@code purpose}; others are ignored. With {@code keep} set to {@code true}, the file stays even if
-     * no prompt uses it. With {@code purpose} set to {@code import}, only the caller can read it, and it is removed after {@code unusedUploadTime}. With
-     * {@code draft}, only the caller sees it until a prompt uses it. Optional.
+     * {@code filetype} (or {@code type}), {@code fingerprint}, {@code keep} and {@code purpose}; others are ignored. With {@code keep} set to {@code true}, a private session does
+     * not hide the file. With {@code purpose} set to {@code import}, only the caller can read it, and it is removed after {@code unusedUploadTime}. With
+     * {@code draft}, only the caller sees it until a prompt uses it; if none does, it is deleted after the same time. Optional.
      */
     public Builder uploadMetadata(String value) { this.uploadMetadata = value; return this; }
 
