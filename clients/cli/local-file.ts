@@ -82,12 +82,12 @@ export function showProgress(text: string): void {
   if (stderr.isTTY) stderr.write(`\r\x1b[K${text.slice(0, stderr.columns - 1)}`);
 }
 
-/** Uploads the files to send with the prompt, and then the piped input. @throws UsageError */
+/** Uploads the files to send with the prompt, and then the piped input. As drafts, they expire if it fails. @throws UsageError */
 export async function uploadAttachments(rest: RestClient, paths: readonly string[], piped?: File): Promise<Attachment[]> {
   const files = await Promise.all(paths.map(attachedFile));
   const attachments: Attachment[] = [];
-  for (const file of files) attachments.push({ fileId: (await uploadLocalFile(rest, file)).id });
-  if (piped !== undefined) attachments.push({ fileId: (await rest.uploadFile(piped)).id });
+  for (const file of files) attachments.push({ fileId: (await uploadLocalFile(rest, file, { purpose: "draft" })).id });
+  if (piped !== undefined) attachments.push({ fileId: (await rest.uploadFile(piped, { purpose: "draft" })).id });
   return attachments;
 }
 
