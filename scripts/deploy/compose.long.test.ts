@@ -48,6 +48,10 @@ async function startBucket({ entrypoint, environment, healthcheck }: Service): P
   const child = spawn("env", local(entrypoint), { ...options, stdio: "ignore" });
   onTestFinished(async () => void (child.kill("SIGKILL") && (await once(child, "exit"))));
   await expect.poll(() => exec("env", local(healthcheck.test.slice(1)), options), { interval: 500 }).toBeDefined();
+  // Where the file system supports it, the files of SeaweedFS are written synchronously.
+  if (await exec("chattr", ["+S", await temporaryFolder()]).catch(() => null)) {
+    expect((await exec("lsattr", ["vol_dir.uuid"], options)).stdout).toMatch(/^\S*S/);
+  }
 }
 
 function containerOf({ environment, stop_signal: stop }: Service, added: Record<string, string> = {}): Container {
