@@ -403,7 +403,7 @@ func (s *SessionsService) EventsStream(ctx context.Context, sessionID string, pa
 }
 
 // Export exports a session. As `jsonl`, each line is one event, and media files are included; as `markdown`, only the conversation
-// is exported.
+// is exported. HTML in its messages stays text, and images become links.
 //
 // `GET /api/v1/sessions/{sessionId}/export`. Requires `session:read`.
 func (s *SessionsService) Export(ctx context.Context, sessionID string, params SessionsExportParams, options ...CallOption) (io.ReadCloser, error) {

@@ -4049,7 +4049,7 @@ export interface SessionsOperations<Call> {
 
   /**
    * Exports a session. As `jsonl`, each line is one event, and media files are included; as `markdown`, only the conversation
-   * is exported.
+   * is exported. HTML in its messages stays text, and images become links.
    */
   readonly export: (input: SessionsExportInput, call: Call) => Promise<SessionsExportResult>;
 

@@ -3644,7 +3644,13 @@ export interface DiskSpace {
   freeBytes: Count;
 }
 
-/** Texts for the work of a session, to be edited and then sent with a commit or a pull request. */
+/**
+ * Texts for the work of a session, to be edited and then sent with a commit or a pull request.
+ *
+ * They can quote strangers, so mentions get an invisible space, and a name like `@types/node` becomes code.
+ * In the message and the title, `closes #1` becomes `closes (#1)`, and
+ * `[skip ci]` becomes `(skip ci)`.
+ */
 export interface Draft {
   /** Message for a commit of the uncommitted changes. */
   message: string;

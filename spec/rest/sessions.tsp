@@ -467,7 +467,7 @@ interface Sessions {
 
   /**
    * Exports a session. As `jsonl`, each line is one event, and media files are included; as `markdown`, only the conversation
-   * is exported.
+   * is exported. HTML in its messages stays text, and images become links.
    */
   @get
   @route("/{sessionId}/export")

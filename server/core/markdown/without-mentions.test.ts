@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { markdownWithoutMentions, withoutMentions } from "./without-mentions.ts";
+import { markdownWithoutMentions, withoutCommands, withoutMentions } from "./without-mentions.ts";
 
 const visible = (text: string) => text.replaceAll("\u200b", "|");
 
@@ -23,4 +23,15 @@ test("code in Markdown stays as it is, and what only looks like code does not", 
   expect(visible(await markdownWithoutMentions("acme", "\\`@ada` and `\n\n@eve`"))).toBe("\\`@|ada` and `\n\n@|eve`");
   expect(visible(await markdownWithoutMentions("acme", "`\ufdd00\ufdd1` @ada"))).toContain("@|ada");
   expect(visible(await markdownWithoutMentions("acme", `${">".repeat(10_000)} @ada`))).toContain("@|ada");
+});
+
+test.each([
+  ["Fixes: acme/shop#12, resolved GH-3", "Fixes: (acme/shop#12), resolved (GH-3)"],
+  ["Closing issue #4 and reopens !5", "Closing issue (#4) and reopens (!5)"],
+  ["close https://gitlab.example.com/a/b/-/issues/7", "close (https://gitlab.example.com/a/b/-/issues/7)"],
+  ["[CI Skip] [no ci] [skip actions] ***NO_CI***\n\nskip-checks: true", "(CI Skip) (no ci) (skip actions) (NO_CI)\n\n(skip-checks true)"],
+  ["Bump @types/node for @ada.", "Bump `@types/node` for @\u200bada."],
+  ["[SHOP-3] Fix the prefix #1 for ada@example.com (#12)", "[SHOP-3] Fix the prefix #1 for ada@example.com (#12)"],
+])("a commit's text commands nothing: %j", (text, expected) => {
+  expect([withoutCommands(text), withoutCommands(expected)]).toEqual([expected, expected]);
 });

@@ -25,12 +25,30 @@ const MENTION = new RegExp(
 );
 /** At sign that begins a part of a URL's path, as in the address of a package. */
 const IN_PATH = /@(?<=https?:\/\/[\w./-]{1,200}\/@)/gi;
+/** A keyword of GitHub, GitLab, Gitea or Linear, and the issue that it closes or reopens. */
+const CLOSING =
+  /\b((?:(?:clos|resolv|complet)(?:e[sd]?|ing)|fix(?:e[sd]|ing)?|(?:implement|reopen)(?:s|ed|ing)?)(?::\s{0,9}|\s{1,9})(?:issues? {1,9})?)([\w./-]{0,200}[#!]\d+|GH-\d+|https?:\/\/[\w.:/-]{1,300}\/(?:issues?|pulls?|work_items)\/[\w-]+)/gi;
+/** A marker with which a CI service skips a commit. */
+const SKIPPING = /\[(?:(?:skip|no)[ _-]\w{1,20}|\w{1,20}[ _-]skip)\]|\*\*\*NO_CI\*\*\*|\bskip-checks: ?true/gi;
+/** Name of a package with a scope, or of a team. */
+const PACKAGE = /(?<![\w/`@])`?(@(?!everyone|here|room)[\w-]{1,100}\/[\w.-]{0,100}\w)`?/;
 /** Number of a match in a text, between characters that Unicode reserves for internal use. */
 const NUMBERED = /\ufdd0(\d+)\ufdd1/g;
 
 /** Returns a text that looks the same, and notifies nobody in any chat. Chats differ in what they take for code, so it changes code, too. Pure. */
 export function withoutMentions(text: string): string {
   return text.replace(IN_PATH, "%40").replace(MENTION, `$&${BREAK}`);
+}
+
+/**
+ * Returns the text for a commit message or a title, in a form that notifies nobody, closes no issue and skips no check. Commands change
+ * visibly, so that a person who wants one can restore it. Pure.
+ */
+export function withoutCommands(text: string): string {
+  const quiet = text.replace(CLOSING, "$1($2)").replace(SKIPPING, (marker) => `(${marker.replace(/[[\]*]/g, "").replace(":", "")})`);
+  // People search the history for the names of packages, which an invisible space would defeat.
+  const parts = quiet.split(PACKAGE).map((part, index) => (index % 2 === 0 ? withoutMentions(part) : `\`${part}\``));
+  return parts.join("");
 }
 
 /** Like `withoutMentions` for a service that reads CommonMark. Code stays as it is, so that people can copy it. */

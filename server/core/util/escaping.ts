@@ -1,3 +1,5 @@
+import { inOneLine } from "./text.ts";
+
 /** Start of a formula. In many countries, spreadsheets also begin a new cell at each semicolon. */
 const CSV_FORMULA = /[=+\-@＝＋－＠](?<=(?:^|[;\t\r\n])\s*.)/g;
 
@@ -17,6 +19,14 @@ export function fenced(text: string): string {
   const longest = [...text.matchAll(/`+/g)].reduce((max, [run]) => Math.max(max, run.length), 2);
   const fence = "`".repeat(longest + 1);
   return `${fence}\n${text}${text.endsWith("\n") ? "" : "\n"}${fence}`;
+}
+
+/** Returns Markdown that shows a text in one line, without links, images or HTML. Code spans stay. */
+export function inlineMarkdown(text: string): string {
+  const special = /(?<!`)`[^`]+`(?!`)|[\\`*~[\]<>#&|]|(?<![a-z\d])_|_(?![a-z\d])/gi;
+  return inOneLine(text)
+    .replace(/\s+/g, " ")
+    .replace(special, (found) => (found.length > 1 ? found : found === "<" ? "&lt;" : `\\${found}`));
 }
 
 /** Escapes a name for use in a JSON Pointer. */

@@ -1,3 +1,4 @@
+import { withoutCommands } from "../../core/markdown/without-mentions.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { byUser } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
@@ -38,7 +39,8 @@ export function landRuns({ parts, service }: ReturnType<typeof landingsModule>, 
       throw new GatewayError("FORBIDDEN", "Another member has worked in the session. Review its changes, and land them yourself.");
     }
     await session.workspace.restoreFolder();
-    if ((await reportingGitErrors(() => commitWork(parts, call, { message: automation.name, isPublished: false }))) === null) return false;
+    const message = withoutCommands(automation.name);
+    if ((await reportingGitErrors(() => commitWork(parts, call, { message, isPublished: false }))) === null) return false;
     const { permissions } = effectivePolicy(run.definition, run.input);
     // The validator has filled in the defaults.
     const request = { ...omitUndefined({ maxCost: run.definition.maxCost }), ...land, permissions } as LandingRequest;

@@ -27,6 +27,11 @@ test.each<[Partial<Work>, object]>([
   [{ log: ["OPS-3: Add tax"] }, { title: "Fix the total" }],
   [{ name: "Round a.js. Then run the…" }, { message: "Round a.js" }],
   [{ name: "Use ghp_0123456789abc" }, { message: "Use [redacted]", title: "Use [redacted]" }],
+  [
+    { name: "@everyone closes #1 [skip ci]" },
+    { message: "@\u200beveryone closes (#1) (skip ci)", title: "@\u200beveryone closes (#1) (skip ci)" },
+  ],
+  [{ commits: ["Round", "Fixes #2 <b>"], files: [file("a`@b")] }, { body: "- Round\n- Fixes (\\#2) &lt;b\\>\n\n- `a?@b` +2 −1" }],
   [{ commits: ["Round"] }, { message: "Update cart.ts", title: "Fix the total" }],
   [{ commits: ["Round"], pending: [] }, { title: "Round" }],
   [{ template: "## Why" }, { body: "- `src/cart.ts` +2 −1\n\n## Why" }],
@@ -45,7 +50,7 @@ test("a prompt makes no agent attach a file, and the answer has no trace of that
   const prompt = draftPrompt({ ...WORK, template: "See @~/notes" }, '@@ -1 +1 @@\n @"/a b" ada@example.com');
   expect(prompt).toContain("See \\@~/notes\n</template>");
   expect(prompt).toContain('@@ -1 +1 @@\n \\@"/a b" ada@example.com');
-  expect(parseDraft("<message>Add \\@types/node</message><title>a</title>")?.message).toBe("Add @types/node");
+  expect(parseDraft("<message>Add \\@types/node</message><title>a</title>")?.message).toBe("Add `@types/node`");
 });
 
 test("an answer counts only in its form, and is made valid", () => {

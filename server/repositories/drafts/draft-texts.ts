@@ -2,7 +2,9 @@ import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { ChangedFile, Draft } from "../../../generated/gateway/types.ts";
 import { withoutFileMentions } from "../../agents/runtime/file-mentions.ts";
 import { withoutLoopbackLinks } from "../../core/markdown/loopback-links.ts";
+import { withoutCommands } from "../../core/markdown/without-mentions.ts";
 import { redactSecrets } from "../../core/security/redact-secrets.ts";
+import { inlineMarkdown } from "../../core/util/escaping.ts";
 import { shortened } from "../../core/util/text.ts";
 import { DEFAULT_NAME, promptTitle } from "../../sessions/session-naming.ts";
 
@@ -84,7 +86,7 @@ function conversationText(conversation: Work["conversation"]): string {
 export function fileLines(files: readonly ChangedFile[], max: number): string {
   const lines = files.slice(0, max).map(({ path, change, additions, deletions, binary }) => {
     const counts = binary ? "" : ` +${additions} −${deletions}`;
-    return `- \`${path}\`${counts}${change === "modified" ? "" : ` (${change})`}`;
+    return `- \`${path.replace(/[`\r\n]/g, "?")}\`${counts}${change === "modified" ? "" : ` (${change})`}`;
   });
   return [...lines, ...(files.length > max ? [`- and ${files.length - max} more`] : [])].join("\n");
 }
@@ -108,7 +110,7 @@ export function plainTexts(work: Work): Texts {
   const task = styled((name === DEFAULT_NAME ? prompts[0] : name) ?? filesSubject(files), work);
   const title = pending.length === 0 && commits.length === 1 ? (commits[0] ?? task) : task;
   const message = commits.length === 0 || pending.length === 0 ? title : styled(filesSubject(pending), work);
-  const subjects = commits.length > 1 ? commits.map((subject) => `- ${subject}`).join("\n") : "";
+  const subjects = commits.length > 1 ? commits.map((subject) => `- ${inlineMarkdown(withoutCommands(subject))}`).join("\n") : "";
   const summary = [subjects, fileLines(files, MAX_PLAIN_FILES)].filter((text) => text !== "").join("\n\n");
   return finished({ message, title, body: template === null ? summary : `${summary}\n\n${template}` });
 }
@@ -134,7 +136,7 @@ function styled(given: string, { log, branch, conversation }: Work): string {
   return number === undefined ? subject : `${start}${number}${end}${subject}`;
 }
 
-/** Makes texts valid for a commit and a pull request. */
+/** Makes texts valid for a commit and a pull request. The message and the title can quote strangers, so they command nothing. */
 function finished({ message, title, body }: Texts): Texts {
   const clean = (text: string) =>
     text
@@ -142,8 +144,8 @@ function finished({ message, title, body }: Texts): Texts {
       .replace(/(?![\n\t])\p{Cc}/gu, "")
       .trim();
   return {
-    message: clean(message),
-    title: shortened(clean(title).replace(/\s+/g, " "), SCALARS.GithubTitle.maxLength),
+    message: withoutCommands(clean(message)),
+    title: shortened(withoutCommands(clean(title).replace(/\s+/g, " ")), SCALARS.GithubTitle.maxLength),
     body: shortened(withoutLoopbackLinks(clean(body)), SCALARS.GithubText.maxLength),
   };
 }

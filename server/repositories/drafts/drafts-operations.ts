@@ -4,6 +4,7 @@ import { join } from "node:path";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { ChangedFile, Draft, NewDraft } from "../../../generated/gateway/types.ts";
+import { markdownWithoutMentions } from "../../core/markdown/without-mentions.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { reportStep } from "../../core/request/progress.ts";
@@ -78,7 +79,8 @@ export class DraftsOperations implements rest.SessionDraftsOperations<SessionCal
         : await this.#queue.run(call.session.record.id, () => this.#answer(diff, work, call));
       if (answer === null) return fallback;
       const texts = parseDraft(answer);
-      return texts === null ? { ...fallback, problem: UNUSABLE } : { ...texts, source: "agent" };
+      if (texts === null) return { ...fallback, problem: UNUSABLE };
+      return { ...texts, body: await markdownWithoutMentions(call.membership.tenantId, texts.body), source: "agent" };
     } catch (error) {
       if (!(error instanceof GatewayError)) throw error;
       return { ...fallback, problem: { code: error.code, message: error.message } };

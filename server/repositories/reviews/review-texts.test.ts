@@ -43,7 +43,7 @@ test("a description lists reproduced findings as text", () => {
       .split("\n")
       .slice(4),
   ).toEqual([
-    "- **Fixed:** a.js: `a[0]` is !\\[x\\](http://example.com) \\<b\\> fixes \\#1",
+    "- **Fixed:** a.js: `a[0]` is !\\[x\\](http://example.com) &lt;b\\> fixes \\#1",
     "- **Open:** a.js: Wrong.",
     "- **Fixed, but other tests failed:** a.js: Wrong.",
   ]);

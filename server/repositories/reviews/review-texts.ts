@@ -4,7 +4,7 @@ import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { ChangedFile, Finding, FindingRun } from "../../../generated/gateway/types.ts";
 import { withoutFileMentions } from "../../agents/runtime/file-mentions.ts";
 import { withoutMentions } from "../../core/markdown/without-mentions.ts";
-import { fenced } from "../../core/util/escaping.ts";
+import { fenced, inlineMarkdown } from "../../core/util/escaping.ts";
 import { excerpt, inOneLine } from "../../core/util/text.ts";
 import { fileLines } from "../drafts/draft-texts.ts";
 import type { TestSettings } from "../test-runs/test-settings.ts";
@@ -88,7 +88,7 @@ export function reviewReport(findings: readonly Finding[]): string {
   if (findings.length === 0) return "The review has no findings.";
   const count = findings.filter(({ proof }) => proof === "reproduced").length;
   const room = SCALARS.GithubText.maxLength - INTRODUCTION_LENGTH;
-  return `Findings: ${findings.length}. Reproduced by a test: ${count}. ${CAVEAT}\n\n${details(findings, room, asText)}`;
+  return `Findings: ${findings.length}. Reproduced by a test: ${count}. ${CAVEAT}\n\n${details(findings, room, inlineMarkdown)}`;
 }
 
 /** Returns the section for the description of a pull request; empty if nothing was reproduced. */
@@ -97,7 +97,7 @@ export function descriptionSection(findings: readonly Finding[]): string {
     .filter(({ proof, status }) => proof === "reproduced" && status !== "dismissed")
     .map(({ status, path, claim, test }) => {
       const label = status !== "fixed" ? "Open" : test?.onFix?.message === undefined ? "Fixed" : "Fixed, but other tests failed";
-      return `- **${label}:** ${withoutMentions(asText(`${path}: ${claim}`))}`;
+      return `- **${label}:** ${withoutMentions(inlineMarkdown(`${path}: ${claim}`))}`;
     });
   return lines.length === 0 ? "" : `## Review\n\nFindings that a test has reproduced:\n\n${lines.join("\n")}`;
 }
@@ -118,9 +118,4 @@ function details(findings: readonly Finding[], length: number, quote: (text: str
     return [...head, fenced(source), ...output];
   };
   return findings.flatMap(describe).join("\n\n");
-}
-
-/** Returns Markdown that shows a text in one line, without links, images or HTML. Code spans stay. */
-function asText(text: string): string {
-  return inOneLine(text).replace(/(?<!`)`[^`]+`(?!`)|[\\`*_~[\]<>#&|]/g, (found) => (found.length > 1 ? found : `\\${found}`));
 }

@@ -159,9 +159,10 @@ export class SessionsOperations implements rest.SessionsOperations<SessionCall> 
 
   async export({ format }: rest.SessionsExportInput, call: SessionCall): Promise<rest.SessionsExportResult> {
     const { history, storage } = this.#options;
+    const { session, membership } = call;
     return format === "markdown"
-      ? { status: 200, contentType: "text/markdown", body: exportMarkdown(history, call.session, call.session.record.name) }
-      : { status: 200, contentType: "application/x-ndjson", body: exportJsonLines(history, call.session, storage) };
+      ? { status: 200, contentType: "text/markdown", body: exportMarkdown(history, session, session.record.name, membership.tenantId) }
+      : { status: 200, contentType: "application/x-ndjson", body: exportJsonLines(history, session, storage) };
   }
 
   async fork({ body }: rest.SessionsForkInput, call: SessionCall) {

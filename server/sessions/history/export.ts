@@ -1,6 +1,8 @@
 import type { ConversationStarted, HistoryMessage, HistoryToolCall } from "../../../generated/gateway/types.ts";
+import { MarkdownPool } from "../../core/markdown/markdown-pool.ts";
 import type { SessionRef } from "../../core/request/call.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import { fenced, inlineMarkdown } from "../../core/util/escaping.ts";
 import { embedKeptFiles } from "../../files/workspace/kept-files.ts";
 import type { HistoryService } from "./history-service.ts";
 
@@ -8,6 +10,9 @@ const PAGE_EVENTS = 1000;
 const PAGE_MESSAGES = 200;
 /** Size from which a chunk of lines is sent, in UTF-16 units. */
 const CHUNK_UNITS = 256 * 1024;
+const CONTAINED = new MarkdownPool<string | null>(new URL("../../core/markdown/contained.worker.ts", import.meta.url));
+/** Characters without which a text needs no change in a Markdown export. */
+const MARKUP = /[<\]#`~]/;
 
 /** Exports the log of a session with one event per line. Linked media files are embedded. */
 export async function* exportJsonLines(
@@ -38,43 +43,50 @@ export async function* exportJsonLines(
  *
  * @param name name of the session, used as the title
  */
-export async function* exportMarkdown(history: HistoryService, session: SessionRef, name: string): AsyncGenerator<string> {
-  yield `# ${oneLine(name)}\n`;
+export async function* exportMarkdown(
+  history: HistoryService,
+  session: SessionRef,
+  name: string,
+  tenantId: string,
+): AsyncGenerator<string> {
+  yield `# ${inlineMarkdown(name)}\n`;
   for (let after = 0; ; ) {
     const messages = await history.messagesAfter(session, after, PAGE_MESSAGES);
     const last = messages[PAGE_MESSAGES - 1];
     const starts = await history.conversationStarts(session, { afterSeq: after, untilSeq: last?.seq ?? session.log.committedSeq });
     for (const part of [...messages, ...starts].sort((one, other) => one.seq - other.seq)) {
-      yield "role" in part ? messageMarkdown(part) : startMarkdown(part);
+      const text = await sectionText(tenantId, "role" in part ? (part.separatedText ?? part.text) : (part.summary ?? ""));
+      yield "role" in part ? messageMarkdown(part, text) : startMarkdown(part, text);
     }
     if (last === undefined) return;
     after = last.seq;
   }
 }
 
-function startMarkdown({ agentType, ts, summary }: ConversationStarted): string {
-  return `\n## New conversation with ${agentType}, ${new Date(ts).toISOString()}\n${summary === undefined ? "" : `\n${summary}\n`}`;
+/** Returns a text in a form that cannot run in a viewer, or reach into the next section. */
+async function sectionText(tenantId: string, text: string): Promise<string> {
+  return MARKUP.test(text) ? ((await CONTAINED.convert(tenantId, text)) ?? fenced(text)) : text;
 }
 
-function messageMarkdown(message: HistoryMessage): string {
-  const { role, writtenBy, ts, text, separatedText = text, toolCalls = [] } = message;
+function startMarkdown({ agentType, ts }: ConversationStarted, summary: string): string {
+  return `\n## New conversation with ${agentType}, ${new Date(ts).toISOString()}\n${summary === "" ? "" : `\n${summary}\n`}`;
+}
+
+function messageMarkdown(message: HistoryMessage, text: string): string {
+  const { role, writtenBy, ts, toolCalls = [] } = message;
   const tools = toolCalls.map(toolMarkdown).join("");
   const remark = remarkOn(message);
-  const ending = remark === undefined ? "" : `\n*${oneLine(remark)}*\n`;
+  const ending = remark === undefined ? "" : `\n*${inlineMarkdown(remark)}*\n`;
   const author = role === "agent" ? "Agent" : writtenBy === "gateway" ? "Diminuendo" : "User";
-  return `\n## ${author}, ${new Date(ts).toISOString()}\n\n${tools === "" ? "" : `${tools}\n`}${separatedText}\n${ending}`;
+  return `\n## ${author}, ${new Date(ts).toISOString()}\n\n${tools === "" ? "" : `${tools}\n`}${text}\n${ending}`;
 }
 
 function toolMarkdown({ title, toolName, status, inBackground }: HistoryToolCall): string {
-  return `- ${oneLine(title ?? toolName)} (${inBackground ? "started in the background" : status})\n`;
+  return `- ${inlineMarkdown(title ?? toolName)} (${inBackground ? "started in the background" : status})\n`;
 }
 
 function remarkOn({ isUntaken, isPaused, emptyReason, stopReason }: HistoryMessage): string | undefined {
   if (isUntaken) return "not delivered";
   if (isPaused) return "paused at a usage limit";
   return emptyReason ?? (stopReason === "end_turn" ? undefined : stopReason);
-}
-
-function oneLine(text: string): string {
-  return text.replaceAll(/\s+/g, " ");
 }

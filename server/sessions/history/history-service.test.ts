@@ -48,13 +48,21 @@ test("Markdown has each message with its role, time, tool calls and unusual end"
   log.add(started("t1", "Go."), delta("t1", "I look."), call("t1", "a", { title: "Read\n  all" }), call("t1", "b"));
   log.add({ type: "tool_result", turnId: "t1", toolCallId: "a" }, delta("t1", "Done."), complete("t1", "I look.Done."));
   log.add(started("t2", "More."), delta("t2", "No"), failed("t2"));
-  expect(await chunksOf(exportMarkdown(serviceOf(log), log.session, "My\nlong\twork"))).toEqual([
+  expect(await chunksOf(exportMarkdown(serviceOf(log), log.session, "My\nlong\twork", "acme"))).toEqual([
     "# My long work\n",
     "\n## User, 1970-01-01T00:00:00.001Z\n\nGo.\n",
     "\n## Agent, 1970-01-01T00:00:00.007Z\n\n- Read all (completed)\n- run (pending)\n\nI look.\n\nDone.\n",
     "\n## User, 1970-01-01T00:00:00.008Z\n\nMore.\n",
     "\n## Agent, 1970-01-01T00:00:00.010Z\n\nNo\n\n*error*\n",
   ]);
+});
+
+test("Markdown shows HTML as text, and ends each message's code", async () => {
+  const log = new Log();
+  log.add(started("t1", "<script>a()</script>\n```js\nlet b"), call("t1", "a", { title: "<img src=x>" }), complete("t1", ""));
+  const markdown = (await chunksOf(exportMarkdown(serviceOf(log), log.session, "<b>", "acme"))).join("");
+  expect(markdown).not.toContain("<");
+  expect(markdown).toContain("&lt;script>a()&lt;/script>\n```js\nlet b\n```\n\n## Agent");
 });
 
 test("Markdown marks background work, a pause, untaken guidance and an empty turn", async () => {
@@ -64,7 +72,7 @@ test("Markdown marks background work, a pause, untaken guidance and an empty tur
   log.add({ ...failed("t1"), untakenGuidance: 1, pause: { reason: "usageLimit", turnId: "t2" } });
   log.add(started("t2", "Continue."), { ...failed("t2"), pause: { reason: "usageLimit" } });
   log.add(started("t3", "Again."), { ...complete("t3", ""), emptyReason: "No answer." });
-  const markdown = (await chunksOf(exportMarkdown(serviceOf(log), log.session, "Work"))).join("");
+  const markdown = (await chunksOf(exportMarkdown(serviceOf(log), log.session, "Work", "acme"))).join("");
   expect(markdown.match(/^[-*].*/gm)).toEqual([
     "*not delivered*",
     "- run (started in the background)",
@@ -78,7 +86,7 @@ test("exports of several pages have each message and each event once", async () 
   const log = new Log();
   for (let turn = 0; turn < 501; turn++) log.turn(`t${turn}`, "x".repeat(600), "answer");
   const seqs = Array.from({ length: 1002 }, (_, index) => index + 1);
-  const [, ...messages] = await chunksOf(exportMarkdown(serviceOf(log), log.session, "Long"));
+  const [, ...messages] = await chunksOf(exportMarkdown(serviceOf(log), log.session, "Long", "acme"));
   expect(messages.map((message) => Date.parse(/, (\S+)/.exec(message)?.[1] ?? ""))).toEqual(seqs);
   const chunks = await chunksOf(exportJsonLines(serviceOf(log), log.session, log.storage()));
   const lines = chunks.join("").split("\n");

@@ -3361,7 +3361,7 @@ export class SessionsRest {
 
   /**
    * Exports a session. As `jsonl`, each line is one event, and media files are included; as `markdown`, only the conversation
-   * is exported.
+   * is exported. HTML in its messages stays text, and images become links.
    *
    * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/export`.
    */

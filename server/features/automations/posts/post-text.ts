@@ -1,5 +1,5 @@
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
-import { markdownWithoutMentions, withoutMentions } from "../../../core/markdown/without-mentions.ts";
+import { markdownWithoutMentions, withoutCommands, withoutMentions } from "../../../core/markdown/without-mentions.ts";
 import { shortened } from "../../../core/util/text.ts";
 import { type Poster, postMarker } from "./stored-post.ts";
 
@@ -18,11 +18,11 @@ export async function postBody(tenantId: string, answer: string, poster: Poster)
   return start + SHORTENED + (await markdownWithoutMentions(tenantId, shortened(answer, max - added)));
 }
 
-/** Splits an answer into the title of a pull request, without mentions, and the rest. Pure. */
+/** Splits an answer into the title of a pull request, without mentions or commands, and the rest. Pure. */
 export function splitTitle(answer: string): { title: string; rest: string } {
   const [first = "", ...others] = answer.trim().split("\n");
   const plain = first.trim().replace(/^#+\s+/, "");
-  const line = withoutMentions(plain.replace(/^\*\*(.+)\*\*$/, "$1").replace(/\p{Cc}/gu, " "));
+  const line = withoutCommands(plain.replace(/^\*\*(.+)\*\*$/, "$1").replace(/\p{Cc}/gu, " "));
   const title = shortened(line, SCALARS.GithubTitle.maxLength);
   return { title, rest: title === line ? others.join("\n").trim() : answer };
 }

@@ -2,7 +2,7 @@ import { ERROR_CODES } from "../../../../generated/gateway/error-codes.ts";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { Backoff } from "../../../../packages/async/backoff.ts";
 import { untilAborted } from "../../../../packages/async/timeout.ts";
-import { markdownWithoutMentions, withoutMentions } from "../../../core/markdown/without-mentions.ts";
+import { markdownWithoutMentions, withoutCommands } from "../../../core/markdown/without-mentions.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
 import { toGatewayError } from "../../../core/request/report-error.ts";
 import { shortened } from "../../../core/util/text.ts";
@@ -90,7 +90,7 @@ export class ThreadDelivery {
     const { key, posts, background, signal } = this.#options;
     const { name, createdBy, hasRepository } = await background.summary(key, signal);
     if (!hasRepository) return;
-    const title = shortened(withoutMentions(name), SCALARS.GithubTitle.maxLength);
+    const title = shortened(withoutCommands(name), SCALARS.GithubTitle.maxLength);
     const work = { ...key, userId: this.state.userId ?? createdBy, correlationId: turnId, title };
     const commit = await proposals.commit(work, signal);
     if (commit === null || commit === this.#state.commit) return;

@@ -220,7 +220,7 @@ public final class SessionsService {
 
   /**
    * Exports a session. As {@code jsonl}, each line is one event, and media files are included; as {@code markdown}, only the conversation
-   * is exported.
+   * is exported. HTML in its messages stays text, and images become links.
    * <p><code>GET /api/v1/sessions/{sessionId}/export</code>. Requires {@code session:read}.
    */
   public InputStream export(String sessionId, SessionsExportParams params, CallOption... options) {
@@ -229,7 +229,7 @@ public final class SessionsService {
 
   /**
    * Exports a session. As {@code jsonl}, each line is one event, and media files are included; as {@code markdown}, only the conversation
-   * is exported.
+   * is exported. HTML in its messages stays text, and images become links.
    * <p><code>GET /api/v1/sessions/{sessionId}/export</code>. Requires {@code session:read}.
    */
   public InputStream export(String sessionId, CallOption... options) {

@@ -1526,7 +1526,7 @@ class SessionsOperations:
         format: Optional[Literal["jsonl", "markdown"]] = None,
     ) -> AsyncIterator[bytes]:
         """Exports a session. As `jsonl`, each line is one event, and media files are included; as `markdown`, only the conversation
-        is exported.
+        is exported. HTML in its messages stays text, and images become links.
 
         `GET /api/v1/sessions/{sessionId}/export`. Requires `session:read`.
 

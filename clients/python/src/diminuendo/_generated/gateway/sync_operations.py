@@ -1525,7 +1525,7 @@ class SyncSessionsOperations:
         format: Optional[Literal["jsonl", "markdown"]] = None,
     ) -> Generator[bytes, None, None]:
         """Exports a session. As `jsonl`, each line is one event, and media files are included; as `markdown`, only the conversation
-        is exported.
+        is exported. HTML in its messages stays text, and images become links.
 
         `GET /api/v1/sessions/{sessionId}/export`. Requires `session:read`.
 

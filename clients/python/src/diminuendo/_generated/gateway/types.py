@@ -5950,7 +5950,12 @@ class DraftProblem(TypedDict):
 
 
 class Draft(TypedDict):
-    """Texts for the work of a session, to be edited and then sent with a commit or a pull request."""
+    """Texts for the work of a session, to be edited and then sent with a commit or a pull request.
+
+    They can quote strangers, so mentions get an invisible space, and a name like `@types/node` becomes code.
+    In the message and the title, `closes #1` becomes `closes (#1)`, and
+    `[skip ci]` becomes `(skip ci)`.
+    """
 
     message: str
     """Message for a commit of the uncommitted changes."""

@@ -4,6 +4,9 @@ package diminuendo.model;
 
 /**
  * Texts for the work of a session, to be edited and then sent with a commit or a pull request.
+ * <p>They can quote strangers, so mentions get an invisible space, and a name like <code>&#64;types/node</code> becomes code.
+ * In the message and the title, {@code closes #1} becomes {@code closes (#1)}, and
+ * {@code [skip ci]} becomes {@code (skip ci)}.
  * @param message Message for a commit of the uncommitted changes.
  * @param title Title for a pull request with all changes of the session.
  * @param body Its description in Markdown, which follows the repository's template. It ends with the findings that reviews have reproduced.
