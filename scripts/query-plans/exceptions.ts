@@ -188,6 +188,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/sessions/restoring/rewind-queries.ts: WITH earlier",
       "server/sessions/restoring/rewind-queries.ts: GROUP BY kind",
       "server/sessions/restoring/rewind-queries.ts: '$.formerPermissions'",
+      "server/sessions/restoring/rewind-queries.ts: '$.ts' AS ts",
       "server/sessions/restoring/rewind-queries.ts: 'commit.delivered'",
       "server/sessions/session-store.ts: WHERE is_copying = 0 ORDER BY id",
       "server/files/workspace/versions/newest-versions.ts: deleted FROM files",

@@ -212,7 +212,8 @@ function recover(database: Database): void {
     const renew = database.prepare("UPDATE logs SET epoch = ? WHERE id = ?");
     for (const { id, epoch, last_seq } of logs) renew.run(epochAfterLoss(epoch, last_seq), id);
   }
-  database.exec(`DELETE FROM in_use; PRAGMA user_version = ${VERSION}`);
+  database.exec("DELETE FROM in_use");
+  database.exec(`PRAGMA user_version = ${VERSION}`);
 }
 
 /**
