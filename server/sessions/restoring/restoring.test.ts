@@ -131,6 +131,18 @@ test("rewinding turns restores the conversation and the files, and the agent for
   expect(await filesIn(new Layout(gateway.dataDir).workspace(fork.id))).toEqual({ "a.txt": "1", "gone/b.txt": "b" });
 });
 
+test.each<[string, Files]>([
+  ["an empty workspace", {}],
+  ["a workspace with files", { "edited.txt": "agent", "gone.txt": "agent" }],
+])("without git, a rewind keeps what was edited in the folder of %s before the turn", async (_name, first) => {
+  const { client, sessionId, workspace, play } = await stage();
+  await play("one", first);
+  await change(workspace, { "edited.txt": "mine", "added.txt": "mine", "untouched.txt": "mine", "gone.txt": null });
+  const turnId = await play("two", { "edited.txt": "overwritten", "added.txt": null });
+  await client.request({ type: "rewind_session", sessionId, turnId }, "ack");
+  expect(await filesIn(workspace)).toEqual({ "edited.txt": "mine", "added.txt": "mine", "untouched.txt": "mine" });
+});
+
 test("a turn that is sent while turns are rewound runs afterwards", async () => {
   const { agents, client, sessionId, play } = await stage();
   const turnId = await play("one", { "a.txt": "1" });

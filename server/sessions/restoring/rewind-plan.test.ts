@@ -1,6 +1,6 @@
 import { hash } from "node:crypto";
 import { existsSync } from "node:fs";
-import { lstat, readdir, readlink, rm, utimes } from "node:fs/promises";
+import { lstat, readdir, readlink, rm } from "node:fs/promises";
 import Database from "better-sqlite3";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
@@ -41,7 +41,7 @@ test("files without a version stay when a turn has moved them, and versioned one
   await work.write("by-hand", "placed");
   const turn = await run(work, "mv data results; mv app main; echo more >> main");
   await run(work, "mv results/b b");
-  expect(await rewind(work, turn)).toEqual(["by-hand", "results/a", "results/b"]);
+  expect(await rewind(work, turn)).toEqual(["results/a", "results/b"]);
   expect(await filesOf(work)).toEqual({ ...DATA, app: "code", "by-hand": "placed", "results/a": "a", "results/b": "b" });
 });
 
@@ -91,9 +91,9 @@ test("content without a stored version is moved back, and a file that may be all
 test("in a log without a record of earlier states, ignored and old files stay, and new ones go", async () => {
   let work = await Work.begin();
   await run(work, IGNORED);
-  await work.write("by-hand", "placed");
-  await utimes(work.at("by-hand"), 1000, 1000);
-  const turn = await run(work, "echo > .gitignore; echo edited > edit; mv edit data/a; echo new > new");
+  // Such a log reports a file that was placed between turns as a change of the next one.
+  const placing = "echo placed > by-hand; touch -t 197001020000 by-hand";
+  const turn = await run(work, `${placing}; echo > .gitignore; echo edited > edit; mv edit data/a; echo new > new`);
   await work.gateway.close();
   const database = new Database(new Layout(work.gateway.dataDir).sessionDatabase(work.sessionId));
   expect(

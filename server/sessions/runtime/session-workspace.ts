@@ -231,7 +231,6 @@ export class SessionWorkspace {
     }
     const hasProcesses = services.hosts.processesOf(record.id) !== undefined;
     const hasUsersEdits = record.inPlaceFolder !== null || hasProcesses || session.hadProcesses;
-    if (taking === null && !hasUsersEdits) return storeStart()?.then(() => turn) ?? null;
     session.hadProcesses = hasProcesses;
     return Promise.resolve(taking)
       .then((taken) => files.beforeTurn(readingOf(taken), hasUsersEdits, stop))

@@ -174,7 +174,8 @@ export class FileVersions {
    * Records what has changed since the last turn, without events, so that a rewind of the next one keeps it.
    *
    * @param reading the checkpoint before the turn; null if there is none
-   * @param hasUsersEdits whether a user may have edited files, in a project or a terminal
+   * @param hasUsersEdits whether a user is likely to have edited files, in a project or a terminal. Changes that the last turn has
+   *   not reported then count as edits, too.
    */
   beforeTurn(reading: CheckpointReading | null, hasUsersEdits: boolean, stop: AbortSignal): Promise<void> {
     return this.exclusively(async () => {
@@ -183,12 +184,15 @@ export class FileVersions {
       if (stop.aborted) return;
       const lacksEntries = this.#tracked.mayExist || (this.#tracked.tree === undefined && (await this.#isRepository()));
       if (lacksEntries) return this.#recordFolder("", this.#limited(stop));
-      if (!hasUsersEdits) return;
+      const hasUnreported = await this.#hasUnreportedChanges();
+      if (hasUnreported && !hasUsersEdits) return;
       const known = await this.newest.all();
       const earlier = this.#listing;
       const listing = await this.#list();
       this.#listing = listing;
-      const edited = changedFiles(listing, known).filter(([path]) => known.has(path) || earlier?.present.has(path) === false);
+      // A file without a version is new, unless it belongs to a project or the last turn has skipped it.
+      const isNew = (path: string) => !(this.#isInPlace || hasUnreported) || earlier?.present.has(path) === false;
+      const edited = changedFiles(listing, known).filter(([path]) => known.has(path) || isNew(path));
       await this.newest.addToBaseline(edited, await this.#removedFiles(listing), stop);
     });
   }
