@@ -37,6 +37,11 @@ test("an edit names its file and counts its lines, unless it failed", () => {
   expect(summary({ ...edit, status: "failed", error })).toMatchObject({ added: 0, text: "Not in a.js" });
 });
 
+test("an edit keeps the note on its missing diffs, but no other text", () => {
+  const diff = { type: "diff" as const, path: "a.js", oldText: "a", newText: "b" };
+  expect(summary({ content: [diff, ...text("[50 items cut]"), diff, ...text("Updated a.js")] }).text).toBe("[50 items cut]");
+});
+
 test("the description of a command is not its output", () => {
   expect(summary({ ...TEST, content: text("Test"), output: "(Bash completed with no output)" }).text).toBe("");
 });

@@ -15,7 +15,7 @@ export interface CallSummary {
   /** A few words, such as `42 lines` or `exit 1`. Empty while the call runs, and for changes of files. */
   readonly result: string;
   readonly hasFailed: boolean;
-  /** Output or error without the agent's wrapping, or the plan. It does not repeat the terminals. */
+  /** Output or error without the agent's wrapping, or the plan. It does not repeat the terminals. Beside diffs, only a note on a gap. */
   readonly text: string;
   /** Changes of files, unless the call failed. */
   readonly diffs: readonly DiffBlock[];
@@ -29,6 +29,8 @@ const EXIT_LINE = /^Exit code (\d+)\n*/;
 const NO_OUTPUT = /^(?:\(\w+ completed with no output\)|The tool failed\.|The command exited with code \d+\.)$/;
 /** Hint of Claude Code for its model. */
 const FOLDER_HINT = / Note: your current working directory is .*?\.(?= Did you|$)/;
+/** Note of the gateway in place of the blocks that did not fit into an event. */
+const ITEMS_CUT = /^\[\d+ items cut\]$/;
 const NUMBERED_LINE = /^ *\d+[\t→]/;
 const RESULT_LENGTH = 60;
 
@@ -59,11 +61,16 @@ export function summaryOf(tool: ToolItem, workspace: Workspace): CallSummary {
     result: resultNow(),
     hasFailed,
     // The content of a file stays as it is.
-    text: diffs.length > 0 ? "" : kind === "read" && !hasFailed ? printed : relativePaths(printed, workspace),
+    text: diffs.length > 0 ? gapIn(tool) : kind === "read" && !hasFailed ? printed : relativePaths(printed, workspace),
     diffs,
     added: lines.filter((line) => line.kind === "added").length,
     removed: lines.filter((line) => line.kind === "removed").length,
   };
+}
+
+/** Returns the note on blocks that are missing from the content of a call; empty if it is whole. */
+export function gapIn({ content = [] }: ToolItem): string {
+  return content.flatMap((block) => (block.type === "text" && ITEMS_CUT.test(block.text) ? block.text : [])).join("\n");
 }
 
 /** Codex reports the calls of MCP tools as `execute`, too. */

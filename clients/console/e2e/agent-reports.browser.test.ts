@@ -43,6 +43,30 @@ test("a session shows the work of a sub-agent, a notice, an exceeded limit, the 
   expect(await findingsInBothThemes(page)).toEqual([]);
 });
 
+test("a finished call shows that diffs were cut, and the end of a long output", async () => {
+  const agents = new ScriptedAgents();
+  const gateway = await startTestGateway({ catalogue: agents.catalogue });
+  const client = await gateway.connect();
+  const sessionId = await client.createSession("scripted");
+  await client.join(sessionId);
+  await client.request({ type: "run_turn", sessionId, text: "Rename it" }, "ack");
+  const { output, complete } = await agents.next();
+  const newText = "a".repeat(5000);
+  const content = Array.from({ length: 250 }, (_, index) => ({ type: "diff" as const, path: `${index}.txt`, oldText: null, newText }));
+  output.emit({ type: "tool_call_start", toolCallId: "edit", toolName: "Edit", title: "Rename", kind: "edit" });
+  output.emit({ type: "tool_result", toolCallId: "edit", output: null, content });
+  output.text("Now the log.");
+  output.emit({ type: "tool_call_start", toolCallId: "log", toolName: "Log", title: "Get the log", kind: "other" });
+  output.emit({ type: "tool_result", toolCallId: "log", output: `Started\n${"ok\n".repeat(20_000)}1 failed` });
+  complete();
+
+  const { page } = await openConsole(await useBrowser(), `${gateway.url}/s/${sessionId}`);
+  await page.locator("summary", { hasText: "Get the log" }).click();
+  expect(await page.locator("pre.value").innerText()).toMatch(/^Started\n.*characters omitted.*1 failed$/s);
+  await page.locator("summary", { hasText: "Rename" }).click();
+  await page.getByText("[50 items cut]").waitFor();
+});
+
 test("a question is shown once, and an answer from elsewhere returns the focus to the text field", async () => {
   const agents = new ScriptedAgents();
   const gateway = await startTestGateway({ catalogue: agents.catalogue });

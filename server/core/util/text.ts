@@ -1,4 +1,5 @@
 import { stripVTControlCharacters } from "node:util";
+import { gapMark } from "../../../packages/text-files/without-middle.ts";
 
 /** Marks a gap if there is no room for its length. */
 const SHORT_GAP_MARK = "[…]";
@@ -34,21 +35,6 @@ export function excerpt(text: string, max: number, length = codePointCount(text)
   const prefix = [...text.slice(0, 2 * head)].slice(0, head).join("");
   const end = [...text.slice(-2 * tail)].slice(-tail).join("");
   return prefix + gapMark(length - kept) + end;
-}
-
-/**
- * Keeps a number of UTF-16 units of a text, half from each end, and adds a note between them. Unlike `excerpt`, it does not read the
- * text, which may be huge. Does not split a surrogate pair.
- */
-export function withoutMiddle(text: string, units: number, note: (omitted: number) => string = gapMark): string {
-  if (text.length <= units) return text;
-  const boundary = (at: number) => ((text.charCodeAt(at) & 0xfc00) === 0xdc00 ? at + 1 : at);
-  const [headEnd, tailStart] = [boundary(Math.ceil(units / 2)), boundary(text.length - Math.floor(units / 2))];
-  return text.slice(0, headEnd) + note(tailStart - headEnd) + text.slice(tailStart);
-}
-
-function gapMark(omitted: number): string {
-  return `\n[… ${omitted} characters omitted …]\n`;
 }
 
 /**

@@ -2,7 +2,8 @@ import type { ComponentChildren, JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import type { TurnStarted } from "#sdk";
 import type { TerminalView, ThoughtItem, ToolItem } from "#sdk/view";
-import { type CallSummary, summaryOf } from "../../../shared/call-summary.ts";
+import { withoutMiddle } from "../../../../packages/text-files/without-middle.ts";
+import { type CallSummary, gapIn, summaryOf } from "../../../shared/call-summary.ts";
 import { commandOf, subjectOf } from "../../../shared/request-subject.ts";
 import { relativePaths } from "../../../shared/workspace-paths.ts";
 import { Counts } from "../content/counts.tsx";
@@ -34,7 +35,7 @@ const ICONS: Readonly<Record<string, IconName>> = {
 
 /** Calls and thoughts that take less time are shown without it, in ms. */
 const SHORT_MS = 1000;
-/** Longest output that is shown, in characters. */
+/** Longest output that is shown whole, in characters. */
 const MAX_LENGTH = 20_000;
 /** Longest title that is drawn. The style sheet cuts it sooner. */
 const MAX_TITLE_LENGTH = 300;
@@ -155,7 +156,10 @@ function Body({ tool, permission, summary, scope }: Summarized & Pick<ToolProps,
       </div>
     );
   }
-  if (diffs.length > 0) return diffs.map((diff, index) => <FileDiff key={index} {...diff} />);
+  if (diffs.length > 0) {
+    const gap = gapIn(tool);
+    return [gap !== "" && <p class="soft">{gap}</p>, diffs.map((diff, index) => <FileDiff key={index} {...diff} />)];
+  }
   const isCommand = kind === "execute";
   const output = isRejected(permission) ? "" : text;
   const hasInput = kind === "other" || (!isCommand && output === "" && !hasFailed);
@@ -186,7 +190,7 @@ function Value({ text, class: className }: { text: string; class: string }): JSX
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus
     <pre class={className} tabIndex={0}>
-      {visibleText(text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text)}
+      {visibleText(withoutMiddle(text, MAX_LENGTH))}
     </pre>
   );
 }

@@ -1,8 +1,8 @@
 import { hash } from "node:crypto";
+import { withoutMiddle } from "../../../../packages/text-files/without-middle.ts";
 import { markdownWithoutMentions } from "../../../core/markdown/without-mentions.ts";
 import type { IntegrationSettings } from "../../../core/modules/integration.ts";
 import { fenced } from "../../../core/util/escaping.ts";
-import { withoutMiddle } from "../../../core/util/text.ts";
 import { type Channel, type Person, type PostContext, RejectedError, type ThreadHistory } from "../conversations/channel.ts";
 import type { Post } from "../conversations/post.ts";
 import type { Progress } from "../conversations/thread-posts.ts";
