@@ -21,8 +21,6 @@ const { session, elicitation, fs, terminal } = methods.client;
 
 /** State of an agent that is needed to answer its requests. */
 export interface RequestContext extends PermissionContext {
-  /** Absolute path of the workspace. */
-  readonly root: string;
   /** Whether the workspace is the folder of an editor. */
   readonly isInPlace: boolean;
   /** ID of the agent's session; null while it is being opened. */

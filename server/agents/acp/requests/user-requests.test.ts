@@ -1,6 +1,10 @@
+import { mkdir, realpath, symlink, writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { expect, test } from "vitest";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { stub } from "../../../core/request/testing/access-checks.ts";
-import type { AgentContext } from "../../runtime/agent-runtime.ts";
+import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import type { AgentContext, AgentPermission } from "../../runtime/agent-runtime.ts";
 import { PlanApproval } from "./plan-approval.ts";
 import { requestPermission } from "./user-requests.ts";
 
@@ -36,4 +40,31 @@ test.each<[string, AgentContext["isAllowed"], number, string, string?]>([
   );
   expect([asked, outcome]).toEqual([questions, { outcome: "selected", optionId }]);
   expect(events).toEqual(asked === 0 ? [{ type: "tool_call_update", toolCallId: "c", allowedByRule: true }] : []);
+});
+
+test("a write that would replace a file is not offered as a new file, and reveals nothing outside of the workspace", async () => {
+  const outside = await realpath(await temporaryFolder());
+  const root = join(outside, "workspace");
+  await mkdir(root);
+  const files = { "mine.txt": "mine", "image.png": "\0", "huge.txt": "a".repeat(LIMITS.fileBytes + 1), "../secret": "secret" };
+  for (const [path, text] of Object.entries(files)) await writeFile(join(root, path), text);
+  await symlink("../secret", join(root, "link"));
+  const paths = [...Object.keys(files), join(outside, "secret"), "link", "new.txt"];
+  const content = paths.map((path) => ({ type: "diff", path, oldText: null, newText: "theirs" }));
+  let shown: AgentPermission["content"];
+  const turn = {
+    mapper: { toolCall: () => ({ content: [...content, { ...content[0], oldText: "a part" }] }) },
+    askUser: (signal: AbortSignal, ask: (signal: AbortSignal) => unknown) => ask(signal),
+    output: {
+      async requestPermission(permission: AgentPermission) {
+        shown = permission.content;
+        return { dismissed: true };
+      },
+    },
+  };
+  const planApproval = new PlanApproval(stub({ known: undefined, modeBeforePlan: undefined }), () => expect.fail());
+  const context = { root, turn, planApproval, isAllowed: undefined, keepFile: undefined };
+  await requestPermission(stub(context), stub({ toolCall: {}, options: OPTIONS }), new AbortController().signal);
+  const note = expect.stringContaining("cannot be shown");
+  expect(shown).toMatchObject(["mine", note, note, null, null, null, null, "a part"].map((oldText) => ({ oldText, newText: "theirs" })));
 });

@@ -17,6 +17,7 @@ import type { AcpTurn } from "../acp-turn.ts";
 import { keepLargeMedia } from "../updates/content-blocks.ts";
 import { hasGap } from "../updates/oversized-line.ts";
 import type { PlanApproval } from "./plan-approval.ts";
+import { withReplacedTexts } from "./replaced-texts.ts";
 
 /** Maximum length of a question, in code points. */
 const QUESTION_LENGTH = 10_000;
@@ -33,6 +34,8 @@ const CANCELLED: RequestPermissionResponse = { outcome: { outcome: "cancelled" }
 
 /** State of an agent that is needed to answer its requests for permission. */
 export interface PermissionContext {
+  /** Absolute path of the workspace. */
+  readonly root: string;
   /** The running turn. */
   readonly turn: AcpTurn | null;
   readonly keepFile: AgentContext["keepFile"];
@@ -46,7 +49,7 @@ export interface PermissionContext {
  * @param withdrawn aborted when the agent cancels its request
  */
 export async function requestPermission(
-  { turn, keepFile, isAllowed, planApproval }: PermissionContext,
+  { root, turn, keepFile, isAllowed, planApproval }: PermissionContext,
   { toolCall, options }: RequestPermissionRequest,
   withdrawn: AbortSignal,
 ): Promise<RequestPermissionResponse> {
@@ -57,7 +60,10 @@ export async function requestPermission(
   const optionId = await planApproval.ask(toolCall.toolCallId, options, async (choices) => {
     const offered = choices.slice(0, MAX_OPTIONS).map(offer);
     const request = { title: "The agent asks for permission.", ...asked, options: offered };
-    const answer = await turn.askUser(withdrawn, (signal) => answerWithRules(request, isAllowed, turn.output, signal));
+    const answer = await turn.askUser(withdrawn, async (signal) => {
+      const shown = request.content && { content: await withReplacedTexts(root, request.content) };
+      return answerWithRules({ ...request, ...shown }, isAllowed, turn.output, signal);
+    });
     return answer === null ? undefined : choices[selectedIndex(offered, answer)]?.optionId;
   });
   return optionId === undefined ? CANCELLED : { outcome: { outcome: "selected", optionId } };
