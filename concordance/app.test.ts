@@ -1,8 +1,9 @@
-import { writeFile } from "node:fs/promises";
+import { stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { type ClientOptions, ConcordanceClient, ConnectionError } from "#concordance-client";
 import { directFetchTrusting } from "../packages/network/fetch.ts";
+import { asAnotherUser } from "../scripts/test/another-user.ts";
 import { freePort } from "../scripts/test/free-port.ts";
 import { LeaderLink } from "./api/leader-link.ts";
 import { type App, startApp } from "./app.ts";
@@ -115,4 +116,17 @@ test("nodes and clients use TLS, verify it, and follow a new authority without a
   const { text } = await rest(follower, "GET", "/metrics");
   expect(text).toContain("concordance_plain_accepted_total 1");
   expect(text).toMatch(/tls_expiry_timestamp_seconds{certificate="node"} \d{10}\n/);
+});
+
+test("another user can use only keys that were set, and cannot enter the data folder", async () => {
+  const folder = join(await temporaryFolder(), "data");
+  const node = await start(["--bootstrap", "--data-dir", folder]);
+  const withKey = await start(["--bootstrap", "--api-key=secret"]);
+  expect((await stat(folder)).mode & 0o777).toBe(0o700);
+  const [url, urlWithKey] = [await asAnotherUser(`http://${node.address}`), await asAnotherUser(`http://${withKey.address}`)];
+  const statusOf = async (at: string, key: string) =>
+    (await fetch(`${at}/metrics`, { headers: { authorization: `Bearer ${key}` } })).status;
+  expect([await statusOf(url, "dev"), await statusOf(url, "dev-agent"), await statusOf(urlWithKey, "dev-agent")]).toEqual([401, 401, 401]);
+  expect(await problemOf(new URL(url).host)).toContain("default keys");
+  expect(await statusOf(urlWithKey, "secret")).toBe(200);
 });

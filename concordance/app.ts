@@ -1,9 +1,11 @@
 import { once } from "node:events";
 import type { RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
+import type { Duplex } from "node:stream";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { LIMITS } from "../generated/concordance/limits.ts";
 import { ConditionalEntries } from "./api/conditional-entries.ts";
+import { guardDefaultKeys } from "./api/default-keys.ts";
 import { Entries } from "./api/entries.ts";
 import { endWithError, rejectInvalidHttp } from "./api/http-errors.ts";
 import { answerBeforeJoining, createRequestListener, type HttpServerOptions } from "./api/http-server.ts";
@@ -71,11 +73,14 @@ export async function startApp(options: NodeOptions, logger: Logger, cancelled: 
   server.on("request", wait);
   server.on("clientError", rejectInvalidHttp);
   if (tls !== null) acceptTls(server, { identity: () => tls.current.identity, plain: options.tls?.mode === "require" ? null : plain });
+  const upgrade = guardDefaultKeys(options.defaultKeys, (request, socket: Duplex, head: Buffer) => {
+    void upgrades.promise.then((ready) => ready.handle(request, socket, head));
+  });
   server.on("upgrade", (request, socket, head) => {
     // The client may disconnect while it waits.
     socket.on("error", () => socket.destroy());
     if (isWaitingToJoin) endWithError(notJoined(), socket);
-    else void upgrades.promise.then((ready) => ready.handle(request, socket, head));
+    else upgrade(request, socket, head);
   });
   server.listen({ host: options.host, port: options.port });
   await once(server, "listening");
@@ -200,7 +205,7 @@ export async function startApp(options: NodeOptions, logger: Logger, cancelled: 
     await close();
     throw new StartupError(dataLost(id).message);
   }
-  const listener = createRequestListener(rest);
+  const listener = guardDefaultKeys(options.defaultKeys, createRequestListener(rest));
   requests.resolve(listener);
   server.off("request", wait).on("request", listener);
   return {

@@ -1,13 +1,22 @@
-import { defineConfig } from "vite";
+import { defineConfig, type Plugin } from "vite";
+import { admitOwner } from "../../scripts/admit-owner.ts";
 import { stageOf } from "./chunks.ts";
 import { chunkName, commonDiagramsOnly, woff2Only } from "./trim-libraries.ts";
 
 const GATEWAY = process.env["DIMINUENDO_URL"] ?? "http://127.0.0.1:8080";
 
+/** The server of `npm run console` leads to the gateway, and serves the files of the checkout, which can include the data folder. */
+const ownerOnly: Plugin = {
+  name: "owner-only",
+  configureServer({ httpServer }) {
+    if (httpServer !== null) admitOwner(httpServer, process.env["DATA_DIR"] || "data");
+  },
+};
+
 /** File names contain no hash: the gateway serves the files below a path that holds the hash of all of them. */
 export default defineConfig({
   root: import.meta.dirname,
-  plugins: [commonDiagramsOnly, woff2Only],
+  plugins: [commonDiagramsOnly, woff2Only, ownerOnly],
   // The order of the modules' paths affects the chunks. If `node_modules` is a link, its target must not change that order.
   resolve: { preserveSymlinks: true },
   oxc: { jsx: { runtime: "automatic", importSource: "preact" } },

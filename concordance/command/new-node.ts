@@ -1,5 +1,5 @@
-import { mkdir } from "node:fs/promises";
 import { SCALARS } from "../../generated/concordance/scalars.ts";
+import { makePrivateFolder } from "../../packages/event-log/folder-access.ts";
 import { openLog } from "../log/log-file.ts";
 import type { SnapshotMeta } from "../raft/entry.ts";
 import type { Restored } from "../store/state/restore.ts";
@@ -37,7 +37,7 @@ export async function createNode<State extends { readonly saved: SnapshotMeta }>
   cluster: string,
   writeState: () => State,
 ): Promise<State> {
-  await mkdir(folder, { recursive: true });
+  makePrivateFolder(folder);
   // Failures are reported by `create`, which is awaited.
   const { log, stored } = await openLog(folder, { onPersisted: () => undefined, onFailure: () => undefined });
   try {

@@ -21,6 +21,8 @@ export interface NodeOptions {
   readonly apiKey: string;
   readonly agentKey: string | null;
   readonly peerKey: string;
+  /** Keys that nobody has set. They are valid only for the user of the process. */
+  readonly defaultKeys: readonly string[];
   /** Keys that stay valid during a rotation. */
   readonly oldApiKey: string | null;
   readonly oldAgentKey: string | null;
@@ -94,6 +96,7 @@ export function readOptions(args: readonly string[], env: Env): NodeOptions {
     apiKey: apiKey ?? DEV_API_KEY,
     agentKey: text("agentKey") ?? (production ? null : DEV_AGENT_KEY),
     peerKey: text("peerKey") ?? apiKey ?? DEV_API_KEY,
+    defaultKeys: [...(apiKey === null ? [DEV_API_KEY] : []), ...(text("agentKey") === null && !production ? [DEV_AGENT_KEY] : [])],
     oldApiKey: oldKey("oldApiKey"),
     oldAgentKey: oldKey("oldAgentKey"),
     oldPeerKey: oldKey("oldPeerKey") ?? (text("peerKey") === null ? text("oldApiKey") : null),

@@ -1,6 +1,6 @@
 import { randomBytes, randomUUID } from "node:crypto";
-import { mkdir } from "node:fs/promises";
 import { LIMITS } from "../../generated/concordance/limits.ts";
+import { makePrivateFolder } from "../../packages/event-log/folder-access.ts";
 import { ClockKeeper, machineClocks } from "../clock/clock-keeper.ts";
 import type { NodeOptions } from "../config/options.ts";
 import { addressInUse } from "../errors.ts";
@@ -47,7 +47,7 @@ export class StartupError extends Error {
 export async function openNode({ options, address, onPersisted, onFailure, ...seed }: OpenNodeOptions): Promise<OpenedNode> {
   const { dataDir } = options;
   const { logger } = seed;
-  await mkdir(dataDir, { recursive: true });
+  if (!makePrivateFolder(dataDir)) logger.warn({ dataDir }, "other users can read the data folder");
   // Files of the state are opened after the log, which locks the folder. Its thread starts before, while this one reads the log.
   const openingLog = Promise.resolve().then(() => openLog(dataDir, { onPersisted, onFailure }));
   const openingState = openState(dataDir, { onFailure, logBase: openingLog.then(({ stored }) => stored.base) });

@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import { admitOwner } from "../admit-owner.ts";
 
 export interface BalancerOptions {
   /** Port on the loopback interface; 0 for any free one. */
@@ -10,6 +11,8 @@ export interface BalancerOptions {
   readonly probeMs?: number | null;
   /** Whether to connect from the loopback address of the client, so that gateways see it. Linux only. */
   readonly keepsAddress?: boolean;
+  /** Folder with the file `owner-key`. If given, only the own user is admitted, as by a gateway in dev mode. */
+  readonly ownerFolder?: string;
   /** Returns the gateways for a new connection, also ones that were removed; null for the usual ones. */
   readonly targetsOf?: (client: Socket) => readonly string[] | null;
 }
@@ -80,7 +83,9 @@ export async function startBalancer(options: BalancerOptions): Promise<Balancer>
     probing.delete(target);
   };
 
-  const server = createServer({ noDelay: true, allowHalfOpen: true }, (client) => void pass(track(client)));
+  const server = createServer({ noDelay: true, allowHalfOpen: true }, (client) => void pass(client));
+  if (options.ownerFolder !== undefined) admitOwner(server, options.ownerFolder);
+  server.on("connection", track);
   await once(server.listen(port, "127.0.0.1"), "listening");
   const probeAll = () => {
     for (const target of isReady.keys()) void probe(target);

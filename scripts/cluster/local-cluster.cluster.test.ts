@@ -8,6 +8,7 @@ import { expectNoOverflow, openConsole, PHONE } from "../../clients/console/e2e/
 import { useBrowser } from "../../clients/testing/browser.ts";
 import { startWaitingTurn } from "../../server/features/gateways/testing/waiting-turn.ts";
 import { TestClient } from "../../server/test/fixtures/test-client.ts";
+import { queryOnce } from "./postgres.ts";
 
 const MAIN = fileURLToPath(new URL("main.ts", import.meta.url));
 /** Makes the script start the bundled gateway. */
@@ -37,6 +38,9 @@ test("npm run cluster starts gateways, the console shows where the session of a 
   const { sessionId } = await startWaitingTurn(await TestClient.connect(url));
   // The name is stored in the background.
   await expect.poll(async () => (await fetch(`${url}/api/v1/sessions/${sessionId}`)).json()).toMatchObject({ name: "Write a greeting" });
+  script.stdin.write("env\n");
+  const database = await printed(/DATABASE_URL='(.+)'/);
+  await expect(queryOnce(database.replace(/:\w+@/, ":wrong@"), "SELECT")).rejects.toThrow("password authentication failed");
   script.stdin.write("kill 1\n");
   await printed(/Gateway 1 was ended by SIGKILL/);
   script.stdin.write("start\n");

@@ -48,6 +48,7 @@ export class LocalCluster {
   /** The primary, then its standby. */
   readonly #servers: Postgres[] = [];
   readonly #peerKey = randomBytes(24).toString("hex");
+  readonly #password = randomBytes(24).toString("hex");
   /** Variables that name the shared folder or the bucket. */
   #files: Record<string, string> = {};
   #s3Server: S3Server | undefined;
@@ -72,15 +73,15 @@ export class LocalCluster {
   /** The variables that all gateways have. */
   get env(): Record<string, string> {
     const { host } = new URL(this.#databaseProxy?.url ?? "");
-    return { DATABASE_URL: `postgres://diminuendo@${host}/diminuendo`, ...this.#files, PEER_KEY: this.#peerKey };
+    return { DATABASE_URL: `postgres://diminuendo:${this.#password}@${host}/diminuendo`, ...this.#files, PEER_KEY: this.#peerKey };
   }
 
   /** Starts everything but the gateways. Call `stop` even if it fails. */
   async open(): Promise<void> {
-    this.#balancer = await startBalancer({ port: this.#options.port });
     this.folder = await mkdtemp(join(tmpdir(), "diminuendo-cluster-"));
+    this.#balancer = await startBalancer({ port: this.#options.port, ownerFolder: this.folder });
     this.#files = this.#options.hasBucket ? await this.#startBucket() : { FILES_DIR: join(this.folder, "files") };
-    const primary = await Postgres.start();
+    const primary = await Postgres.start({ password: this.#password });
     this.#servers.push(primary);
     await primary.query("CREATE DATABASE diminuendo STRATEGY FILE_COPY");
     this.#servers.push(await primary.startStandby());

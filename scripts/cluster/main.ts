@@ -86,6 +86,7 @@ ${cluster.gateways.map(describe).join("\n")}
 Console    ${cluster.url}
 Gateways   ${cluster.url}/settings/gateways
 Logs       ${cluster.folder}
+Key        ${cluster.folder}/owner-key, created when an error asks for it
 
 Start a turn in the console, and see on the page Gateways which one runs it. Then kill that one, here or with kill -9.
 

@@ -18,6 +18,8 @@ export interface PostgresOptions {
   readonly isDurable?: boolean;
   /** Folder with its programs; by default `postgresPrograms`. */
   readonly programs?: string;
+  /** Password of letters and digits. Without one, every user of the machine can connect. */
+  readonly password?: string;
 }
 
 const USER = "diminuendo";
@@ -41,7 +43,7 @@ export function serverAccount(): { uid?: number; gid?: number } {
   return { uid: id("-u"), gid: id("-g") };
 }
 
-/** A PostgreSQL server on loopback without passwords, for trials and tests. */
+/** A PostgreSQL server on loopback, for trials and tests. */
 export class Postgres {
   readonly folder: string;
   readonly port: number;
@@ -49,11 +51,13 @@ export class Postgres {
   readonly #isDurable: boolean;
   readonly #as = { ...serverAccount(), cwd: "/" };
   readonly #programs: string;
+  readonly #password: string;
   #child: ChildProcess | undefined;
 
   private constructor(folder: string, port: number, options: PostgresOptions) {
     this.folder = folder;
     this.port = port;
+    this.#password = options.password ?? "";
     this.#isTemporary = options.folder === undefined;
     this.#isDurable = options.isDurable ?? true;
     this.#programs = options.programs ?? postgresPrograms();
@@ -62,8 +66,7 @@ export class Postgres {
   /** Starts a primary. */
   static async start(options: PostgresOptions = {}): Promise<Postgres> {
     const server = await Postgres.#prepare(options);
-    if (server.#isEmpty)
-      await server.#run("initdb", ["-D", server.folder, "-U", USER, "-A", "trust", "-E", "UTF8", "--locale=C", "--no-sync"]);
+    if (server.#isEmpty) await server.#initialize();
     await server.restart();
     return server;
   }
@@ -82,7 +85,7 @@ export class Postgres {
   }
 
   url(database = "postgres"): string {
-    return `postgres://${USER}@127.0.0.1:${this.port}/${database}`;
+    return `postgres://${USER}${this.#password && `:${this.#password}`}@127.0.0.1:${this.port}/${database}`;
   }
 
   /** Runs a statement in the database `postgres`. */
@@ -92,8 +95,9 @@ export class Postgres {
 
   /** Starts a standby of this server. From then on, a commit waits until the standby has it. */
   async startStandby(options: PostgresOptions = {}): Promise<Postgres> {
-    const standby = await Postgres.#prepare({ isDurable: this.#isDurable, programs: this.#programs, ...options });
-    if (standby.#isEmpty) await standby.#run("pg_basebackup", ["-d", this.url(), "-D", standby.folder, "-R", "-c", "fast", "--no-sync"]);
+    const standby = await Postgres.#prepare({ isDurable: this.#isDurable, programs: this.#programs, password: this.#password, ...options });
+    const source = ["-h", "127.0.0.1", "-p", String(this.port), "-U", USER];
+    if (standby.#isEmpty) await standby.#run("pg_basebackup", [...source, "-D", standby.folder, "-R", "-c", "fast", "--no-sync"]);
     await appendFile(join(standby.folder, "postgresql.auto.conf"), `primary_conninfo = '${this.url()}'\nsynchronous_standby_names = ''\n`);
     await standby.restart();
     await this.query("ALTER SYSTEM SET synchronous_standby_names = '*'");
@@ -164,8 +168,32 @@ export class Postgres {
     await ended;
   }
 
-  async #run(program: string, args: readonly string[]): Promise<void> {
-    await promisify(execFile)(join(this.#programs, program), args, this.#as);
+  async #initialize(): Promise<void> {
+    const method = this.#password === "" ? "trust" : "scram-sha-256";
+    await this.#run("initdb", [
+      "-D",
+      this.folder,
+      "-U",
+      USER,
+      "--auth-host",
+      method,
+      "--auth-local",
+      "trust",
+      "-E",
+      "UTF8",
+      "--locale=C",
+      "--no-sync",
+    ]);
+    if (this.#password !== "")
+      await this.#run("postgres", ["--single", "-D", this.folder, "postgres"], `ALTER ROLE ${USER} PASSWORD '${this.#password}'\n`);
+  }
+
+  /** Never pass the password as an argument, which other users can see. */
+  async #run(program: string, args: readonly string[], input?: string): Promise<void> {
+    const env = { ...process.env, PGPASSWORD: this.#password };
+    const running = promisify(execFile)(join(this.#programs, program), args, { ...this.#as, env });
+    running.child.stdin?.end(input);
+    await running;
   }
 }
 

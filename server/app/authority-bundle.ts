@@ -1,6 +1,6 @@
-import { mkdir } from "node:fs/promises";
 import { resolve } from "node:path";
 import { getCACertificates } from "node:tls";
+import { makePrivateFolder } from "../../packages/event-log/folder-access.ts";
 import { AUTHORITY_BUNDLE, needsAuthorityBundle } from "../../packages/network/variables.ts";
 import { replaceFile } from "../core/util/durable-files.ts";
 
@@ -14,7 +14,7 @@ export async function bundleAuthorities(dataDir: string): Promise<void> {
   if (!needsAuthorityBundle(process.env) || getCACertificates("extra").length === 0) return;
   const certificates = new Set([...getCACertificates("system"), ...getCACertificates("default")].map((text) => `${text.trim()}\n`));
   const file = resolve(dataDir, "authorities.pem");
-  await mkdir(dataDir, { recursive: true });
+  makePrivateFolder(dataDir);
   await replaceFile(file, [...certificates].join(""));
   process.env[AUTHORITY_BUNDLE] = file;
 }

@@ -1,6 +1,6 @@
-import { mkdir } from "node:fs/promises";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { RoomsFile } from "../../generated/gateway/types.ts";
+import { makePrivateFolder } from "../../packages/event-log/folder-access.ts";
 import type { AgentCatalogue } from "../agents/catalogue.ts";
 import type { Podium } from "../agents/podium/podium.ts";
 import type { SandboxSupport } from "../agents/sandbox/policy/sandbox-support.ts";
@@ -77,7 +77,7 @@ export async function openCore(options: CoreOptions): Promise<Core> {
 }
 
 async function openStorage({ config, logger, startThread }: CoreOptions): Promise<Storage> {
-  await mkdir(config.dataDir, { recursive: true });
+  if (!makePrivateFolder(config.dataDir)) logger.warn({ folder: config.dataDir }, "other users can read the data folder");
   const { storage, unreadableBytes } = await Storage.open({
     root: config.dataDir,
     migrations: MIGRATIONS,

@@ -90,7 +90,8 @@ export async function main({ config, listener }: Bootstrap, onBuilt?: () => Prom
   const host = address.includes(":") ? `[${address}]` : address;
   const url = `http://${host}:${port}`;
   await recordProcess(config.dataDir, { url, version }).catch((error: unknown) => logger.warn({ error }, "recording the process failed"));
-  const mode = config.devMode ? ' (dev mode: everyone is the owner of tenant "dev")' : "";
+  const admitted = config.checksUser ? "your system user" : "everyone";
+  const mode = config.devMode ? ` (dev mode: ${admitted} is the owner of tenant "dev")` : "";
   // The gateway keeps running when the reader of its log is gone, as after a crash of journald.
   process.stdout.on("error", () => undefined);
   process.stdout.write(`Diminuendo listens on ${url}${mode}\n`);

@@ -1,6 +1,7 @@
 import type { AcpRelay } from "../cluster/acp/acp-relay.ts";
 import type { GatewayConnections } from "../cluster/cluster-drain.ts";
 import type { Relay } from "../cluster/relay/relay.ts";
+import { Layout } from "../core/storage/data-folder/layout.ts";
 import { signInWith } from "../identity/people/auth/sign-in.ts";
 import { NOT_RELAYED } from "../sessions/api/event-streams.ts";
 import type { AcpGateway, AcpGatewayOptions } from "../transports/acp/acp-gateway.ts";
@@ -10,7 +11,7 @@ import { AcpWebSocketBinding } from "../transports/acp/transport/websocket-bindi
 import { DeviceGate } from "../transports/http/device-gate.ts";
 import type { HttpListener } from "../transports/http/http-listener.ts";
 import { OriginPolicy } from "../transports/http/origin-policy.ts";
-import { OwnerGate, ownerKey } from "../transports/http/owner-gate.ts";
+import { OwnerGate } from "../transports/http/owner-gate.ts";
 import { ReverseProxies } from "../transports/http/reverse-proxies.ts";
 import { Lifecycle } from "../transports/pipeline/lifecycle.ts";
 import { MessagePipeline } from "../transports/pipeline/message-pipeline.ts";
@@ -147,7 +148,8 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     access,
     limits,
     origins,
-    owner: ownerOnly ? new OwnerGate(await ownerKey(storage.layout)) : null,
+    owner: config.checksUser ? new OwnerGate(new Layout(config.dataDir)) : null,
+    hasPublicProbes: !ownerOnly,
     devices,
     proxies,
     signIn: signInWith(config, now),

@@ -1,9 +1,10 @@
 import { hash, randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
-import { mkdir, readFile, rename, writeFile } from "node:fs/promises";
+import { readFile, rename, writeFile } from "node:fs/promises";
 import { devNull } from "node:os";
 import { dirname, join } from "node:path";
 import { withTimeout } from "../../packages/async/timeout.ts";
+import { makePrivateFolder } from "../../packages/event-log/folder-access.ts";
 import { StorageError } from "../../packages/event-log/storage-error.ts";
 import type { Logger } from "../core/observability/logger.ts";
 import { CLUSTER_FILE, Layout } from "../core/storage/data-folder/layout.ts";
@@ -52,6 +53,8 @@ export async function checkFileStore(
     if (wasUsed && bucket === null) throw failure("FILES_DIR is not the folder that the other gateways use. Check that it is mounted.");
     await markFolder(folder, id);
   }
+  // An earlier version has left it open to all users.
+  if (folder !== null) makePrivateFolder(folder);
   if (bucket !== null) await checkBucket(query, bucket, id, !wasUsed);
   if (isOtherStore) await query(SET_STORE, [bucket !== null]);
 }
@@ -127,7 +130,7 @@ async function hasMark(folder: string, id: string, variable: string): Promise<bo
 }
 
 async function markFolder(folder: string, id: string): Promise<void> {
-  await mkdir(folder, { recursive: true });
+  makePrivateFolder(folder);
   // Several gateways may do this at the same moment.
   const unfinished = join(folder, `${CLUSTER_FILE}.${randomUUID()}`);
   await writeFile(unfinished, `${id}\n`, { flush: true });

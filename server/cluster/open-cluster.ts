@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { LIMITS } from "../../generated/gateway/limits.ts";
+import { makePrivateFolder } from "../../packages/event-log/folder-access.ts";
 import { StorageError, toStorageError } from "../../packages/event-log/storage-error.ts";
 import type { ClusterConfig } from "../core/config/cluster.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
@@ -76,6 +77,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<Cluster>
   const neededPosition = () => cluster?.changes.neededPosition ?? 0;
   const notifyPeers = () => cluster?.notifyPeers();
   try {
+    if (!makePrivateFolder(dataDir)) options.logger.warn({ folder: dataDir }, "other users can read the data folder");
     const unlock = lockFolder(dataDir);
     undo.push(unlock);
     const { database, bucket, closeBucket } = await openStores(id, options, undo);

@@ -1,5 +1,6 @@
 import { chmod, lstat, mkdir, open, readdir, realpath, stat, symlink, writeFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
+import { makePrivateFolder } from "../../../packages/event-log/folder-access.ts";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { moveTreatment } from "../../core/storage/data-folder/folder-rules.ts";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
@@ -30,7 +31,7 @@ export async function copyFiles(from: string, to: string): Promise<void> {
     selected.set(sessionId, omissions);
     return omissions;
   };
-  await mkdir(to, { recursive: true });
+  makePrivateFolder(to);
   for (const entry of root.children().filter(({ path }) => moveTreatment(path) === "copy")) {
     // An operator may have put the target on another disk.
     const target = join(to, entry.path);

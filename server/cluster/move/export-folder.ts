@@ -1,5 +1,6 @@
 import { mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
+import { makePrivateFolder } from "../../../packages/event-log/folder-access.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import { createLogger } from "../../core/observability/logger.ts";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
@@ -37,8 +38,9 @@ import { findLaggingSessions, recordLosses, unstoredIds } from "./unstored-files
  */
 export async function exportFolder(options: MoveOptions): Promise<MovedCounts> {
   const layout = new Layout(options.dataDir);
-  await mkdir(layout.root, { recursive: true });
+  await mkdir(layout.root, { recursive: true, mode: 0o700 });
   if ((await readdir(layout.root)).length > 0) throw new StorageError("failed", `${layout.root} is not empty. Name a new folder.`);
+  makePrivateFolder(layout.root);
   // Fails in a wrong database or schema, before the migration would create tables there.
   await withDatabase(options, (query) => query("SELECT FROM cluster"));
   try {
@@ -75,7 +77,7 @@ export async function exportFolder(options: MoveOptions): Promise<MovedCounts> {
  * @throws StorageError
  */
 export async function exportSnapshot(options: MoveOptions, signal: AbortSignal): Promise<{ problems: string[]; unstored: string[] }> {
-  await mkdir(options.dataDir);
+  await mkdir(options.dataDir, 0o700);
   await withDatabase(options, (query) => query("SELECT FROM cluster"));
   const read = async (query: Query) => {
     await query("SET LOCAL idle_in_transaction_session_timeout = 0");

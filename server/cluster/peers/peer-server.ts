@@ -3,6 +3,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo, Socket } from "node:net";
 import { networkInterfaces } from "node:os";
 import type { Duplex } from "node:stream";
+import { admitOwnUser } from "../../../packages/network/peer-user.ts";
 import { type ClusterConfig, DEV_KEY } from "../../core/config/cluster.ts";
 import { isSameSecret } from "../../core/security/tokens.ts";
 import { isKnownHost } from "../../transports/http/known-host.ts";
@@ -42,6 +43,8 @@ export class PeerServer {
       this.#sockets.add(socket);
       socket.once("close", () => this.#sockets.delete(socket));
     });
+    // Everybody knows the default key.
+    if (peerKey === DEV_KEY) admitOwnUser(server, (socket) => socket.once("data", () => endWith(socket, "401 Unauthorized")));
     server.on("request", (request, response) => this.#request(request, response));
     server.on("upgrade", (request, socket, head) => this.#upgrade(request, socket, head));
   }
@@ -79,7 +82,7 @@ export class PeerServer {
       return;
     }
     socket.on("error", () => socket.destroy());
-    socket.end(`HTTP/1.1 ${hasKey ? "503 Service Unavailable" : "401 Unauthorized"}\r\nconnection: close\r\n\r\n`, () => socket.destroy());
+    endWith(socket, hasKey ? "503 Service Unavailable" : "401 Unauthorized");
   }
 
   #handlerOf<Kind extends keyof PeerHandlers>({ url = "" }: IncomingMessage, kind: Kind): PeerHandlers[Kind] | null {
@@ -95,6 +98,10 @@ export class PeerServer {
     if (key === DEV_KEY && !isKnownHost(headers.host ?? "", [new URL(this.address).hostname])) return false;
     return isSameSecret(key, this.#key);
   }
+}
+
+function endWith(socket: Duplex, status: string): void {
+  socket.end(`HTTP/1.1 ${status}\r\nconnection: close\r\n\r\n`, () => socket.destroy());
 }
 
 function listeningUrl({ address, port }: AddressInfo): string {

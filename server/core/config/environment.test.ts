@@ -67,6 +67,7 @@ test("an empty environment starts dev mode on a loopback address", () => {
     dataDir: "./data",
     dataSync: "commit",
     devMode: true,
+    checksUser: true,
     ownerOnly: false,
     authUrl: null,
     jwksUrl: null,

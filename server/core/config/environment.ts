@@ -37,7 +37,9 @@ export interface Config
   /** Null for a gateway that is alone. */
   cluster: ClusterConfig | null;
   devMode: boolean;
-  /** Whether only programs of the gateway's user, and only its own pages, may connect. Implies `devMode`. */
+  /** Whether only programs of the gateway's user may connect. Implies `devMode`. */
+  checksUser: boolean;
+  /** Whether the gateway also rejects pages on other local ports and the probes of other users, and pairs devices. Implies `checksUser`. */
   ownerOnly: boolean;
   agentsFile: string | null;
   /** Null if it follows from the memory of the machine. */
@@ -97,6 +99,7 @@ export function readConfig(variables: Env): Config {
     dataDir: valueOrDefault(env, "DATA_DIR"),
     dataSync: oneOf(env, "DATA_SYNC", ["interval", "commit"], "commit", problems),
     devMode,
+    checksUser: devMode && flag(env, "OWNER_ONLY", true, []),
     ownerOnly,
     agentsFile: env["AGENTS_FILE"] || null,
     maxRunningAgents: readCount(env, "MAX_RUNNING_AGENTS", problems),

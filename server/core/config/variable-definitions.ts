@@ -16,12 +16,12 @@ const PROCESS = {
   NODE_ENV: { about: "`production` turns dev mode off, so that everybody has to [sign in](../operate/sign-in.md)" },
   DEV_MODE: {
     ifUnset: "true, unless `NODE_ENV=production`",
-    about: "no authentication: everyone is the owner of the tenant `dev`. Requires a loopback address",
+    about: "no sign-in: whoever may connect is the owner of the tenant `dev`. Requires a loopback address",
   },
   OWNER_ONLY: {
-    ifUnset: "false",
+    ifUnset: "only the gateway's own user",
     about:
-      "in dev mode, [accept only the gateway's own user](../operate/security.md#your-own-gateway), and no pages on other ports of `localhost`",
+      "who may connect in [dev mode](../operate/security.md#development-mode). `false` admits every user of the machine. `true` admits only the gateway's own user, and also rejects pages on other ports of `localhost`",
   },
   DATA_DIR: { default: "./data", about: "[folder of all stored data](../operate/backup.md#data-folder)" },
   DATA_SYNC: {

@@ -33,7 +33,7 @@ export function createRemoteParts(
     (sessionId) => storage.files.sessions.storeOrWarn(sessionId),
   );
   const gitAccess: GitAccess = new GitAccess({
-    proxy: new GitProxy(layout.gitProxy, config.ownerOnly),
+    proxy: new GitProxy(layout.gitProxy, config.checksUser),
     open: restrictedRequest(config.integrationNetworks),
     remotes,
     branches,

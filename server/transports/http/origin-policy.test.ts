@@ -1,10 +1,16 @@
 import { once } from "node:events";
+import { readFile, stat } from "node:fs/promises";
 import { type IncomingHttpHeaders, type IncomingMessage, request } from "node:http";
+import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { expect, test } from "vitest";
+import { asAnotherUser, hideUser } from "../../../scripts/test/another-user.ts";
 import { testWith } from "../../../scripts/test/needs.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { OriginPolicy } from "./origin-policy.ts";
+import { ownerKey } from "./owner-gate.ts";
 import { ReverseProxies } from "./reverse-proxies.ts";
 
 const LISTED = "https://app.example";
@@ -84,14 +90,52 @@ test("in dev mode every surface rejects another site, and the log reports each s
 
 testWith("Linux")("with OWNER_ONLY every surface rejects pages on other ports, and serves the user's programs", async () => {
   const gateway = await startTestGateway({ env: { OWNER_ONLY: "true", ALLOWED_ORIGINS: "http://localhost:3000" } });
-  const statusOf = async (method: string, path: string, headers: Record<string, string>) => {
-    const sent = request(`${gateway.url}${path}`, { method, headers, agent: false }).end();
-    const [response] = (await Promise.race([once(sent, "response"), once(sent, "upgrade")])) as [IncomingMessage];
-    return response.resume().statusCode;
-  };
   for (const page of [{ origin: "http://127.0.0.1:5173" }, { "sec-fetch-site": "same-site", "sec-fetch-dest": "iframe" }]) {
-    for (const [method, path, headers] of SURFACES) expect(await statusOf(method, path, { ...headers, ...page }), path).toBe(403);
+    for (const [method, path, headers] of SURFACES)
+      expect(await statusOf(`${gateway.url}${path}`, method, { ...headers, ...page }), path).toBe(403);
   }
-  for (const origin of [gateway.url, "http://localhost:3000"]) expect(await statusOf("GET", "/api/v1/sessions", { origin })).toBe(200);
+  for (const origin of [gateway.url, "http://localhost:3000"])
+    expect(await statusOf(`${gateway.url}/api/v1/sessions`, "GET", { origin })).toBe(200);
   await (await gateway.connect()).createSession();
+});
+
+async function statusOf(url: string, method = "GET", headers: Record<string, string> = {}): Promise<number | undefined> {
+  const sent = request(url, { method, headers, agent: false }).end();
+  const [response] = (await Promise.race([once(sent, "response"), once(sent, "upgrade")])) as [IncomingMessage];
+  response.socket.destroy();
+  return response.statusCode;
+}
+
+testWith("Linux")("in dev mode every surface but the probes rejects another user, who cannot enter the data folder", async () => {
+  const dataDir = join(await temporaryFolder(), "data");
+  const gateway = await startTestGateway({ dataDir });
+  expect((await stat(dataDir)).mode & 0o777).toBe(0o700);
+  expect(await statusOf(`${gateway.url}/api/v1/sessions`, "GET", { origin: "http://localhost:5173" })).toBe(200);
+  const authorization = `Bearer ${await ownerKey(new Layout(dataDir))}`;
+  const url = await asAnotherUser(gateway.url);
+  for (const [method, path, headers] of SURFACES) {
+    const status = await statusOf(`${url}${path}`, method, { ...headers, authorization });
+    expect(status === 403, `${method} ${path}`).toBe(method !== "OPTIONS" && !["/health", "/ready", "/metrics"].includes(path));
+  }
+});
+
+testWith("Linux")("OWNER_ONLY=false admits another user", async () => {
+  const { url } = await startTestGateway({ env: { OWNER_ONLY: "false" } });
+  expect(await statusOf(`${await asAnotherUser(url)}/api/v1/sessions`)).toBe(200);
+});
+
+test("in dev mode the error leads an unknown user to a key that works as a bearer token", async () => {
+  const dataDir = await temporaryFolder();
+  const { url } = await startTestGateway({ dataDir });
+  hideUser(url);
+  const denied = await fetch(`${url}/api/v1/sessions`, { headers: { origin: "http://localhost:5173", authorization: "Bearer wrong" } });
+  expect(await denied.json()).toMatchObject({ code: "FORBIDDEN", detail: expect.stringContaining("owner-key") });
+  expect(denied.headers.get("access-control-allow-origin")).toBe("http://localhost:5173");
+  const key = (await readFile(join(dataDir, "owner-key"), "utf8")).trim();
+  expect(await statusOf(`${url}/api/v1/sessions`, "GET", { authorization: `Bearer ${key}` })).toBe(200);
+  for (const path of ["/ws", "/acp", "/socket.io/?EIO=4&transport=websocket"]) {
+    expect(await statusOf(`${url}${path}`, "GET", UPGRADE), path).toBe(403);
+    expect(await statusOf(`${url}${path}`, "GET", { ...UPGRADE, authorization: `Bearer ${key}` }), path).toBe(101);
+  }
+  expect(await statusOf(`${url}/ws`, "GET", { ...UPGRADE, "sec-websocket-protocol": `bearer.${key}` })).toBe(101);
 });

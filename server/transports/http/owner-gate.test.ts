@@ -9,7 +9,7 @@ import { OwnerGate, ownerKey } from "./owner-gate.ts";
 
 test("a connection of an unknown user needs the key, which a link turns into a cookie", async () => {
   const layout = new Layout(await temporaryFolder());
-  const gate = new OwnerGate(await ownerKey(layout));
+  const gate = new OwnerGate(layout);
   const server = createServer(async (request, response) => (await gate.admitRequest(request, response)) && response.end())
     .on("upgrade", async (request, socket) => (await gate.admitUpgrade(request, socket)) && socket.end("HTTP/1.1 204 No Content\r\n\r\n"))
     // No socket of the machine has this port.

@@ -57,6 +57,8 @@ export interface HttpServerOptions extends Pick<ModuleContext, "gateways" | "met
   origins: OriginPolicy;
   /** Null if every user of the machine may connect. */
   owner: OwnerGate | null;
+  /** Whether probes need not pass `owner`. */
+  hasPublicProbes: boolean;
   devices: DeviceGate;
   proxies: ReverseProxies;
   /** Returns how people get a token; null if the gateway requires none. */
@@ -111,12 +113,17 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
       const { server, socketIo, previews, owner, devices, servesClients } = options;
       // The gate of paired devices has its own, stricter check.
       const siteError = (request: IncomingMessage) => (devices.deviceOf(request) === undefined ? origins.devModeError(request) : null);
+      const isProbe = (request: IncomingMessage) => PROBE.test(proxies.localUrl(request.url ?? "/"));
+      // A preflight carries no key, and reaches no route.
+      const isPublic = (request: IncomingMessage) => request.method === "OPTIONS" || (options.hasPublicProbes && isProbe(request));
       // Previews have their own cookies.
       const arrive = (handle: typeof handler) => (request: IncomingMessage, response: ServerResponse) => {
-        if (!servesClients && !PROBE.test(proxies.localUrl(request.url ?? "/"))) return rejectRequest(request, response, notForClients());
+        if (!servesClients && !isProbe(request)) return rejectRequest(request, response, notForClients());
         if (previews.request(request, response)) return;
-        if (owner === null) serve(handle, request, response);
-        else void owner.admitRequest(request, response).then((isAdmitted) => isAdmitted && serve(handle, request, response));
+        if (owner === null || isPublic(request)) return serve(handle, request, response);
+        // Lets a page on another port read the error.
+        response.setHeaders(new Map(Object.entries(cors.headersFor(request.headers.origin))));
+        void owner.admitRequest(request, response).then((isAdmitted) => isAdmitted && serve(handle, request, response));
       };
       const serve = (handle: typeof handler, request: IncomingMessage, response: ServerResponse) => {
         const error = siteError(request);

@@ -186,3 +186,8 @@ async def farewells() -> None:
     ending = [task for task in _ENDING if task.get_loop() is loop]
     if ending:
         await asyncio.wait(ending)
+
+
+def owner_key_headers(token: str | None) -> Mapping[str, str] | None:
+    """Returns the header for a token that is the key of a gateway in dev mode, which rejects an upgrade without it."""
+    return {"authorization": f"Bearer {token}"} if token is not None and token.startswith("dimok_") else None

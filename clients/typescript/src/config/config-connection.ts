@@ -1,8 +1,9 @@
 import { LIMITS } from "../generated/limits.ts";
+import { PROTOCOL_VERSION, SUBPROTOCOL_PREFIX } from "../generated/versions.ts";
 import { ConnectionLostError } from "../shared/errors.ts";
 import type { ConnectionOwner } from "../shared/link.ts";
 import { reconnectAfter } from "../shared/reconnect.ts";
-import { SocketConnection, type SocketOptions } from "../shared/socket-connection.ts";
+import { ownerKeyProtocols, SocketConnection, type SocketOptions } from "../shared/socket-connection.ts";
 import type { CallSender } from "./config-calls.ts";
 import { ConfigError, toConfigError } from "./config-errors.ts";
 import { encodeCall, type RpcMessage } from "./rpc-message.ts";
@@ -31,7 +32,9 @@ export class ConfigConnection extends SocketConnection<RpcMessage, ConfigConnect
   #lastAuthentication = 0;
 
   constructor(options: ConfigConnectionOptions, owner: ConnectionOwner<RpcMessage>) {
-    super(new options.WebSocket(options.url), options, owner);
+    const key = ownerKeyProtocols(options.token);
+    // A browser needs a subprotocol that the response can repeat.
+    super(new options.WebSocket(options.url, key.length === 0 ? [] : [`${SUBPROTOCOL_PREFIX}${PROTOCOL_VERSION}`, ...key]), options, owner);
   }
 
   /**

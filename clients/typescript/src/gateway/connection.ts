@@ -5,7 +5,7 @@ import { GatewayError, VersionMismatchError } from "../shared/errors.ts";
 import type { ConnectionOwner } from "../shared/link.ts";
 import { reconnectAfter } from "../shared/reconnect.ts";
 import { STANDSTILL_MS } from "../shared/response-watch.ts";
-import { SocketConnection, type SocketOptions } from "../shared/socket-connection.ts";
+import { ownerKeyProtocols, SocketConnection, type SocketOptions } from "../shared/socket-connection.ts";
 import { Pacer } from "./pacer.ts";
 
 /** `ref` of the handshake's message. Those of calls are numbers. */
@@ -30,7 +30,11 @@ export class Connection extends SocketConnection<ServerEvent, ConnectionOptions>
   #shutdownDelayMs = 0;
 
   constructor(options: ConnectionOptions, owner: ConnectionOwner<ServerEvent>) {
-    super(new options.WebSocket(options.url, [`${SUBPROTOCOL_PREFIX}${PROTOCOL_VERSION}`]), options, owner);
+    super(
+      new options.WebSocket(options.url, [`${SUBPROTOCOL_PREFIX}${PROTOCOL_VERSION}`, ...ownerKeyProtocols(options.token)]),
+      options,
+      owner,
+    );
     this.#isVisitor = options.token?.startsWith(ROOM_TOKEN_PREFIX) ?? false;
   }
 

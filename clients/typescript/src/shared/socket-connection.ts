@@ -121,3 +121,8 @@ function parseObject(data: unknown, parseJson: (text: string) => unknown): objec
     return null;
   }
 }
+
+/** Returns the subprotocol for a token that is the key of a gateway in dev mode, which rejects an upgrade without it. */
+export function ownerKeyProtocols(token: string | null): string[] {
+  return token?.startsWith("dimok_") ? [`bearer.${token}`] : [];
+}

@@ -19,6 +19,7 @@ import {
 } from "node:fs";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { isDeepStrictEqual } from "node:util";
+import { makePrivateFolder } from "../../../../packages/event-log/folder-access.ts";
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
 import type { BucketTarget } from "../../../cluster/move/restore-database.ts";
 import { type KeyRing, readKeyRing } from "../../../core/config/environment.ts";
@@ -76,7 +77,7 @@ export async function restore({ dataDir, databaseUrl, transfer, file, replaces, 
   const target = databaseUrl === undefined ? null : { databaseUrl, filesDir: root, replaces, signal };
   const cluster = target && { target, ...(await import("../../../cluster/move/restore-database.ts")) };
   await cluster?.checkRestoreTarget(cluster.target);
-  mkdirSync(root, { recursive: true, mode: 0o700 });
+  makePrivateFolder(root);
   const unlock = lock(root);
   const unpacked = join(root, UNPACKED);
   try {
@@ -124,7 +125,7 @@ async function restoreWithBucket(target: BucketTarget, file: string): Promise<Re
   const [dataDir, keysDir] = [join(scratch, "data"), join(scratch, "keys")];
   if (existsSync(dirname(root))) checkOwner(dirname(root));
   await readArchive(file, signal);
-  mkdirSync(root, { recursive: true, mode: 0o700 });
+  makePrivateFolder(root);
   const unlock = lock(root);
   try {
     await removeTree(scratch);

@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
+import { makePrivateFolder } from "../../../../packages/event-log/folder-access.ts";
 import { type Config, readConfig } from "../../../core/config/environment.ts";
 import { createLogger } from "../../../core/observability/logger.ts";
 import { lockFolder } from "../../../core/storage/data-folder/folder-lock.ts";
@@ -23,6 +24,7 @@ async function migrate(config: Config): Promise<string> {
   if (cluster === null) expectSingleGateway(dataDir);
   // The first start of an init container has to succeed too.
   if (cluster === null && !existsSync(layout.platform)) return `${layout.root} has no data, so there is nothing to migrate.`;
+  makePrivateFolder(dataDir);
   // The lock ends with the process.
   lockFolder(dataDir);
   if (cluster !== null) {

@@ -172,7 +172,7 @@ export class Layout {
     return join(this.root, "paired-devices.json");
   }
 
-  /** Key by which a browser passes `OWNER_ONLY` if its user is unknown. */
+  /** Key by which a client passes the check of the user in dev mode if its user is unknown. */
   get ownerKey(): string {
     return join(this.root, "owner-key");
   }

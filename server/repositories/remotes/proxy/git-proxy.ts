@@ -2,7 +2,7 @@ import { createHmac } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
-import { peerOf } from "../../../agents/process/machine-sockets.ts";
+import { peerOf } from "../../../../packages/network/peer-user.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import { HostNotPermittedError } from "../../../core/security/restricted-fetch.ts";

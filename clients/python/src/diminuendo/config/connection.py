@@ -10,7 +10,7 @@ from .._link import ConnectionOwner
 from .._reconnect import reconnect_after
 from .._rpc_message import call_text, read_rpc_message
 from .._socket_connection import SocketConnection, SocketOptions
-from .._web_socket import WebSocket
+from .._web_socket import WebSocket, owner_key_headers
 from ..errors import ConnectionLostError
 from .errors import ConfigError, error_of
 
@@ -34,7 +34,7 @@ class ConfigConnection(SocketConnection):
         is_awaited: Callable[[], bool],
     ) -> None:
         """`probe` returns a call without side effects that checks the connection; None if there are no subscriptions to keep alive."""
-        super().__init__(WebSocket(options.url, self), options, owner, is_awaited)
+        super().__init__(WebSocket(options.url, self, headers=owner_key_headers(token)), options, owner, is_awaited)
         self._token = token
         self._received = received
         self._next_probe = probe

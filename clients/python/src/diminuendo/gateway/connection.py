@@ -12,7 +12,7 @@ from .._link import ConnectionOwner
 from .._reconnect import Reconnect, reconnect_after
 from .._rpc_message import read_rpc_message
 from .._socket_connection import SocketConnection, SocketOptions
-from .._web_socket import WebSocket
+from .._web_socket import WebSocket, owner_key_headers
 from ..errors import GatewayError, VersionMismatchError
 from .pacer import Pacer
 
@@ -42,7 +42,7 @@ class Connection(SocketConnection):
         received: Callable[[Mapping[str, Any], int], None],
         is_awaited: Callable[[], bool],
     ) -> None:
-        socket = WebSocket(options.url, self, subprotocols=[f"{SUBPROTOCOL_PREFIX}{PROTOCOL_VERSION}"])
+        socket = WebSocket(options.url, self, subprotocols=[f"{SUBPROTOCOL_PREFIX}{PROTOCOL_VERSION}"], headers=owner_key_headers(token))
         super().__init__(socket, options, owner, is_awaited)
         self.pacer = Pacer()
         """Limits the rate of messages sent on this connection."""
