@@ -11,7 +11,7 @@ import { AcpWebSocketBinding } from "../transports/acp/transport/websocket-bindi
 import { DeviceGate } from "../transports/http/device-gate.ts";
 import type { HttpListener } from "../transports/http/http-listener.ts";
 import { OriginPolicy } from "../transports/http/origin-policy.ts";
-import { OwnerGate } from "../transports/http/owner-gate.ts";
+import { OwnerGate, ownerKey } from "../transports/http/owner-gate.ts";
 import { ReverseProxies } from "../transports/http/reverse-proxies.ts";
 import { Lifecycle } from "../transports/pipeline/lifecycle.ts";
 import { MessagePipeline } from "../transports/pipeline/message-pipeline.ts";
@@ -140,6 +140,9 @@ export async function createTransports(core: Core, modules: Modules, listener: H
   });
   const peers = cluster && new (await import("../cluster/rooms/socket-io-relay.ts")).SocketIoRelay(cluster);
   const socketIo = new SocketIoEndpoint({ guard, rooms, access, gate: core.gate, lifecycle, denials, devMode, peers, logger, now });
+  const ownFiles = new Layout(config.dataDir);
+  // Other gateways create their key when an unknown user needs it.
+  if (ownerOnly) await ownerKey(ownFiles);
   const http = createHttpServer({
     server: listener.server,
     servesClients: config.role !== "worker",
@@ -148,7 +151,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     access,
     limits,
     origins,
-    owner: config.checksUser ? new OwnerGate(new Layout(config.dataDir)) : null,
+    owner: config.checksUser ? new OwnerGate(ownFiles) : null,
     hasPublicProbes: !ownerOnly,
     devices,
     proxies,

@@ -39,12 +39,12 @@ export class PeerServer {
     this.#key = peerKey;
     this.headers = { [KEY_HEADER]: peerKey };
     this.address = peerUrl ?? listeningUrl(server.address() as AddressInfo);
+    // Everybody knows the default key.
+    if (peerKey === DEV_KEY) admitOwnUser(server, (socket) => socket.once("data", () => endWith(socket, "401 Unauthorized")));
     server.on("connection", (socket) => {
       this.#sockets.add(socket);
       socket.once("close", () => this.#sockets.delete(socket));
     });
-    // Everybody knows the default key.
-    if (peerKey === DEV_KEY) admitOwnUser(server, (socket) => socket.once("data", () => endWith(socket, "401 Unauthorized")));
     server.on("request", (request, response) => this.#request(request, response));
     server.on("upgrade", (request, socket, head) => this.#upgrade(request, socket, head));
   }

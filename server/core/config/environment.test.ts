@@ -123,6 +123,7 @@ test("production mode requires tokens and listens on all interfaces", () => {
     integrationNetworks: [],
     webhookNetworks: [],
     devMode: false,
+    checksUser: false,
     host: "0.0.0.0",
     authUrl: PRODUCTION.AUTH_URL,
   });
