@@ -651,10 +651,10 @@ const (
 	SandboxStateExempt      = "exempt"
 )
 
-// SandboxExceptionKind: Kind of an exception: `network` for the machine's network, `home_files` for sign-ins and `.npmrc` in the gateway's home folder,
-// `agent_folder` for a folder that the agent's entry names in place of a home folder, `shared_sign_in` for a sign-in that is stored for all
-// tenants, `exempt_agent` for another agent that runs without a sandbox, `unknown_gateway` for a gateway of the cluster that has not
-// reported its state. Later versions may add others.
+// SandboxExceptionKind: Kind of an exception: `network` for the machine's network, `agent_folder` for a folder that the agent's entry names in place of a home
+// folder, `shared_sign_in` for a sign-in that is stored for all tenants, `exempt_agent` for another agent that runs without a sandbox,
+// `unknown_gateway` for a gateway of the cluster that has not reported its state. Only gateways up to version 0.4.0 report `home_files`, for
+// sign-ins and `.npmrc` in their home folder. Later versions may add others.
 type SandboxExceptionKind = string
 
 // Known values of [SandboxExceptionKind].
@@ -7711,6 +7711,9 @@ type AgentSandbox struct {
 	// State of an agent's sandboxes: `active` if its sessions have one, `off` if the gateway uses none, `unavailable` if the gateway's machine
 	// cannot start one, `exempt` if the agent's entry runs without one. Later versions may add others.
 	State SandboxState `json:"state"`
+	// Whether the agent's programs fail to start, instead of running without a sandbox. Present if `state` is `unavailable` outside of
+	// development mode.
+	BlocksPrograms *bool `json:"blocksPrograms,omitzero"`
 	// Reason why sessions have no sandbox. Absent if they have one, and if sandboxes are off in development mode.
 	Cause *string `json:"cause,omitzero"`
 	// Steps by which the operator gives sessions a sandbox. Present together with `cause`.
@@ -7721,10 +7724,10 @@ type AgentSandbox struct {
 
 // SandboxException: A reason why sessions with a sandbox are not fully isolated.
 type SandboxException struct {
-	// Kind of an exception: `network` for the machine's network, `home_files` for sign-ins and `.npmrc` in the gateway's home folder,
-	// `agent_folder` for a folder that the agent's entry names in place of a home folder, `shared_sign_in` for a sign-in that is stored for all
-	// tenants, `exempt_agent` for another agent that runs without a sandbox, `unknown_gateway` for a gateway of the cluster that has not
-	// reported its state. Later versions may add others.
+	// Kind of an exception: `network` for the machine's network, `agent_folder` for a folder that the agent's entry names in place of a home
+	// folder, `shared_sign_in` for a sign-in that is stored for all tenants, `exempt_agent` for another agent that runs without a sandbox,
+	// `unknown_gateway` for a gateway of the cluster that has not reported its state. Only gateways up to version 0.4.0 report `home_files`, for
+	// sign-ins and `.npmrc` in their home folder. Later versions may add others.
 	Kind SandboxExceptionKind `json:"kind"`
 	// Description of the exception and its reason.
 	Cause string `json:"cause"`

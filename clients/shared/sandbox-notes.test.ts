@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Agent } from "#sdk";
-import { actsUnasked, agentChoicesOf } from "./sandbox-notes.ts";
+import { actsUnasked, agentChoicesOf, lacksSandbox, sandboxNotes } from "./sandbox-notes.ts";
 
 const CLAUDE = { agentType: "claude", kind: "acp", isDefault: true } as Agent;
 const MODEL = { agentType: "model", kind: "ensemble", isDefault: false } as Agent;
@@ -17,6 +17,15 @@ test("without a choice, the mode of the entry or of the agent decides", () => {
   const choices = [{ agentType: "claude" }, { agentType: "model" }];
   expect([CLAUDE, MODEL, { ...MODEL, modeId: "auto" }].map((agent) => actsUnasked(agent, choices, false))).toEqual([true, false, true]);
   expect(actsUnasked(CLAUDE, choices, false, "default")).toBe(false);
+});
+
+test("an agent whose programs are blocked does not count as running without a sandbox", () => {
+  const shown = (blocksPrograms: boolean) => {
+    const sandbox = { state: "unavailable", blocksPrograms, cause: "Missing.", remedy: "Install it.", exceptions: [] };
+    return [lacksSandbox({ ...CLAUDE, sandbox }), sandboxNotes(sandbox)[0]?.title];
+  };
+  expect(shown(true)).toEqual([false, "Cannot run programs"]);
+  expect(shown(false)).toEqual([true, "No sandbox"]);
 });
 
 test("steps inherit settings only from the same agent", () => {

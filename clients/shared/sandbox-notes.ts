@@ -22,13 +22,14 @@ const ASKING_MODE = /^(?:ask|default|dontAsk|manual|plan|read-only)$/;
 
 /** Returns the notes about an agent's sandbox. There are none for a full sandbox, and none if sandboxes are off in development mode. */
 export function sandboxNotes(sandbox: AgentSandbox | undefined): SandboxNote[] {
-  if (sandbox?.cause !== undefined) return [{ title: "No sandbox", cause: sandbox.cause, remedy: sandbox.remedy ?? "" }];
+  const title = sandbox?.blocksPrograms ? "Cannot run programs" : "No sandbox";
+  if (sandbox?.cause !== undefined) return [{ title, cause: sandbox.cause, remedy: sandbox.remedy ?? "" }];
   return (sandbox?.exceptions ?? []).map(({ cause, remedy }) => ({ title: "Sandbox with an exception", cause, remedy }));
 }
 
 /** Whether an agent starts programs on the gateway's machine without a sandbox. */
 export function lacksSandbox({ sandbox }: Agent): boolean {
-  return sandbox !== undefined && sandbox.state !== "active";
+  return sandbox !== undefined && sandbox.state !== "active" && !sandbox.blocksPrograms;
 }
 
 /** Whether an agent in this mode may act without asking. */

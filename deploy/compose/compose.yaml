@@ -4,7 +4,7 @@
 # - IMAGE: your own image, built FROM ours, with the programs of your agents. Compose never pulls it, so run `docker pull` first.
 # - GATEWAY_MEMORY, FRONT_MEMORY, DATABASE_MEMORY, BUCKET_MEMORY, PROXY_MEMORY: memory limits. The first includes the agents.
 # - OBJECTS_URL: another bucket, before the first start. SeaweedFS keeps one copy here.
-# - SANDBOX: whether workers may start without sandboxes.
+# - SANDBOX: `auto` lets workers start where no sandbox is possible. With `off`, agents can read the secrets of the cluster.
 # - SUBNET: the first three numbers of the network `gateways`. Change it if Docker reports an overlap.
 # - BLOCK_OUTGOING: `true` removes the route out of that network. Compose cannot filter by destination, so attach a forward proxy to the
 #   network, and name it in HTTPS_PROXY. With any proxy, add `bucket` to NO_PROXY.

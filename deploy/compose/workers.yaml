@@ -19,7 +19,7 @@ x-worker: &worker
 x-worker-environment: &worker-environment
   <<: *bucket-environment
   GATEWAY_ROLE: worker
-  # Without a sandbox, an agent can read the secrets of the cluster.
+  # A worker that cannot start sandboxes must not get sessions, whose programs it would reject.
   SANDBOX: ${SANDBOX:-required}
 
 services:

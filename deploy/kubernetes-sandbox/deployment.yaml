@@ -15,7 +15,7 @@ spec:
       containers:
         - name: gateway
           env:
-            # A node that lacks something must not run agents without a sandbox.
+            # A node that lacks something must not get sessions, whose programs it would reject.
             - { name: SANDBOX, value: required }
           securityContext:
             # The kernel mounts a new /proc only where none of its paths is masked.

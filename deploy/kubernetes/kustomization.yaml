@@ -1,4 +1,5 @@
 # Gateways with a shared volume, on a PostgreSQL that you provide. Also the base of ../kubernetes-workers, which has no such volume.
+# These pods cannot start sandboxes, so they run no programs of agents. Apply ../kubernetes-sandbox for those.
 # docs/operate/cluster.md explains how to run them.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization

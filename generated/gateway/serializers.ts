@@ -2375,6 +2375,7 @@ export function serializeAgentPricing(value: AgentPricing): string {
 
 export function serializeAgentSandbox(value: AgentSandbox): string {
   let json = "{\"state\":" + (JSON.stringify(value.state) ?? "null") + ",\"exceptions\":" + `[${value.exceptions.map(serializeSandboxException).join(",")}]`;
+  if (value.blocksPrograms !== undefined) json += ",\"blocksPrograms\":" + value.blocksPrograms;
   if (value.cause !== undefined) json += ",\"cause\":" + JSON.stringify(value.cause);
   if (value.remedy !== undefined) json += ",\"remedy\":" + JSON.stringify(value.remedy);
   return json + "}";

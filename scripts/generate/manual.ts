@@ -64,7 +64,7 @@ function variables(): string[] {
 function limits({ protocols }: ProtocolDocument): string[] {
   return [
     heading(1, "Limits"),
-    "The sizes, counts, timeouts and rate limits that the spec defines. Operators can add [rate limits for REST](variables.md#rate-limits), and tenants [their own](../guides/access.md#rate-limits).",
+    "The sizes, counts, timeouts and rate limits that the spec defines. Operators can change the [rate limits for REST](variables.md#rate-limits), and tenants can add [their own](../guides/access.md#rate-limits).",
     ...protocols
       .filter((protocol) => protocol.limits.length > 0)
       .flatMap((protocol) => [

@@ -51,7 +51,6 @@ import { sessionsModule } from "../sessions/sessions-module.ts";
 import type { ClientCall } from "../transports/websocket/client-connection.ts";
 import type { OperatorRequest } from "./commands/operator/commands.ts";
 import type { Core } from "./core.ts";
-import { openDataOrigin } from "./data-origin.ts";
 import { healthModule } from "./health-module.ts";
 import { hiddenPaths } from "./hidden-paths.ts";
 import { openSandboxPolicy } from "./sandbox-setup.ts";
@@ -72,8 +71,7 @@ type AllMessages = Omit<Handlers<ClientCall>, "connection">;
 export async function createModules(core: Core, port: number, connections: () => GatewayConnections) {
   const { storage, config, cluster, verifier, catalogue, podium = null, identity = null, predefinedRooms: predefined = {}, logger } = core;
   const shared = cluster && (await import("../cluster/module-parts.ts")).moduleParts(cluster, logger, connections);
-  const origin = await openDataOrigin(core);
-  const sandboxPolicy = await openSandboxPolicy(core, origin);
+  const sandboxPolicy = await openSandboxPolicy(core);
   const all: NamedModule[] = [];
   const contextOf = (name: string): ModuleContext => ({ ...core, modules: all, logger: logger.child({ module: name }) });
 
@@ -246,7 +244,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     );
   }
   const handlers = { operations: operations as AllOperations, messages: messages as AllMessages };
-  return { ...modules, ...handlers, all, editorProjects, clusterSessions, contextOf, origin };
+  return { ...modules, ...handlers, all, editorProjects, clusterSessions, contextOf };
 }
 
 /** Requires each group, but not its methods. `satisfies Module` requires those, so that the compiler reports them in their module. */

@@ -1,4 +1,4 @@
-import { rm, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { AgentPage } from "../../generated/gateway/types.ts";
@@ -21,7 +21,7 @@ const READER = `
     if (id !== undefined) console.log(JSON.stringify({ jsonrpc: "2.0", id, result }));
   });`;
 
-test("an earlier installation keeps its network, gets sandboxes at the next turn, and never falls back", async () => {
+test("an old installation gets full sandboxes at the next turn, and never falls back", async () => {
   const [dataDir, tools] = [await temporaryFolder(), await temporaryFolder()];
   const AGENTS_FILE = join(await temporaryFolder(), "agents.json");
   await writeFile(AGENTS_FILE, JSON.stringify({ reader: { runtime: "acp", command: process.execPath, args: ["-e", READER] } }));
@@ -41,15 +41,15 @@ test("an earlier installation keeps its network, gets sandboxes at the next turn
 
   // The idle agent outlives this gateway.
   await gateway.kill();
-  await rm(layout.sandboxDefaults);
+  await writeFile(join(dataDir, "sandbox-defaults"), "compatible\n");
   env.SANDBOX = "auto";
   await gateway.restart();
-  expect([await read(layout.journal), await read(`${gateway.url}/health`)]).toEqual([false, true]);
+  expect([await read(layout.journal), await read(`${gateway.url}/health`)]).toEqual([false, false]);
   const { items } = (await (await fetch(`${gateway.url}/api/v1/agents`)).json()) as AgentPage;
-  expect(items.at(-1)?.sandbox).toMatchObject({ state: "active", exceptions: [{ kind: "network" }, { kind: "home_files" }] });
-  expect(gateway.output.filter((line) => line.includes("sandboxes have an exception"))).toHaveLength(2);
+  expect(items.at(-1)?.sandbox).toMatchObject({ state: "active", exceptions: [] });
+  expect(gateway.output.filter((line) => line.includes("sandboxes have an exception"))).toHaveLength(0);
   const findings = await checkSandbox(readConfig({ ...env, DATA_DIR: dataDir }));
-  expect(findings.map(({ status }) => status)).toEqual(["ok", "ok", "warning", "warning", ...(isMachineRoot() ? ["warning"] : [])]);
+  expect(findings.map(({ status }) => status)).toEqual(["ok", "ok", "ok", ...(isMachineRoot() ? ["warning"] : [])]);
   expect(findings[1]?.message).toContain("no delegated cgroup");
 
   await writeFile(join(tools, "bwrap"), "#!/bin/sh\nexit 1\n");

@@ -17,7 +17,7 @@ async function failingPath(): Promise<string> {
   return `${folder}:${process.env["PATH"]}`;
 }
 
-test("with a failing bubblewrap, auto runs and reports, and required runs nothing", async () => {
+test("with a failing bubblewrap, auto runs and reports in dev mode, and required runs nothing", async () => {
   const [dataDir, PATH] = [await temporaryFolder(), await failingPath()];
   await expect(GatewayProcess.start({ dataDir, env: { PATH, SANDBOX: "required" } })).rejects.toThrow(/ended with 78.*AppArmor.*uid map/s);
   const gateway = await GatewayProcess.start({ dataDir, env: { PATH, SANDBOX: "auto", SANDBOX_MEMORY: "1GiB" } });

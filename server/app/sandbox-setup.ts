@@ -4,7 +4,8 @@ import type { AgentCatalogue } from "../agents/catalogue.ts";
 import { isMachineRoot, ROOT_RISK } from "../agents/sandbox/launchers/root-gateway.ts";
 import { claimSubtree } from "../agents/sandbox/limits/cgroup-subtree.ts";
 import { sandboxConfigProblems } from "../agents/sandbox/policy/config-problems.ts";
-import { hasHiddenProgram, startsContainers } from "../agents/sandbox/policy/entry-programs.ts";
+import { startsContainers } from "../agents/sandbox/policy/entry-programs.ts";
+import { CONTAINERS } from "../agents/sandbox/policy/explanations.ts";
 import { groupExceptions, SandboxPolicy } from "../agents/sandbox/policy/sandbox-policy.ts";
 import { type SandboxSupport, testSandboxSupport } from "../agents/sandbox/policy/sandbox-support.ts";
 import { type Config, ConfigError } from "../core/config/environment.ts";
@@ -12,7 +13,6 @@ import type { Logger } from "../core/observability/logger.ts";
 import { Layout } from "../core/storage/data-folder/layout.ts";
 import { agentsSignedInForAll } from "../features/credentials/sign-in-store.ts";
 import type { Core } from "./core.ts";
-import type { DataOrigin } from "./data-origin.ts";
 import { hiddenPaths } from "./hidden-paths.ts";
 
 /** Checks the settings of sandboxes in the variables and the catalogue. @throws ConfigError */
@@ -44,15 +44,13 @@ export async function checkSandboxSupport({ sandbox, role }: Config): Promise<Sa
 export async function sandboxPolicyOf(
   config: Config,
   catalogue: AgentCatalogue,
-  facts: { readonly support: SandboxSupport; readonly diskSize: number; readonly hasEarlierData: boolean },
+  facts: { readonly support: SandboxSupport; readonly diskSize: number },
 ): Promise<SandboxPolicy> {
   const hidden = await hiddenPaths(config);
   const searchPath = process.env["PATH"] ?? "";
   const containerAgents: string[] = [];
-  const hiddenAgents: string[] = [];
-  for (const [agentType, entry] of config.sandbox.mode === "auto" ? catalogue.entries : []) {
+  for (const [agentType, entry] of config.sandbox.mode === "off" ? [] : catalogue.entries) {
     if (await startsContainers(entry, searchPath)) containerAgents.push(agentType);
-    if (await hasHiddenProgram(entry, searchPath, hidden)) hiddenAgents.push(agentType);
   }
   const signedInAgents = () => agentsSignedInForAll(new Layout(config.cluster?.filesDir ?? config.dataDir));
   return new SandboxPolicy({
@@ -62,17 +60,16 @@ export async function sandboxPolicyOf(
     devMode: config.devMode,
     catalogue,
     containerAgents,
-    hiddenAgents,
     hidden,
     repositoryRoots: config.repositoryRoots,
   });
 }
 
 /** Builds the sandbox policy of a gateway whose data is open, and reports it in the log and the metrics. */
-export async function openSandboxPolicy(core: Core, { hasEarlierData }: DataOrigin): Promise<SandboxPolicy> {
+export async function openSandboxPolicy(core: Core): Promise<SandboxPolicy> {
   const { config, catalogue, storage, sandboxSupport } = core;
   const [support, { blocks, bsize }] = await Promise.all([sandboxSupport ?? checkSandboxSupport(config), statfs(storage.layout.files)]);
-  const policy = await sandboxPolicyOf(config, catalogue, { support, diskSize: blocks * bsize, hasEarlierData });
+  const policy = await sandboxPolicyOf(config, catalogue, { support, diskSize: blocks * bsize });
   if (config.role !== "front") report(policy, core);
   return policy;
 }
@@ -80,14 +77,16 @@ export async function openSandboxPolicy(core: Core, { hasEarlierData }: DataOrig
 function report(policy: SandboxPolicy, { config, catalogue, logger, metrics }: Core): void {
   const { launcher, failure } = policy.support;
   if (launcher !== null) logger.info({ launcher: launcher.kind, mode: config.sandbox.mode }, "sessions run in sandboxes");
+  else if (failure !== null && !config.devMode) logger.error(failure, "no sandbox is possible, so programs are rejected");
   else if (failure !== null) logger.warn({ ...failure, unenforced: policy.unenforcedSettings() }, "no sandbox is possible");
   if (launcher?.kind === "bubblewrap" && isMachineRoot()) logger.warn(ROOT_RISK, "programs in sandboxes have the file permissions of root");
-  if (launcher === null && !config.devMode && catalogue.hasProcesses) {
+  if (config.sandbox.mode === "off" && !config.devMode && catalogue.hasProcesses) {
     logger.warn("agents run as the gateway's system user, and can read its environment and data");
   }
   for (const { isExempt, ...exception } of groupExceptions(policy)) {
     logger.warn(exception, isExempt ? "agents run without a sandbox" : "sandboxes have an exception");
   }
+  for (const agentType of policy.confinedContainerAgents()) logger.warn({ agentType, ...CONTAINERS }, "an agent cannot start containers");
   metrics.addGauge("diminuendo_sandbox_active", "1 if this gateway starts sandboxes.", () => (launcher === null ? 0 : 1));
   metrics.addGauge("diminuendo_sandbox_exceptions", "Exceptions from sandboxes that the log names.", () => groupExceptions(policy).length);
 }

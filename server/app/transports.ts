@@ -21,7 +21,7 @@ import { Idempotency } from "../transports/rest/idempotency.ts";
 import { McpOperations } from "../transports/rest/mcp-operations.ts";
 import { issuersOf } from "../transports/rest/mcp-routes.ts";
 import { OperationPipeline } from "../transports/rest/operation-pipeline.ts";
-import { defaultLimits, RequestLimits, TenantLimits } from "../transports/rest/request-limits.ts";
+import { DEFAULT_LIMITS, RequestLimits, TenantLimits } from "../transports/rest/request-limits.ts";
 import { SlowRequests } from "../transports/rest/slow-requests.ts";
 import { SocketIoEndpoint } from "../transports/socket-io/socket-io-endpoint.ts";
 import { Admission } from "../transports/websocket/admission.ts";
@@ -92,7 +92,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
   const connection = new ConnectionService({ authenticator, admission, broadcaster, events: storage.sessionEvents, devMode, now });
   const handlers = { ...modules.messages, connection };
   const messages = { handlers, sessions: directory, tracing, logger, metrics, denials };
-  const defaults = defaultLimits(config, modules.origin.hasRateLimits);
+  const defaults = devMode ? null : DEFAULT_LIMITS;
   const limits = new RequestLimits(config, new TenantLimits(configStore, now), now, core.gateways, defaults);
   const mcp = new McpOperations({ version: core.version, pipeline: () => relay?.requests ?? pipeline, limits, metrics });
   const slowRequests = new SlowRequests();

@@ -5,6 +5,7 @@ import type { Catalogues } from "../agents/catalogue.ts";
 import type { Podium } from "../agents/podium/podium.ts";
 import { AgentError } from "../agents/runtime/agent-runtime.ts";
 import type { SandboxPolicy } from "../agents/sandbox/policy/sandbox-policy.ts";
+import { SandboxUnavailableError } from "../agents/sandbox/sandbox-unavailable.ts";
 import type { CreditLedger } from "../billing/credit-ledger.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
 import type { Layout } from "../core/storage/data-folder/layout.ts";
@@ -103,7 +104,7 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
   const placement = cluster?.placement ?? lonePlacement(gateways, demandOf);
   const launchSettings = new LaunchSettings(catalogues);
   // The first source, because the others depend on it.
-  launchSettings.add(isolationSource(sandboxPolicy, storage.layout));
+  launchSettings.add(isolationSource(sandboxPolicy, catalogues, storage.layout));
   launchSettings.add(async () => ({ networks: config.webhookNetworks }));
   const hosts = new AgentHosts(storage.layout.root, hooks.onProcesses, podium, cluster?.hosts, logger);
   const sandboxes = new GitSandboxes({
@@ -161,10 +162,19 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
 }
 
 /** Gives a session the rules of its sandbox. Nothing starts in one whose restrictions cannot be enforced. */
-function isolationSource(policy: Pick<SandboxPolicy, "isolationOf">, own: Layout): LaunchSettingsSource {
-  return async ({ tenantId, session, original: { id, layout } = { id: session.id, layout: own } }) => {
+function isolationSource(policy: Pick<SandboxPolicy, "isolationOf">, catalogues: Catalogues, own: Layout): LaunchSettingsSource {
+  return async ({
+    tenantId,
+    session,
+    isTerminal,
+    tenantCatalogue = catalogues.operator,
+    original: { id, layout } = { id: session.id, layout: own },
+  }) => {
     const { agentType, restrictions } = session;
     const isolation = policy.isolationOf(agentType, restrictions?.hosts, tenantId);
+    // Their start would fail anyway, but only after the installation of the agent's program.
+    if (isolation?.launcher.kind === "unavailable" && (isTerminal || tenantCatalogue.entries.get(agentType)?.runtime === "acp"))
+      throw new SandboxUnavailableError(isolation.launcher.message);
     if (isolation === undefined && isUntrusted({ restrictions })) {
       throw new AgentError(
         { code: "AGENT_UNAVAILABLE", message: "This session has other people's code, which needs a sandbox." },

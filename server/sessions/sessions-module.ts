@@ -127,8 +127,6 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
     layout,
     catalogue,
     developerTenant,
-    inheritsHome: config.devMode || parts.sandboxPolicy.isEarlierInstallation,
-    directory,
     env: process.env,
     now,
     logger,

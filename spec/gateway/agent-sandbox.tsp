@@ -14,10 +14,10 @@ namespace Diminuendo;
  *
  * The session's home always receives the git author, and links to the version managers that are on `PATH` or in `read`. Without a sandbox,
  * it also receives the settings of git, npm, Docker, SSH and cloud tools. Agents without a sandbox use the gateway's own home only for the
- * developer in development mode, or in an older installation with one tenant, and only without credentials or a stored sign-in. When a
- * session first gets its own home, its agent receives the conversation as text.
+ * developer in development mode, and only without credentials or a stored sign-in. When a session first gets its own home, its
+ * agent receives the conversation as text.
  *
- * In development mode and in installations that are older than sandboxes, the home also receives the following at each start of the agent:
+ * In development mode, the home also receives the following at each start of the agent:
  *
  * - The settings, instructions, hooks, plugins, skills and commands of known agents. Changes are never copied back. Only the developer also
  *   gets MCP servers, imported instructions and managed policy.
@@ -129,10 +129,10 @@ union SandboxState {
 }
 
 /**
- * Kind of an exception: `network` for the machine's network, `home_files` for sign-ins and `.npmrc` in the gateway's home folder,
- * `agent_folder` for a folder that the agent's entry names in place of a home folder, `shared_sign_in` for a sign-in that is stored for all
- * tenants, `exempt_agent` for another agent that runs without a sandbox, `unknown_gateway` for a gateway of the cluster that has not
- * reported its state. Later versions may add others.
+ * Kind of an exception: `network` for the machine's network, `agent_folder` for a folder that the agent's entry names in place of a home
+ * folder, `shared_sign_in` for a sign-in that is stored for all tenants, `exempt_agent` for another agent that runs without a sandbox,
+ * `unknown_gateway` for a gateway of the cluster that has not reported its state. Only gateways up to version 0.4.0 report `home_files`, for
+ * sign-ins and `.npmrc` in their home folder. Later versions may add others.
  */
 union SandboxExceptionKind {
   string,
@@ -158,6 +158,12 @@ model SandboxException {
 /** Isolation of an agent's sessions. In a cluster, it has the least isolated state and the exceptions of all gateways. */
 model AgentSandbox {
   state: SandboxState;
+
+  /**
+   * Whether the agent's programs fail to start, instead of running without a sandbox. Present if `state` is `unavailable` outside of
+   * development mode.
+   */
+  blocksPrograms?: boolean;
 
   /** Reason why sessions have no sandbox. Absent if they have one, and if sandboxes are off in development mode. */
   cause?: string;

@@ -4,7 +4,9 @@
 export type Launcher =
   | { readonly kind: "bubblewrap"; readonly program: string }
   /** The words of `SANDBOX_COMMAND`, with their placeholders. */
-  | { readonly kind: "command"; readonly words: readonly string[] };
+  | { readonly kind: "command"; readonly words: readonly string[] }
+  /** The machine cannot start a sandbox, so every program fails with this message. */
+  | { readonly kind: "unavailable"; readonly message: string };
 
 /** A file or folder of the machine that is visible in a sandbox. */
 export interface Mount {

@@ -9,6 +9,7 @@ const MAX_HOSTS = 20;
 export function sandboxInstructions(entry: AgentConfig | undefined, isolation: Isolation | undefined): string {
   if (isolation === undefined || (entry?.runtime !== "acp" && entry?.runtime !== "ensemble")) return "";
   const { launcher, limits } = isolation;
+  if (launcher.kind === "unavailable") return "";
   const absence = launcher.kind === "bubblewrap" ? "are not available" : "are usually not available";
   return [
     "Your commands run in a sandbox. Only the workspace, the home folder and /tmp are writable.",

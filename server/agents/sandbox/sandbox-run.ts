@@ -12,6 +12,7 @@ import { TransparentNetwork } from "./network/transparent-network.ts";
 import { RunnerClient } from "./runner/runner-client.ts";
 import { RunnerConnection, sandboxEnded } from "./runner/runner-connection.ts";
 import type { OpenSandbox, SandboxPart } from "./sandbox-part.ts";
+import { SandboxUnavailableError } from "./sandbox-unavailable.ts";
 
 export interface RunnerSandboxOptions extends Pick<AgentContext, "workspace" | "warn"> {
   readonly isolation: Isolation;
@@ -110,7 +111,7 @@ export class SandboxRun {
       const [wasClosed, hasRunner] = [this.#isClosed, this.#connection?.isClosed === false];
       await this.kill();
       if (wasClosed) throw sandboxEnded();
-      if (hasRunner && error instanceof AgentError) throw error;
+      if (error instanceof SandboxUnavailableError || (hasRunner && error instanceof AgentError)) throw error;
       const detail = this.#launched?.output || (error instanceof AgentError ? await this.#connection?.closed : undefined) || String(error);
       this.#options.warn("sandbox failed to start", { detail });
       throw new SandboxOpenError(detail);

@@ -65,7 +65,6 @@ test("a data folder goes into a cluster and back with its events, epochs, turns,
   expect(await exported.client.request(again, "ack")).toMatchObject({ turnId, duplicate: true });
   const members = JSON.stringify(await exported.client.ask({ type: "manage_members", action: "list" })).match(/"userId":"\w+"/g);
   expect(members?.sort()).toEqual(['"userId":"ada"', '"userId":"cy"']);
-  expect(await readFile(new Layout(move.dataDir).sandboxDefaults, "utf8")).toBe("strict rate-limits\n");
   const files = new Layout(move.dataDir).workspace(id);
   expect([await readFile(join(files, "session.db"), "utf8"), await readlink(join(files, "link"))]).toEqual(["mine", "../outside"]);
 });

@@ -35,7 +35,7 @@ export interface SandboxConfig {
   readonly mode: (typeof MODES)[number];
   /** Words of `SANDBOX_COMMAND`; null for bubblewrap. */
   readonly command: readonly string[] | null;
-  /** Valid settings. The defaults of `hosts` and `diskReserve` depend on the installation. */
+  /** Valid settings. The sandbox policy has the defaults of `hosts` and `diskReserve`. */
   readonly settings: SandboxSettings & { readonly processes: number; readonly memory: string };
   /** Valid entries of `SANDBOX_GRANTABLE_HOSTS`. Absent if members can permit nothing. */
   readonly grantableHosts?: readonly string[];

@@ -82,11 +82,15 @@ const NETWORK = {
 
 const RATE_LIMITS = {
   RATE_LIMIT_READ: {
+    ifUnset: "30,000 in production",
     about:
-      "REST requests that read, per minute for each user and each API key. Responses name the limit in `RateLimit-Policy` and the remainder in `RateLimit`. Further requests fail with 429 and `Retry-After`. If none of these three variables is set, [default limits](../guides/access.md#rate-limits) may apply",
+      "REST requests that read, per minute for each user and each API key. Responses name the limit in `RateLimit-Policy` and the remainder in `RateLimit`. Further requests fail with 429 and `Retry-After`. Each variable replaces only the [default](../guides/access.md#rate-limits) of its own class",
   },
-  RATE_LIMIT_WRITE: { about: "the same for requests that write" },
-  RATE_LIMIT_EXPENSIVE: { about: "the same for requests that take much longer than others, such as exports" },
+  RATE_LIMIT_WRITE: { ifUnset: "12,000 in production", about: "the same for requests that write" },
+  RATE_LIMIT_EXPENSIVE: {
+    ifUnset: "1,200 in production",
+    about: "the same for requests that take much longer than others, such as exports",
+  },
   ROOMS_PER_HOUR: {
     ifUnset: "the [limit](limits.md) `roomsPerHour`",
     about: "[rooms](../guides/rooms.md) that a user can create within an hour",
@@ -191,7 +195,7 @@ const SANDBOX = {
   SANDBOX: {
     ifUnset: "`off` in dev mode, else `auto`",
     about:
-      "whether the programs of sessions run in [sandboxes](../operate/sandbox.md): `auto` where that is possible, `required` or `off`. With `off`, the other variables of this table are rejected",
+      "whether the programs of sessions run in [sandboxes](../operate/sandbox.md): `auto`, `required` or `off`. Where no sandbox is possible, `required` stops the gateway, and `auto` rejects programs except in dev mode. With `off`, the other variables of this table are rejected",
   },
   SANDBOX_COMMAND: {
     ifUnset: "bubblewrap",
@@ -199,7 +203,7 @@ const SANDBOX = {
       "command line that starts a sandbox, like `podman run -i …`. Quote words as in a shell; nothing is expanded. See [its placeholders](../operate/sandbox.md#other-launchers). Without those for mounts, sessions have no terminals and share no package caches, and commands run in `sh`. The demonstration agent needs Node.js at `{node}`. Streaming takes less CPU time if the image has `sh`, `cat` and a private `/dev/shm`, and the gateway can open the container's files through `/proc`",
   },
   SANDBOX_HOSTS: {
-    ifUnset: "`public`; with `auto` and data of a version without sandboxes, `host`",
+    ifUnset: "`public`",
     about:
       "hosts that sessions may reach, separated by commas: `public`, names, `*.example.com`, addresses and ranges, each with an optional `:port`. `none` permits none, and `host` shares the machine's network. [Details](../../generated/reference/gateway/types.md#agentsandboxsettings)",
   },

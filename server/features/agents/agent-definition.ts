@@ -10,7 +10,7 @@ import { checkFields, checkSettingFields } from "../../core/request/known-fields
 
 /** Reason for rejecting what could read the operator's keys. */
 export const NEEDS_SANDBOX =
-  "A tenant's agent runs programs only in a sandbox or in development mode. The operator has to set up sandboxes.";
+  "A tenant's agent runs programs only in a sandbox or in development mode. The operator has to set up sandboxes, which need bubblewrap.";
 
 type AgentKind = "model" | "programId" | "command";
 

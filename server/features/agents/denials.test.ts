@@ -11,7 +11,7 @@ test.each([
   [{ ...MODEL, tools: ["files"] }, /^passed/],
 ])("without a sandbox, a tenant adds only agents that run no programs: %j", async (body, withoutSandbox) => {
   const write = (hasSandbox: boolean) => {
-    const sandboxPolicy = { isolationOf: () => (hasSandbox ? {} : undefined) };
+    const sandboxPolicy = { support: { launcher: hasSandbox ? {} : null } };
     const options = { store: { list: pass }, catalogue: { entries: new Map() }, limits: { networks: [] }, config: {}, sandboxPolicy };
     return outcomeOf(() => new TenantAgents(stub(options)).write(stub({ membership: memberWithout() }), "own", stub(body), {}));
   };

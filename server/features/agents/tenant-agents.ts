@@ -25,7 +25,7 @@ export interface TenantAgentsOptions extends Pick<ModuleContext, "config" | "now
   readonly credentialUsers: Pick<CredentialUsers, "changed">;
   readonly billing: Pick<BillingOperations, "setPrice">;
   readonly limits: TenantLimits;
-  readonly sandboxPolicy: Pick<SandboxPolicy, "isolationOf">;
+  readonly sandboxPolicy: Pick<SandboxPolicy, "support">;
   readonly outdateAgents: OutdateAgents;
 }
 
@@ -43,7 +43,7 @@ export class TenantAgents implements AgentWriter {
     const { store, limits } = this.#options;
     const agents = new Map<string, TenantAgent>();
     for (const { agentType, definition, revision } of await store.list(tenantId)) {
-      agents.set(agentType, { definition, revision, limits, ...(await resolveAgent(definition, this.#mayRun(agentType))) });
+      agents.set(agentType, { definition, revision, limits, ...(await resolveAgent(definition, this.#mayRun())) });
     }
     return agents;
   };
@@ -56,7 +56,7 @@ export class TenantAgents implements AgentWriter {
     }
     this.#checkEditable(agentType);
     const { definition, secrets } = checkAgent(agentType, body, permittedHost(limits.networks));
-    await this.#checkPrograms(agentType, definition);
+    await this.#checkPrograms(definition);
     const unstored = new Map(secrets);
     const revision = randomUUID();
     const isNew = await retryOnConflict(async () => {
@@ -78,7 +78,7 @@ export class TenantAgents implements AgentWriter {
     });
     await outdateAgents({ tenantId, agentTypes: [agentType] });
     await credentialUsers.changed(tenantId, [...secrets.keys()]);
-    return { agent: { definition, revision, limits, ...(await resolveAgent(definition, this.#mayRun(agentType))) }, isNew };
+    return { agent: { definition, revision, limits, ...(await resolveAgent(definition, this.#mayRun())) }, isNew };
   }
 
   async delete({ membership, actor }: Caller, agentType: string, preconditions: Preconditions): Promise<void> {
@@ -100,17 +100,17 @@ export class TenantAgents implements AgentWriter {
     throw new GatewayError("CONFLICT", `The agent ${agentType} is built in or set by the operator, and is read-only. Use another name.`);
   }
 
-  async #checkPrograms(agentType: string, { programId, model, tools = [] }: AgentDefinition): Promise<void> {
+  async #checkPrograms({ programId, model, tools = [] }: AgentDefinition): Promise<void> {
     if (programId !== undefined && (await configOfProgram(programId)) === null)
       throw invalidField("/programId", "must be a listed program");
     const runsPrograms = model === undefined || tools.some((tool) => tool !== "files");
-    if (runsPrograms && !this.#mayRun(agentType)) throw new GatewayError("FORBIDDEN", NEEDS_SANDBOX);
+    if (runsPrograms && !this.#mayRun()) throw new GatewayError("FORBIDDEN", NEEDS_SANDBOX);
   }
 
-  /** Whether an agent may run programs. */
-  #mayRun(agentType: string): boolean {
+  /** Whether the agents of tenants may run programs. */
+  #mayRun(): boolean {
     const { config, sandboxPolicy } = this.#options;
-    return config.devMode || sandboxPolicy.isolationOf(agentType) !== undefined;
+    return config.devMode || sandboxPolicy.support.launcher !== null;
   }
 }
 

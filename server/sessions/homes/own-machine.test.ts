@@ -85,7 +85,7 @@ test("a sandbox has the mirrors before the first turn, and then the settings of 
   const userHome = await folderWith({ ...files, "work/skills/a/SKILL.md": "", ".claude/CLAUDE.md": "usual" });
   const [layout, workspace] = [new Layout(await folderWith()), await folderWith()];
   const homes = new SessionHomes({
-    ...{ layout, developerTenant: "dev", inheritsHome: true, directory: { storedTenants: async () => [] }, now: Date.now },
+    ...{ layout, developerTenant: "dev", now: Date.now },
     catalogue: new AgentCatalogue({ coder: { runtime: "acp", command: "claude-agent-acp" } }),
     env: { HOME: userHome, CLAUDE_CONFIG_DIR: join(userHome, "work") },
     logger: { warn: (detail: unknown) => expect.unreachable(JSON.stringify(detail)) } as unknown as Logger,

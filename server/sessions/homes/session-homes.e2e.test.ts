@@ -42,11 +42,10 @@ test("a private home has the gateway's tools, passes its conversation to a fork,
   expect(await readdir(join(home, ".codex"))).toEqual(["auth.json"]);
 });
 
-test("the only tenant of an earlier installation keeps the gateway's home without a sandbox, until there is another", async () => {
+test("the only tenant of an old installation does not get the gateway's home", async () => {
   const [home, dataDir] = await Promise.all([folderWith({ ".own/settings": "kept" }), folderWith({ "sandbox-defaults": "compatible" })]);
   const { open } = await startHomeGateway(home, { withTokens: true, dataDir });
-  const shown = async (token: string) => (await open(token)).run("cat ~/.own/settings");
-  expect([await shown("acme~ada"), await shown("globex~bob"), await shown("acme~ada")]).toEqual(["kept", "", ""]);
+  expect(await (await open("acme~ada")).run("cat ~/.own/settings")).toBe("");
 });
 
 test("another member's fork of a personal session does not receive the agent's files, in which a key is not redacted", async () => {

@@ -34,7 +34,7 @@ test.each([
     await writeHomeFile(folder, path, OLD);
     const env = place === "named" ? { CODEX_HOME: join(folder, ".codex") } : {};
     const homes = new SessionHomes({
-      ...{ layout, developerTenant: "dev", inheritsHome: true, directory: { storedTenants: async () => [] }, now: Date.now },
+      ...{ layout, developerTenant: "dev", now: Date.now },
       catalogue: new AgentCatalogue({ coder: { runtime: "acp", command: "codex-acp", env } }),
       env: { HOME: place === "inherited" ? folder : await folderWith() },
       logger: pino({ enabled: false }),

@@ -37,18 +37,14 @@ import { isWithin } from "../../files/workspace/workspace-path.ts";
 import type { LaunchSettingsSource, StartingSession } from "../agent/launch-settings.ts";
 import { removeScratchSessions } from "../agent/scratch-sessions.ts";
 import { isRegistered } from "../clone-source.ts";
-import type { SessionDirectory } from "../directory/session-directory.ts";
 import { isUntrusted } from "../session-kinds.ts";
 import { prepareHome, prepareHomeForTerminal } from "./prepare-home.ts";
 
 export interface SessionHomesOptions extends Pick<ModuleContext, "logger" | "now"> {
   readonly layout: Layout;
   readonly catalogue: Pick<AgentCatalogue, "driven" | "entries">;
-  /** The tenant of the developer who runs the gateway; null outside of development mode. */
+  /** The tenant of the developer who runs the gateway; null outside of development mode. With it, sessions inherit from the gateway's home. */
   readonly developerTenant: string | null;
-  /** Whether sessions receive the settings and sign-ins in the gateway's home. */
-  readonly inheritsHome: boolean;
-  readonly directory: Pick<SessionDirectory, "storedTenants">;
   /** Replaces `shareSignIn`. */
   readonly share?: typeof shareSignIn;
   /** The gateway's environment. */
@@ -74,7 +70,7 @@ export class SessionHomes {
     const { session, deletesIn, tenantCatalogue } = starting;
     const { entry } = (tenantCatalogue ?? catalogue).driven(session.agentType);
     const isOfOperator = tenantCatalogue === undefined;
-    if (entry === undefined || !(await this.#needsHome(entry, starting, earlier))) return {};
+    if (entry === undefined || !this.#needsHome(entry, starting, earlier)) return {};
     const [gatewayHome, { isolation }, warn] = [this.#gatewayHome, earlier, this.#warning(session.id)];
     const home = layout.home(typeof deletesIn === "object" ? deletesIn.sessionId : session.id);
     if (typeof deletesIn !== "object") await mkdir(home, { recursive: true, mode: 0o700 });
@@ -150,9 +146,9 @@ export class SessionHomes {
    * @param signInFolder see `AgentLaunchSettings.signInFolder`
    */
   async prefersSignIn(entry: AgentConfig, isRequired: boolean, signInFolder: string | undefined): Promise<boolean> {
-    const { env, inheritsHome } = this.#options;
+    const { env, developerTenant } = this.#options;
     if (entry.runtime === "acp" && entry.credentials?.some(isModelKey)) return false;
-    if (signInFolder === undefined && isRequired && !inheritsHome) return false;
+    if (signInFolder === undefined && isRequired && developerTenant === null) return false;
     const { settings, signIns } = await this.#operatorFiles(entry, this.#inherits(entry, isRequired), signInFolder);
     const operators = operatorEnvironment(entry, env);
     return prefersSignIn({ entry, home: { operatorSettings: settings, signIns }, operators, environment: operators });
@@ -185,16 +181,14 @@ export class SessionHomes {
     }
   }
 
-  async #needsHome(entry: AgentConfig, { tenantId, session, deletesIn }: StartingSession, earlier: AgentLaunchSettings): Promise<boolean> {
-    const { layout, developerTenant, inheritsHome, directory } = this.#options;
+  #needsHome(entry: AgentConfig, { tenantId, session, deletesIn }: StartingSession, earlier: AgentLaunchSettings): boolean {
+    const { layout, developerTenant } = this.#options;
     if (entry.runtime === "podium" || (entry.runtime === "demo" && entry.script === "echo")) return false;
     if (earlier.isolation !== undefined || earlier.tenantLimits !== undefined || typeof deletesIn === "object") return true;
     if (entry.runtime === "demo" || deletesIn === "shared") return false;
     const hasCredentials = (entry.credentials ?? []).length > 0 || earlier.isPersonal === true || earlier.signInFolder !== undefined;
     // A session keeps its home, which has the agent's conversation.
-    if (hasCredentials || existsSync(layout.home(session.id))) return true;
-    if (developerTenant !== null) return tenantId !== developerTenant;
-    return !inheritsHome || (await directory.storedTenants()).some((other) => other !== tenantId);
+    return hasCredentials || existsSync(layout.home(session.id)) || tenantId !== developerTenant;
   }
 
   /** Returns the folders of an entry that its agent may write to, by variable. */
@@ -243,7 +237,7 @@ export class SessionHomes {
   }
 
   #inherits(entry: AgentConfig, isRequired: boolean): boolean {
-    return this.#options.inheritsHome || (!isRequired && namedFolders(entry, this.#options.env)["HOME"] === this.#gatewayHome);
+    return this.#options.developerTenant !== null || (!isRequired && namedFolders(entry, this.#options.env)["HOME"] === this.#gatewayHome);
   }
 
   /** Returns the sources of a sandbox's home that has copies of all of the operator's files. */
@@ -270,14 +264,14 @@ export class SessionHomes {
     { deletesIn }: StartingSession,
     earlier: AgentLaunchSettings,
   ): Promise<HomePlan> {
-    const { env, inheritsHome } = this.#options;
+    const { env, developerTenant } = this.#options;
     const { isolation, signInFolder } = earlier;
     const [gatewayHome, named] = [this.#gatewayHome, namedFolders(entry, env)];
     const inherits = this.#inherits(entry, isolation?.isRequired === true);
     const situation = { entry, home, gatewayHome, inherits, isSandboxed: isolation !== undefined, named, shared };
     if (earlier.tenantLimits !== undefined)
       return findHomeSources({ ...situation, inherits: false, sharesSignIn: false, signInFolder: undefined });
-    const sharesSignIn = (inheritsHome || !isolation?.isRequired) && !hasModelKey(earlier.environment);
+    const sharesSignIn = (developerTenant !== null || !isolation?.isRequired) && !hasModelKey(earlier.environment);
     if (deletesIn !== "shared") return findHomeSources({ ...situation, own: this.#own(entry), sharesSignIn, signInFolder });
     const plan = planHome({ ...situation, sharesSignIn: true, signInFolder: undefined });
     // No program of a member runs during a deletion, unless a session has left one in a folder of the entry.

@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test, vi } from "vitest";
+import type { Isolation } from "../../agents/process/isolation.ts";
 import { NoSandbox } from "../../agents/process/no-sandbox.ts";
 import { NO_LAUNCH_SETTINGS } from "../../agents/runtime/agent-runtime.ts";
 import { createSandbox } from "../../agents/sandbox/create-sandbox.ts";
@@ -31,6 +32,23 @@ test("a process shows a host that was rejected before its terminal had opened", 
     rows: 24,
   });
   expect(await exited.promise).toMatchObject([{ exitCode: 0, notices: [notice] }]);
+});
+
+test("a terminal that needs a sandbox does not join those that have none", async () => {
+  vi.mocked(createSandbox).mockImplementation(() => new NoSandbox());
+  const terminals = new SessionTerminals("session", { send: () => undefined, drained: async () => undefined });
+  onTestFinished(() => terminals.end());
+  const workspace = await temporaryFolder();
+  const start = (id: string, isolation?: Isolation) =>
+    terminals.start({
+      ...{ tenantId: "main", workspace, columns: 80, rows: 24 },
+      process: { id, command: "sleep 600", createdBy: "ada", createdAt: 1 },
+      entry: { runtime: "acp", command: "true" },
+      provisions: { ...NO_LAUNCH_SETTINGS, isolation },
+    });
+  await start("first");
+  await expect(start("second", { launcher: { kind: "bubblewrap" } } as Isolation)).rejects.toThrow("Close them first");
+  expect(terminals.summary.items).toMatchObject([{ id: "first" }]);
 });
 
 test.each([

@@ -10,6 +10,7 @@ import type {
   SessionProcess,
 } from "../../../generated/gateway/types.ts";
 import { withSessionTools } from "../../agents/home/session-tools.ts";
+import { NoSandbox } from "../../agents/process/no-sandbox.ts";
 import { minimalEnvironment } from "../../agents/process/process-environment.ts";
 import type { Sandbox } from "../../agents/process/sandbox.ts";
 import type { AgentEvent, AgentLaunchSettings } from "../../agents/runtime/agent-runtime.ts";
@@ -231,6 +232,9 @@ export class SessionTerminals {
         terminal,
       );
     }
+    // Terminals outlive the gateway, which may have started them while sandboxes were off.
+    if (this.#sandbox instanceof NoSandbox && launchSettings.isolation !== undefined)
+      throw new GatewayError("INVALID_STATE", "The session has terminals from before it had a sandbox. Close them first.");
     this.#sandbox ??= createSandbox({ entry, workspace, launchSettings, share, warn, report, reportsAllHosts: true });
     const env = {
       LANG: "C.UTF-8",

@@ -80,7 +80,10 @@ export class TenantMcpServers {
     if (jsonBytes(body) > LIMITS.mcpServersBytes) throw invalidField("", `must not exceed ${LIMITS.mcpServersBytes} bytes as JSON`);
     if (config.url !== undefined) await checkMcpUrls([{ url: config.url, path: "/url" }], networks);
     else if (!(await permitsCommands())) {
-      throw new GatewayError("FORBIDDEN", "An MCP server with a command requires a working sandbox. Use a URL, or ask the operator.");
+      throw new GatewayError(
+        "FORBIDDEN",
+        "An MCP server with a command requires a working sandbox. Use a URL, or ask the operator to set up bubblewrap.",
+      );
     }
     return retryOnConflict(async () => {
       const all = await store.list(tenantId, TENANT);

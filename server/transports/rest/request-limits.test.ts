@@ -1,9 +1,9 @@
 import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { checkRateLimits } from "../../app/commands/doctor/check-rate-limits.ts";
 import { readConfig } from "../../core/config/environment.ts";
 import type { Membership } from "../../core/request/membership.ts";
-import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { ALONE } from "../../core/util/gateways.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
@@ -58,15 +58,18 @@ test("a tenant limits the requests of its own callers, below the limits of the o
 });
 
 test.each([
-  ["a new installation", null, {}, '"read";q=30000;w=60', [{ status: "ok", message: expect.stringContaining("30000") }]],
-  ["an existing installation", "strict\n", {}, null, [{ status: "warning", message: expect.stringContaining("no rate limit") }]],
-  ["an installation that limits another class", null, { RATE_LIMIT_WRITE: "5" }, null, []],
-])("the default limit in production, and what doctor reports, for %s", async (_, record, env, policy, findings) => {
+  ["a new installation", null, {}, 30_000],
+  ["an installation from before sandboxes", "compatible\n", {}, 30_000],
+  ["an installation from before default limits", "strict\n", {}, 30_000],
+  ["an installation that limits another class", null, { RATE_LIMIT_WRITE: "5" }, 30_000],
+  ["an installation that raises it", null, { RATE_LIMIT_READ: "50000" }, 50_000],
+])("the limit of reads in production, and what doctor reports, for %s", async (_, record, env, limit) => {
   const dataDir = await temporaryFolder();
-  if (record !== null) await writeFile(new Layout(dataDir).sandboxDefaults, record);
+  if (record !== null) await writeFile(join(dataDir, "sandbox-defaults"), record);
   const gateway = await startTestGateway({ withTokens: true, dataDir, env });
-  expect((await gateway.request("GET", "/api/v1/me", { token: "acme~ada" })).headers.get("ratelimit-policy")).toBe(policy);
-  expect(await checkRateLimits({ ...readConfig({ ...env, DATA_DIR: dataDir }), devMode: false })).toMatchObject(findings);
+  const { headers } = await gateway.request("GET", "/api/v1/me", { token: "acme~ada" });
+  expect(headers.get("ratelimit-policy")).toBe(`"read";q=${limit};w=60`);
+  expect(checkRateLimits({ ...readConfig(env), devMode: false })).toMatchObject([{ message: expect.stringContaining(`${limit} reading`) }]);
 });
 
 test("a default limit rejects requests without asking the other gateways, and a tenant can lower it", () => {

@@ -11,8 +11,8 @@ import { RATE_LIMITS, readSetting } from "../../features/settings/values/known-s
 /** Time after which the settings of a tenant are read again, in ms. */
 const TENANT_REFRESH_MS = 10_000;
 const NO_LIMITS: Limits = { read: null, write: null, expensive: null };
-/** They stop a client that runs in a loop, and lie far above real use. */
-const DEFAULT_LIMITS: Limits = { read: 30_000, write: 12_000, expensive: 1_200 };
+/** Limits in production for each class whose variable is not set. They stop a client that runs in a loop, and lie far above real use. */
+export const DEFAULT_LIMITS: Limits = { read: 30_000, write: 12_000, expensive: 1_200 };
 
 type RequestClass = RouteRow["requestClass"];
 
@@ -30,16 +30,6 @@ export interface RequestCount {
 
 /** Maximum numbers of requests in a window by class; null for no limit. */
 export type Limits = Readonly<Record<RequestClass, number | null>>;
-
-/** Whether the operator has set any `RATE_LIMIT_` variable. */
-export function hasOwnLimits({ readLimit, writeLimit, expensiveLimit }: RateLimitConfig): boolean {
-  return (readLimit ?? writeLimit ?? expensiveLimit) !== null;
-}
-
-/** Returns the limits that apply without a setting; null if there are none. @param isNew see `DataOrigin.hasRateLimits` */
-export function defaultLimits(config: RateLimitConfig & { readonly devMode: boolean }, isNew: boolean): Limits | null {
-  return isNew && !config.devMode && !hasOwnLimits(config) ? DEFAULT_LIMITS : null;
-}
 
 /**
  * Limits the REST requests of each caller by class. API keys count for themselves. In a cluster, the requests to all gateways count, except
@@ -77,7 +67,7 @@ export class RequestLimits {
   count(requestClass: RequestClass, { tenantId, actor }: Membership): RequestCount | Promise<RequestCount> | null {
     if (isVisitor(actor)) return this.#count("visitor", `${tenantId} ${actor}`, LIMITS.visitorRequestsPerMinute);
     const limit = Math.min(this.#limits[requestClass] ?? UNLIMITED, this.#tenants.of(tenantId)[requestClass] ?? UNLIMITED);
-    const byDefault = this.#defaults?.[requestClass] ?? UNLIMITED;
+    const byDefault = this.#limits[requestClass] ?? this.#defaults?.[requestClass] ?? UNLIMITED;
     if (byDefault < limit) return this.#count(requestClass, `${tenantId} ${actor}`, byDefault, false);
     return limit === UNLIMITED ? null : this.#count(requestClass, `${tenantId} ${actor}`, limit);
   }

@@ -134,7 +134,7 @@ function SandboxState({ agentType }: { agentType: string }): JSX.Element | null 
   if (sandbox === undefined) return null;
   return (
     <Link to={{ page: "agents" }} class="soft sandbox-state">
-      {sandbox.state === "active" ? "Sandbox" : "No sandbox"}
+      {sandbox.state === "active" ? "Sandbox" : sandbox.blocksPrograms ? "Cannot run programs" : "No sandbox"}
     </Link>
   );
 }

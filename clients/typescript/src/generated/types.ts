@@ -701,6 +701,11 @@ export interface AgentRetrying {
 /** Isolation of an agent's sessions. In a cluster, it has the least isolated state and the exceptions of all gateways. */
 export interface AgentSandbox {
   state: SandboxState;
+  /**
+   * Whether the agent's programs fail to start, instead of running without a sandbox. Present if `state` is `unavailable` outside of
+   * development mode.
+   */
+  blocksPrograms?: boolean;
   /** Reason why sessions have no sandbox. Absent if they have one, and if sandboxes are off in development mode. */
   cause?: string;
   /** Steps by which the operator gives sessions a sandbox. Present together with `cause`. */
@@ -8723,10 +8728,10 @@ export interface SandboxException {
 }
 
 /**
- * Kind of an exception: `network` for the machine's network, `home_files` for sign-ins and `.npmrc` in the gateway's home folder,
- * `agent_folder` for a folder that the agent's entry names in place of a home folder, `shared_sign_in` for a sign-in that is stored for all
- * tenants, `exempt_agent` for another agent that runs without a sandbox, `unknown_gateway` for a gateway of the cluster that has not
- * reported its state. Later versions may add others.
+ * Kind of an exception: `network` for the machine's network, `agent_folder` for a folder that the agent's entry names in place of a home
+ * folder, `shared_sign_in` for a sign-in that is stored for all tenants, `exempt_agent` for another agent that runs without a sandbox,
+ * `unknown_gateway` for a gateway of the cluster that has not reported its state. Only gateways up to version 0.4.0 report `home_files`, for
+ * sign-ins and `.npmrc` in their home folder. Later versions may add others.
  */
 export type SandboxExceptionKind = string | "network" | "home_files" | "agent_folder" | "shared_sign_in" | "exempt_agent" | "unknown_gateway";
 

@@ -12,7 +12,7 @@ export type CommandValues = Readonly<Record<(typeof SINGLE)[number], string>>;
 
 /** Whether a launcher mounts other folders than the workspace and the home. */
 export function mountsOtherFolders(launcher: Launcher): boolean {
-  return launcher.kind === "bubblewrap" || launcher.words.flatMap(placeholdersOf).includes("source");
+  return launcher.kind !== "command" || launcher.words.flatMap(placeholdersOf).includes("source");
 }
 
 /** Returns what is wrong with the words of `SANDBOX_COMMAND`, as the end of a sentence that begins with its name; null if they are valid. */

@@ -9,6 +9,7 @@ import { visibleLimit } from "../limits/visible-limit.ts";
 import { bubblewrapMounts } from "../mounts/bubblewrap-mounts.ts";
 import { containerMounts } from "../mounts/container-mounts.ts";
 import { ptyFiles, RUNNER, RUNNER_FILES, RUNNER_OPTIONS } from "../runner/program-paths.ts";
+import { SandboxUnavailableError } from "../sandbox-unavailable.ts";
 import { bubblewrapArguments } from "./bubblewrap.ts";
 import { expandCommand } from "./command-words.ts";
 import { machineFilter } from "./seccomp-filter.ts";
@@ -34,6 +35,7 @@ export interface LaunchPlan {
 export async function launchCommand(plan: LaunchPlan): Promise<{ command: Command; inputs: readonly (string | Uint8Array)[] }> {
   const { id, isolation, workspace, home } = plan;
   const { launcher, limits } = isolation;
+  if (launcher.kind === "unavailable") throw new SandboxUnavailableError(launcher.message);
   const place = { cwd: "/", shell: false };
   if (launcher.kind === "bubblewrap") {
     const cgroup = SandboxCgroup.create(id, limits);

@@ -23,6 +23,8 @@ export function clusterStates(
     );
     for (const [agentType, other] of (await Promise.all(calls)).flat()) {
       const known = states.get(agentType);
+      // A gateway that runs programs without a sandbox matters more than one that runs none.
+      if (known?.blocksPrograms && other.state !== "active" && !other.blocksPrograms) states.set(agentType, fromOtherGateway(other));
       if (known?.state === "active") states.set(agentType, other.state === "active" ? merged(known, other) : fromOtherGateway(other));
     }
     return states;

@@ -1,10 +1,8 @@
 import { readFile, stat } from "node:fs/promises";
 import { basename } from "node:path";
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
-import { isWithin } from "../../../files/workspace/workspace-path.ts";
 import { findProgram } from "../../agent-problems.ts";
 import { entryMcpServers } from "../../mcp/agent-servers.ts";
-import { resolvePath } from "../mounts/resolve-path.ts";
 
 const ENGINE = /^(docker|podman)(-compose)?$/;
 const SHELL = /^(ba|da|z|k)?sh$/;
@@ -16,8 +14,6 @@ const CONTAINER_COMMAND = /(^|[\s/("'])(docker|podman)(-compose)?["']?\s(.*\s)?(
 /** A command of a shell whose words are only text. */
 const TEXT_COMMAND = /^\s*(echo|printf)\s/;
 const MAX_SCRIPT_BYTES = 64 * 1024;
-
-const SCRIPT_PATH = /^\/.*\.([cm]?[jt]s|py|rb|sh)$/;
 
 /** Whether the program of an entry, or one of its MCP servers, starts `docker` or `podman`: directly, by a wrapper or by a shell script. */
 export async function startsContainers(entry: AgentConfig, searchPath: string): Promise<boolean> {
@@ -52,16 +48,4 @@ async function smallFile(path: string | null): Promise<string> {
   if (path === null) return "";
   const stats = await stat(path).catch(() => null);
   return stats?.isFile() && stats.size <= MAX_SCRIPT_BYTES ? readFile(path, "utf8").catch(() => "") : "";
-}
-
-/**
- * Whether the program of an entry, or its script, is in a place that sandboxes never see, such as a home folder within `DATA_DIR`.
- *
- * @param hidden see `Isolation.hidden`
- */
-export async function hasHiddenProgram(entry: AgentConfig, searchPath: string, hidden: readonly string[]): Promise<boolean> {
-  if (entry.runtime !== "acp") return false;
-  const paths = [await findProgram(entry.command, searchPath), ...(entry.args ?? []).filter((word) => SCRIPT_PATH.test(word))];
-  const files = paths.flatMap((path) => (path === null ? [] : (resolvePath(path) ?? [])));
-  return files.some(({ real }) => hidden.some((folder) => isWithin(folder, real)));
 }

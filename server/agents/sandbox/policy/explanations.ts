@@ -5,7 +5,13 @@ export const OFF: Explanation = {
   remedy: "Set SANDBOX to auto or required.",
 };
 
-/** Reasons why an entry runs without a sandbox although one is possible. */
+/** Applies to an entry that starts containers, and has a sandbox. */
+export const CONTAINERS: Explanation = {
+  cause: "The entry in AGENTS_FILE starts docker or podman, which cannot run in its sandbox.",
+  remedy: 'Start the program directly, and use SANDBOX_COMMAND for containers. Or set "sandbox": false in the entry.',
+};
+
+/** Reasons why an entry runs without a sandbox. That of containers applies only in development mode. */
 export const EXEMPTIONS = {
   entry: {
     cause: 'The entry in AGENTS_FILE has "sandbox": false.',
@@ -15,28 +21,14 @@ export const EXEMPTIONS = {
     cause: "The entry in AGENTS_FILE starts docker or podman, which cannot run in a sandbox.",
     remedy: 'Start the program directly, and use SANDBOX_COMMAND for containers. "sandbox": true in the entry enforces a sandbox.',
   },
-  hiddenProgram: {
-    cause: "The agent's program is in the gateway's data folder, which sandboxes never see.",
-    remedy: "Install it elsewhere, for example below /opt, and restart the gateway.",
-  },
 } as const satisfies Record<string, Explanation>;
 
 /** Reasons why sessions with a sandbox are not fully isolated. */
 export const EXCEPTIONS = {
-  earlierNetwork: {
-    kind: "network",
-    cause: "Sessions use the machine's network, because a version without sandboxes has created this installation.",
-    remedy: "Set SANDBOX_HOSTS to public, or to the hosts that agents need.",
-  },
   chosenNetwork: {
     kind: "network",
     cause: "Sessions use the machine's network, because their permitted hosts are set to host.",
     remedy: "In SANDBOX_HOSTS or the entry's sandbox.hosts, replace host by public, or by the hosts that agents need.",
-  },
-  homeFiles: {
-    kind: "home_files",
-    cause: "Sessions share the gateway's .npmrc and agent sign-ins, because a version without sandboxes has created this installation.",
-    remedy: "Give tenants or people their own keys or sign-ins, and set SANDBOX=required.",
   },
   agentFolder: {
     kind: "agent_folder",
@@ -116,6 +108,11 @@ export const FAILURES = {
     remedy: "Correct the error that diminuendo doctor and the log show, and restart the gateway.",
   },
 } as const satisfies Record<string, Explanation>;
+
+/** Returns the error message of a program that does not start because the machine has no sandbox. Pure. */
+export function blockedMessage({ cause, remedy }: Explanation): string {
+  return `The gateway runs programs only in a sandbox, and cannot start one. ${cause} ${remedy}`;
+}
 
 /** Messages of bubblewrap. The first match counts. */
 const BUBBLEWRAP_MESSAGES: readonly (readonly [RegExp, keyof typeof FAILURES])[] = [

@@ -5,7 +5,7 @@ import type { Env } from "../../../core/config/variables.ts";
 import { Unreachable } from "../../../core/util/gateways.ts";
 import { AgentCatalogue } from "../../catalogue.ts";
 import { clusterStates } from "./cluster-states.ts";
-import { EXCEPTIONS, EXEMPTIONS, FAILURES, OFF } from "./explanations.ts";
+import { blockedMessage, EXCEPTIONS, EXEMPTIONS, FAILURES, OFF } from "./explanations.ts";
 import { groupExceptions, SandboxPolicy, type SandboxPolicyOptions } from "./sandbox-policy.ts";
 
 const GIB = 1024 ** 3;
@@ -20,12 +20,10 @@ function policyOf(env: Env, sandbox?: AcpAgent["sandbox"], options: Partial<Sand
     support: { launcher, failure: null },
     catalogue: new AgentCatalogue({ coder: entry, remote: { runtime: "podium", agent: "coder" } }),
     containerAgents: [],
-    hiddenAgents: [],
     signedInAgents: () => [],
     hidden: ["/data"],
     repositoryRoots: [],
     diskSize: 100 * GIB,
-    hasEarlierData: false,
     ...options,
   });
 }
@@ -65,26 +63,20 @@ test("the settings of an entry replace the variables for that agent", () => {
   expect(policy.isolationOf("coding-agent")).toMatchObject({ hosts: ["a.example"], limits: { memory: 4 * GIB } });
 });
 
-test.each([
-  [{}, undefined, true, [EXCEPTIONS.earlierNetwork, EXCEPTIONS.homeFiles]],
-  [{ SANDBOX_HOSTS: "public" }, undefined, false, [EXCEPTIONS.homeFiles]],
-  [{}, { hosts: ["public"] }, false, [EXCEPTIONS.homeFiles]],
-  [{ SANDBOX: "required" }, undefined, false, []],
-  [{ SANDBOX: "required", SANDBOX_HOSTS: "host" }, undefined, true, [EXCEPTIONS.chosenNetwork]],
-])("an earlier installation with %j and the entry %j reports its exceptions", (env, sandbox, sharesNetwork, exceptions) => {
-  const policy = policyOf(env, sandbox, { hasEarlierData: true });
-  expect(policy.isolationOf("coder")).toMatchObject({ sharesNetwork });
-  expect(stateOf(policy)).toEqual({ state: "active", exceptions });
-  expect(policy.isEarlierInstallation).toBe(!("SANDBOX" in env));
+test("the machine's network is an exception", () => {
+  const policy = policyOf({ SANDBOX_HOSTS: "host" });
+  expect(policy.isolationOf("coder")).toMatchObject({ sharesNetwork: true });
+  expect(stateOf(policy)).toEqual({ state: "active", exceptions: [EXCEPTIONS.chosenNetwork] });
 });
 
-test("an entry runs without a sandbox if it says so or starts containers, unless a sandbox is required", () => {
-  const containers = { containerAgents: ["coder"] };
+test("an entry runs without a sandbox if it says so, or starts containers in dev mode, unless a sandbox is required", () => {
+  const containers = { containerAgents: ["coder"], devMode: true };
   for (const [policy, exemption] of [
     [policyOf({}, false), EXEMPTIONS.entry],
     [policyOf({}, undefined, containers), EXEMPTIONS.containers],
   ] as const) {
     expect(policy.isolationOf("coder")).toBeUndefined();
+    expect(policy.confinedContainerAgents()).toEqual([]);
     expect(groupExceptions(policy)).toMatchObject([
       { cause: EXCEPTIONS.exemptAgent.cause, isExempt: false, agentTypes: ["coding-agent"] },
       { ...exemption, isExempt: true, agentTypes: ["coder"] },
@@ -94,13 +86,22 @@ test("an entry runs without a sandbox if it says so or starts containers, unless
   expect(policyOf({ SANDBOX: "required" }, undefined, containers).isolationOf("coder")).toBeDefined();
 });
 
-test("only an earlier installation runs a program from its data folder as before", () => {
-  const state = (hasEarlierData: boolean) => stateOf(policyOf({}, undefined, { hiddenAgents: ["coder"], hasEarlierData }));
-  expect([state(true), state(false)]).toMatchObject([{ state: "exempt", ...EXEMPTIONS.hiddenProgram }, { state: "active" }]);
+test("in production, an entry that starts containers has a sandbox", () => {
+  const policy = policyOf({}, undefined, { containerAgents: ["coder"] });
+  expect([policy.isolationOf("coder")?.launcher, policy.confinedContainerAgents()]).toEqual([launcher, ["coder"]]);
 });
 
-test("where no sandbox is possible, the state has no detail, and ineffective settings are named", () => {
-  const policy = policyOf({ SANDBOX_MEMORY: "1GiB" }, { processes: 64 }, { support: UNAVAILABLE });
+test("where no sandbox is possible in production, only an exempt entry runs programs, and no text has the detail", () => {
+  const policy = policyOf({}, undefined, { support: UNAVAILABLE, containerAgents: ["coder"] });
+  for (const agentType of ["coder", "echo", "remote", "removed"])
+    expect(policy.isolationOf(agentType)?.launcher).toEqual({ kind: "unavailable", message: blockedMessage(FAILURES.appArmor) });
+  expect(stateOf(policy)).toEqual({ state: "unavailable", blocksPrograms: true, ...FAILURES.appArmor, exceptions: [] });
+  const exempt = policyOf({}, false, { support: UNAVAILABLE });
+  expect([exempt.isolationOf("coder"), stateOf(exempt)?.state]).toEqual([undefined, "exempt"]);
+});
+
+test("where no sandbox is possible in dev mode, the state has no detail, and ineffective settings are named", () => {
+  const policy = policyOf({ SANDBOX_MEMORY: "1GiB" }, { processes: 64 }, { support: UNAVAILABLE, devMode: true });
   expect(policy.isolationOf("coder")).toBeUndefined();
   expect(stateOf(policy)).toEqual({ state: "unavailable", ...FAILURES.appArmor, exceptions: [] });
   expect(policy.unenforcedSettings()).toEqual(["SANDBOX_MEMORY", '"sandbox" of coder']);
@@ -130,10 +131,15 @@ test("a cluster reports a gateway without sandboxes", async () => {
   expect(state).toMatchObject({ state: "unavailable", cause: expect.stringMatching(/AppArmor.*some gateways/), exceptions: [] });
 });
 
+test("in a cluster, a gateway that blocks programs does not hide one that runs them without a sandbox", async () => {
+  const [blocking, off] = [policyOf({}, undefined, { support: UNAVAILABLE }), policyOf({ SANDBOX: "off" })];
+  for (const state of [await clusterState(blocking, off), await clusterState(off, blocking)]) expect(state?.state).toBe("off");
+});
+
 test("a cluster reports each exception of any gateway once, and that a gateway does not answer", async () => {
-  const earlier = policyOf({ SANDBOX_HOSTS: "public" }, undefined, { hasEarlierData: true });
-  const { exceptions } = (await clusterState(policyOf({ SANDBOX_HOSTS: "host" }), earlier, null, earlier, null)) ?? {};
-  expect(exceptions).toEqual([EXCEPTIONS.chosenNetwork, EXCEPTIONS.homeFiles, EXCEPTIONS.unknownGateway]);
+  const other = policyOf({}, undefined, { signedInAgents: () => ["coder"] });
+  const { exceptions } = (await clusterState(policyOf({ SANDBOX_HOSTS: "host" }), other, null, other, null)) ?? {};
+  expect(exceptions).toEqual([EXCEPTIONS.chosenNetwork, EXCEPTIONS.sharedSignIn, EXCEPTIONS.unknownGateway]);
 });
 
 test.each([

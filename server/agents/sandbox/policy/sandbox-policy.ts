@@ -6,8 +6,8 @@ import { parseSize } from "../../../core/config/sizes.ts";
 import { sharesNetwork } from "../../../core/security/host-rules.ts";
 import { sandboxSettings, startsPrograms } from "../../entry-sandbox.ts";
 import { sharesNamedFolder } from "../../home/home-plan.ts";
-import type { Isolation } from "../../process/isolation.ts";
-import { EXCEPTIONS, EXEMPTIONS, type Explanation, OFF } from "./explanations.ts";
+import type { Isolation, Launcher } from "../../process/isolation.ts";
+import { blockedMessage, EXCEPTIONS, EXEMPTIONS, type Explanation, OFF } from "./explanations.ts";
 import type { SandboxSupport } from "./sandbox-support.ts";
 
 /** Default of `SANDBOX_DISK_RESERVE`: a number of bytes, and the largest share of the file system. */
@@ -21,8 +21,6 @@ export interface SandboxPolicyOptions {
   readonly catalogue: { readonly entries: ReadonlyMap<string, AgentConfig> };
   /** Types of the agents that start `docker` or `podman`. */
   readonly containerAgents: readonly string[];
-  /** Types of the agents whose program is in a hidden place. */
-  readonly hiddenAgents: readonly string[];
   /** Returns the types of the agents that have a stored sign-in for all tenants. */
   readonly signedInAgents: () => readonly string[];
   /** Paths of the gateway's data and secrets. */
@@ -30,25 +28,25 @@ export interface SandboxPolicyOptions {
   readonly repositoryRoots: readonly RepositoryRoot[];
   /** Size in bytes of the file system that has the workspaces. */
   readonly diskSize: number;
-  /** Whether a version without sandboxes has created the data. */
-  readonly hasEarlierData: boolean;
 }
 
 /** Decides whether and how the programs of each agent are isolated. Pure. */
 export class SandboxPolicy {
-  /** Whether the installation keeps what it had before sandboxes: the machine's network, `.npmrc` and sign-ins. Never with `required`. */
-  readonly isEarlierInstallation: boolean;
   readonly support: SandboxSupport;
   readonly #options: SandboxPolicyOptions;
+  /** Null if all programs run without a sandbox. */
+  readonly #launcher: Launcher | null;
 
   constructor(options: SandboxPolicyOptions) {
     this.#options = options;
     this.support = options.support;
-    this.isEarlierInstallation = options.hasEarlierData && options.config.mode !== "required";
+    const { launcher, failure } = options.support;
+    this.#launcher = failure === null || options.devMode ? launcher : { kind: "unavailable", message: blockedMessage(failure) };
   }
 
   /**
-   * Returns the rules of an agent's sandbox; undefined if its programs run without one.
+   * Returns the rules of an agent's sandbox; undefined if its programs run without one. In production, a machine that cannot start a
+   * sandbox still has rules, whose launcher rejects every program.
    *
    * @param sessionHosts the hosts to which a session is restricted. With them, the result is also undefined for an agent on another machine.
    * @param tenantId the tenant whose repository roots need not be hidden. Without it, those of all tenants are.
@@ -62,11 +60,11 @@ export class SandboxPolicy {
   }
 
   #isolationOf(agentType: string, tenantId: string | undefined): Isolation | undefined {
-    const { launcher } = this.support;
+    const launcher = this.#launcher;
     if (launcher === null || this.#exemptionOf(agentType) !== null) return undefined;
     const { hidden, repositoryRoots, diskSize, catalogue } = this.#options;
     const ofEntry = sandboxSettings(catalogue.entries.get(agentType)) || {};
-    const { hosts = [this.isEarlierInstallation ? "host" : "public"], read = [], ...limits } = this.#settingsOf(agentType);
+    const { hosts = ["public"], read = [], ...limits } = this.#settingsOf(agentType);
     return {
       launcher,
       read,
@@ -96,20 +94,28 @@ export class SandboxPolicy {
     return this.#stateOf(agentType, hasExempt ? [EXCEPTIONS.exemptAgent] : []);
   }
 
-  /** Returns the names of the settings that have no effect because the machine cannot start a sandbox. */
+  /** Returns the names of the settings that have no effect because programs run without the sandbox that the machine cannot start. */
   unenforcedSettings(): string[] {
     const { config, catalogue } = this.#options;
-    if (this.support.failure === null) return [];
+    if (this.support.failure === null || this.#launcher !== null) return [];
     const entries = [...catalogue.entries].filter(([, entry]) => sandboxSettings(entry));
     return [...config.changed, ...entries.map(([agentType]) => `"sandbox" of ${agentType}`)];
+  }
+
+  /** Returns the types of the agents that start containers in a sandbox, where that fails. */
+  confinedContainerAgents(): string[] {
+    return this.#options.containerAgents.filter((agentType) => this.isolationOf(agentType) !== undefined);
   }
 
   #stateOf(agentType: string, ofOthers: readonly SandboxException[]): AgentSandbox {
     const { config, devMode } = this.#options;
     const { failure } = this.support;
     if (config.mode === "off") return { state: "off", ...(devMode ? {} : OFF), exceptions: [] };
-    if (failure !== null) return { state: "unavailable", cause: failure.cause, remedy: failure.remedy, exceptions: [] };
     const exemption = this.#exemptionOf(agentType);
+    if (failure !== null && (devMode || exemption === null)) {
+      const { cause, remedy } = failure;
+      return { state: "unavailable", ...(!devMode && { blocksPrograms: true }), cause, remedy, exceptions: [] };
+    }
     if (exemption !== null) return { state: "exempt", ...exemption, exceptions: [] };
     return { state: "active", exceptions: [...this.#exceptionsOf(agentType), ...ofOthers] };
   }
@@ -119,22 +125,18 @@ export class SandboxPolicy {
     const { config, catalogue, signedInAgents } = this.#options;
     const entry = catalogue.entries.get(agentType);
     return [
-      this.isEarlierInstallation && hosts === undefined && EXCEPTIONS.earlierNetwork,
       sharesNetwork(hosts ?? []) && EXCEPTIONS.chosenNetwork,
-      this.isEarlierInstallation && EXCEPTIONS.homeFiles,
       config.mode !== "required" && entry !== undefined && sharesNamedFolder(entry) && EXCEPTIONS.agentFolder,
       signedInAgents().includes(agentType) && EXCEPTIONS.sharedSignIn,
     ].filter((exception) => exception !== false);
   }
 
   #exemptionOf(agentType: string): Explanation | null {
-    const { config, catalogue, containerAgents, hiddenAgents } = this.#options;
+    const { config, catalogue, containerAgents, devMode } = this.#options;
     if (config.mode === "required") return null;
     const own = sandboxSettings(catalogue.entries.get(agentType));
     if (own === false) return EXEMPTIONS.entry;
-    if (own !== undefined) return null;
-    if (containerAgents.includes(agentType)) return EXEMPTIONS.containers;
-    return this.isEarlierInstallation && hiddenAgents.includes(agentType) ? EXEMPTIONS.hiddenProgram : null;
+    return devMode && own === undefined && containerAgents.includes(agentType) ? EXEMPTIONS.containers : null;
   }
 
   #settingsOf(agentType: string): SandboxConfig["settings"] {

@@ -94,7 +94,7 @@ async function runProgram(isolation: Isolation): Promise<string | undefined> {
       program.stderr.resume();
       return program.ended;
     });
-    const ms = TEST_MS[isolation.launcher.kind];
+    const ms = isolation.launcher.kind === "command" ? TEST_MS.command : TEST_MS.bubblewrap;
     await withTimeout(ended, ms, () => new Error(`The sandbox has not run a program within ${ms / 1000} s.`));
     if (!existsSync(join(workspace, "written"))) throw new Error("A program in the sandbox cannot write to its workspace.");
     return proxyReason;

@@ -4,16 +4,14 @@ import type { Launcher } from "../../../agents/process/isolation.ts";
 import { groupOf } from "../../../agents/process/process-table.ts";
 import { isMachineRoot, ROOT_RISK } from "../../../agents/sandbox/launchers/root-gateway.ts";
 import { cgroupOf, subtreeOf } from "../../../agents/sandbox/limits/cgroup-subtree.ts";
-import { OFF } from "../../../agents/sandbox/policy/explanations.ts";
+import { CONTAINERS, OFF } from "../../../agents/sandbox/policy/explanations.ts";
 import type { SandboxPolicy } from "../../../agents/sandbox/policy/sandbox-policy.ts";
 import { groupExceptions } from "../../../agents/sandbox/policy/sandbox-policy.ts";
 import { testSandboxSupport } from "../../../agents/sandbox/policy/sandbox-support.ts";
 import { type Config, ConfigError } from "../../../core/config/environment.ts";
 import type { Finding } from "../../../core/observability/finding.ts";
 import { sharesNetwork } from "../../../core/security/host-rules.ts";
-import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { configuredAgents, configuredAssistant } from "../../configured-files.ts";
-import { readDataOrigin } from "../../data-origin.ts";
 import { readProcess } from "../../gateway-process.ts";
 import { checkSandboxSettings, sandboxPolicyOf } from "../../sandbox-setup.ts";
 
@@ -26,12 +24,10 @@ const LIMITS = {
 
 /** Starts a sandbox, and names each exception. */
 export async function checkSandbox(config: Config): Promise<Finding[]> {
-  // Other checks report an invalid file of agents, and a data folder that cannot be read.
+  // Another check reports an invalid file of agents.
   const ofFile = await configuredAgents(config).catch(() => ({}));
   const source = await configuredAssistant(config, ofFile);
   const agents = source !== null && "model" in source ? { ...ofFile, [ASSISTANT]: assistant(source.model) } : ofFile;
-  const origin = await readDataOrigin(new Layout(config.cluster?.filesDir ?? config.dataDir)).catch(() => null);
-  const hasEarlierData = origin?.hasEarlierData ?? false;
   try {
     await checkSandboxSettings(config, agents);
   } catch (error) {
@@ -39,18 +35,21 @@ export async function checkSandbox(config: Config): Promise<Finding[]> {
     return error.problems.map((message) => ({ check, status: "failed", message }));
   }
   const support = await testSandboxSupport(config.sandbox);
-  const policy = await sandboxPolicyOf(config, new AgentCatalogue(agents), { support, hasEarlierData, diskSize: 0 });
+  const policy = await sandboxPolicyOf(config, new AgentCatalogue(agents), { support, diskSize: 0 });
   const exceptions = groupExceptions(policy).map(({ agentTypes, isExempt, cause, remedy }): Finding => {
     const subject = isExempt ? "No sandbox for" : "Exception for";
     return { check, status: "warning", message: `${subject} ${agentTypes.join(", ")}: ${cause}`, remedy };
   });
+  const ofContainers = policy.confinedContainerAgents().map((agentType): Finding => {
+    return { check, status: "warning", message: `${agentType}: ${CONTAINERS.cause}`, remedy: CONTAINERS.remedy };
+  });
   const isRoot = support.launcher?.kind === "bubblewrap" && isMachineRoot();
   const ofRoot: Finding[] = isRoot ? [{ check, status: "warning", message: ROOT_RISK.cause, remedy: ROOT_RISK.remedy }] : [];
   const mechanisms = support.launcher?.kind === "bubblewrap" ? [await limitsFinding(config)] : [];
-  const { hosts = policy.isEarlierInstallation ? ["host"] : [] } = config.sandbox.settings;
+  const { hosts = [] } = config.sandbox.settings;
   // The machine's network is among the exceptions.
   if (support.launcher !== null && !sharesNetwork(hosts)) mechanisms.push(networkFinding(support.launcher, support.proxyReason));
-  return [supportFinding(policy, config), ...mechanisms, ...exceptions, ...ofRoot];
+  return [supportFinding(policy, config), ...mechanisms, ...exceptions, ...ofContainers, ...ofRoot];
 }
 
 function networkFinding({ kind }: Launcher, proxyReason: string | undefined): Finding {
@@ -82,8 +81,9 @@ function supportFinding(policy: SandboxPolicy, { sandbox, devMode }: Config): Fi
   if (failure === null) return { check, status: "warning", message: `Sessions run without a sandbox. ${OFF.cause}`, remedy: OFF.remedy };
   const isRequired = sandbox.mode === "required";
   const unenforced = isRequired ? "" : policy.unenforcedSettings().join(", ");
+  const effect = devMode ? "Sessions run without a sandbox." : "Programs that need a sandbox do not start.";
   const sentences = [
-    isRequired ? "SANDBOX is required, but no sandbox can be started." : "Sessions run without a sandbox.",
+    isRequired ? "SANDBOX is required, but no sandbox can be started." : effect,
     failure.cause,
     unenforced && `These settings are not enforced: ${unenforced}.`,
     failure.detail && `The error is: ${failure.detail}`,

@@ -1,13 +1,13 @@
-import { writeFile } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { folderWith } from "../../../agents/home/testing/folder-with.ts";
 import { describeSandbox, readSwitch, rememberSwitch, sandboxSettingsOf, wouldIsolate } from "./sandbox-switch.ts";
 
 test("a new installation has no sandbox until the switch is turned, and an existing one keeps its sandbox", async () => {
-  const [fresh, existing] = await Promise.all([folderWith({ "agents.json": "{}" }), folderWith({ "sandbox-defaults": "strict\n" })]);
+  const [fresh, existing] = await Promise.all([folderWith({ "agents.json": "{}" }), folderWith({ "tenants/dev/registry.db": "" })]);
   expect([await readSwitch(fresh), await readSwitch(existing)]).toEqual(["off", "auto"]);
-  await writeFile(join(fresh, "sandbox-defaults"), "strict\n");
+  await mkdir(join(fresh, "tenants/dev"), { recursive: true });
   expect(await readSwitch(fresh)).toBe("off");
   await Promise.all([rememberSwitch(fresh, "auto"), rememberSwitch(existing, "off")]);
   expect([await readSwitch(fresh), await readSwitch(existing)]).toEqual(["auto", "off"]);

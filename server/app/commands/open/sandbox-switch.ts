@@ -16,11 +16,11 @@ const FILE = "sandbox-switch";
 /** Position of the switch, as a value of `SANDBOX`. */
 export type SandboxSwitch = "auto" | "off";
 
-/** Returns the remembered position. The first call decides it: off, unless a gateway has used the data folder, which then had a sandbox. */
+/** Returns the remembered position. The first call decides it: off, unless the data folder has a tenant, which then had a sandbox. */
 export async function readSwitch(dataDir: string): Promise<SandboxSwitch> {
   await mkdir(dataDir, { recursive: true, mode: 0o700 });
   const [path, layout] = [join(dataDir, FILE), new Layout(dataDir)];
-  const isUsed = async () => (await readIfExists(layout.sandboxDefaults)) !== null || (await namesIn(layout.tenants)).length > 0;
+  const isUsed = async () => (await namesIn(layout.tenants)).length > 0;
   if ((await readIfExists(path)) === null) await createFileOnce(path, (await isUsed()) ? "auto\n" : "off\n");
   // A damaged file turns the sandbox on.
   const text = await readText(path).catch(() => "");

@@ -39,12 +39,13 @@ test("gateways agree on a secret, which only a rotated key opens, and which is o
   await storeKeyFiles(query, folder, ring);
   expect(await keysOf(rotating).read(at(rotating, "api-keys/secret"))).toBe(secret);
 
+  await keysOf(rotating).write(at(rotating, "sandbox-defaults"), "compatible\n");
   await cluster.declareGone(rotating);
   await expect(keysOf(rotating).write(at(rotating, "audiences.json"), "{}")).rejects.toThrow();
   const last = await start(keyNamed("last", 3), { LOST_ENCRYPTION_KEYS: "new" });
   expect(await keysOf(last).read(at(last, "audiences.json"))).toBeNull();
   expect(await keysOf(last).create(at(last, "api-keys/secret"), "another")).toBe("another");
-  expect(await ON_DISK.read(at(last, "sandbox-defaults"))).toBe("strict rate-limits\n");
+  expect(await ON_DISK.read(at(last, "sandbox-defaults"))).toBe("compatible\n");
 });
 
 test("copies of sign-ins get the newest tokens and end with their rows, also on a gateway that was down", async () => {

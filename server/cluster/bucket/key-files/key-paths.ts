@@ -8,7 +8,7 @@ import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
 const SIGN_INS = ["sign-ins/*", "tenants/*/sign-ins/*/*"];
 /** Files that running agents depend on. */
 const ACCESS = [...SIGN_INS, "tenants/*/host-grants.json"];
-/** Files that agent hosts or `doctor` read, and that are therefore on the disk of each gateway. */
+/** Files that agent hosts or `doctor` read, and that are therefore on the disk of each gateway. Only old data has the last one. */
 export const COPIED = [...ACCESS, "programs/*/choice.json", "assistant.json", "sandbox-defaults"];
 export const KEY_FILES = [
   ...COPIED,

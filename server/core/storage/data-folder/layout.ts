@@ -117,11 +117,6 @@ export class Layout {
     return join(this.files, "encryption-keys");
   }
 
-  /** Record of the defaults of the version that has created the data, for sandboxes and rate limits. */
-  get sandboxDefaults(): string {
-    return join(this.files, "sandbox-defaults");
-  }
-
   /** Record of the provider with which the gateway has offered the agent `assistant`. */
   get offeredAssistant(): string {
     return join(this.files, "assistant.json");

@@ -3242,10 +3242,10 @@ SandboxExceptionKind: TypeAlias = Union[
     Literal["exempt_agent"],
     Literal["unknown_gateway"],
 ]
-"""Kind of an exception: `network` for the machine's network, `home_files` for sign-ins and `.npmrc` in the gateway's home folder,
-`agent_folder` for a folder that the agent's entry names in place of a home folder, `shared_sign_in` for a sign-in that is stored for all
-tenants, `exempt_agent` for another agent that runs without a sandbox, `unknown_gateway` for a gateway of the cluster that has not
-reported its state. Later versions may add others.
+"""Kind of an exception: `network` for the machine's network, `agent_folder` for a folder that the agent's entry names in place of a home
+folder, `shared_sign_in` for a sign-in that is stored for all tenants, `exempt_agent` for another agent that runs without a sandbox,
+`unknown_gateway` for a gateway of the cluster that has not reported its state. Only gateways up to version 0.4.0 report `home_files`, for
+sign-ins and `.npmrc` in their home folder. Later versions may add others.
 """
 
 
@@ -3263,6 +3263,10 @@ class AgentSandbox(TypedDict):
     """Isolation of an agent's sessions. In a cluster, it has the least isolated state and the exceptions of all gateways."""
 
     state: SandboxState
+    blocksPrograms: NotRequired[bool]
+    """Whether the agent's programs fail to start, instead of running without a sandbox. Present if `state` is `unavailable` outside of
+    development mode.
+    """
     cause: NotRequired[str]
     """Reason why sessions have no sandbox. Absent if they have one, and if sandboxes are off in development mode."""
     remedy: NotRequired[str]
