@@ -5321,9 +5321,9 @@ type PrivateSessionPage struct {
 // `visibility` in the `_meta` of `session/new`. While the configuration store is unavailable, the value that the gateway read last applies.
 // If it has read none, new sessions are private. These sessions ignore the setting:
 //
-//   - Forks and imports of a private session, and imported logs of agents, are private.
+//   - Forks and imports of a private session, and imported logs and conversations of other products, are private.
 //   - A direct message to the bot in Slack is private. Its thread shows nothing while its member lacks `session:read`.
-//   - A thread in a Slack channel or in Linear is visible to the tenant, and cannot become private.
+//   - The session of a thread in Slack or Linear is visible to the tenant if the service confirms that the thread is public, and cannot become private while it does. Otherwise it is private, and each member who writes or clicks in the thread is added to its `members`.
 //   - The session of an agent in a private room is private. If it becomes visible to the tenant, the next turn starts a new session.
 //   - The session of an automation, or of an agent in a public room, is visible to the tenant. If it becomes private, a running turn publishes no answer or pull request, and the next one starts a new session.
 //
@@ -10031,7 +10031,8 @@ type Integration struct {
 	// such people are rejected.
 	Strangers *string `json:"strangers,omitzero"`
 	// If true, the gateway commits and pushes the changes of these sessions after each finished turn, and opens a pull request. It acts for
-	// the member who has sent the last prompt. Sessions of direct messages are excluded. By default, only people open pull requests.
+	// the member who has sent the last prompt. Private sessions and those of direct messages are excluded. By default, only people open
+	// pull requests.
 	PullRequests *bool `json:"pullRequests,omitzero"`
 	// Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user.
 	Label *string `json:"label,omitzero"`
@@ -10072,7 +10073,8 @@ type NewIntegration struct {
 	// such people are rejected.
 	Strangers *string `json:"strangers,omitzero"`
 	// If true, the gateway commits and pushes the changes of these sessions after each finished turn, and opens a pull request. It acts for
-	// the member who has sent the last prompt. Sessions of direct messages are excluded. By default, only people open pull requests.
+	// the member who has sent the last prompt. Private sessions and those of direct messages are excluded. By default, only people open
+	// pull requests.
 	PullRequests *bool `json:"pullRequests,omitzero"`
 	// Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user.
 	Label *string `json:"label,omitzero"`
@@ -11769,7 +11771,8 @@ type OmittedParts struct {
 // existed at the import, else the branch of its worktree, else the default branch.
 type NewImport struct {
 	// An uploaded file: an archive of a gateway, the export of ChatGPT or Claude as ZIP or JSON, or a log of Claude Code or Codex, or a ZIP
-	// or tar archive of such logs.
+	// or tar archive of such logs. If the caller has uploaded it and no prompt has used it, only they can read it from now on, also after a
+	// dry run.
 	FileID string `json:"fileId"`
 	// Whether to check everything and change nothing. Default: `false`.
 	DryRun *bool `json:"dryRun,omitzero"`
@@ -11778,8 +11781,8 @@ type NewImport struct {
 	// Agent that continues conversations of other products. By default one that runs the program which has written a log, else that of
 	// sessions which are created without one.
 	AgentType *string `json:"agentType,omitzero"`
-	// Audience of the imported sessions. By default `private` for logs of Claude Code and Codex, and otherwise the setting of the tenant.
-	// Sessions that are private in an archive stay private.
+	// Audience of the imported sessions. By default `private` for conversations of ChatGPT and Claude and for logs of Claude Code and
+	// Codex, and otherwise the setting of the tenant. Sessions that are private in an archive stay private.
 	Visibility *SessionVisibility `json:"visibility,omitzero"`
 }
 

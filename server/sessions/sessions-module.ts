@@ -255,7 +255,7 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
     conversations,
     pauses,
     mcpConnections,
-    background: backgroundSessions({ storage, now, owners, turns, broadcaster, members: people.members, reducer, logger }),
+    background: backgroundSessions({ storage, now, owners, sessions, turns, broadcaster, members: people.members, reducer, logger }),
     operations: {
       sessions: new SessionsOperations({ sessions, turns, restoring, history, storage, streams, forker }),
       preparedSession: new PreparedSessionOperations(sessions, prepared),

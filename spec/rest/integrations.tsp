@@ -49,7 +49,8 @@ model IntegrationSettings {
 
   /**
    * If true, the gateway commits and pushes the changes of these sessions after each finished turn, and opens a pull request. It acts for
-   * the member who has sent the last prompt. Sessions of direct messages are excluded. By default, only people open pull requests.
+   * the member who has sent the last prompt. Private sessions and those of direct messages are excluded. By default, only people open
+   * pull requests.
    */
   pullRequests?: boolean;
 

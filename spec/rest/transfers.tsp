@@ -213,7 +213,8 @@ model ExportPage is Page<Export>;
 model NewImport {
   /**
    * An uploaded file: an archive of a gateway, the export of ChatGPT or Claude as ZIP or JSON, or a log of Claude Code or Codex, or a ZIP
-   * or tar archive of such logs.
+   * or tar archive of such logs. If the caller has uploaded it and no prompt has used it, only they can read it from now on, also after a
+   * dry run.
    */
   fileId: FileId;
 
@@ -230,8 +231,8 @@ model NewImport {
   agentType?: AgentType;
 
   /**
-   * Audience of the imported sessions. By default `private` for logs of Claude Code and Codex, and otherwise the setting of the tenant.
-   * Sessions that are private in an archive stay private.
+   * Audience of the imported sessions. By default `private` for conversations of ChatGPT and Claude and for logs of Claude Code and
+   * Codex, and otherwise the setting of the tenant. Sessions that are private in an archive stay private.
    */
   visibility?: SessionVisibility;
 }

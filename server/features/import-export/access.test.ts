@@ -1,11 +1,13 @@
 import { randomUUID } from "node:crypto";
 import { expect, test, vi } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { DurableEvent, Export, Import } from "../../../generated/gateway/types.ts";
+import type { DurableEvent, Export, Import, SearchPage } from "../../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { RestartRecovery } from "../../sessions/directory/restart-recovery.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
+import { formOf } from "../skills/testing/skill-uploads.ts";
 import { archiveOf, lines, sessionOf, tenantOf } from "./testing/archives.ts";
+import { CHATGPT, CLAUDE } from "./testing/conversations.ts";
 import { countsOf, TransferClient } from "./testing/transfer-client.ts";
 
 /** A gateway with the owner `ada` and the member `cy`. */
@@ -159,4 +161,31 @@ test("an imported automation that lands its work is paused", async () => {
   await ada.import(await archiveOf({ ...files, "automations.jsonl": lines({ ...automation, definition, createdBy: "ada" }) }));
   const paused = { state: "paused", problem: expect.stringContaining("without a review"), policy: { land: { maxRounds: 3 } } };
   expect(await ada.items("automations")).toMatchObject([paused]);
+});
+
+test.each([
+  ["ChatGPT", CHATGPT],
+  ["Claude", CLAUDE],
+])("conversations of %s are private, unless the request shares them", async (_product, conversation) => {
+  const { ada, cy } = await started();
+  await cy.import(JSON.stringify([conversation]));
+  expect([await cy.sessions(), await ada.sessions()]).toMatchObject([[{ visibility: "private" }], []]);
+  await cy.import(JSON.stringify([conversation]), { copyExisting: true, visibility: "tenant" });
+  expect(await ada.sessions()).toHaveLength(1);
+});
+
+test.each(["files", "files?keep=true"])("an upload to %s becomes private when its uploader imports it", async (path) => {
+  const { ada, cy } = await started();
+  const { id: fileId } = await ada.call("POST", path, formOf({ "conversations.json": Buffer.from(JSON.stringify([CHATGPT])) }));
+  const check = async (client: TransferClient) =>
+    client.ended<Import>(`imports/${(await client.call("POST", "imports", { fileId, dryRun: true })).id}`);
+  const found = async (client: TransferClient) => (await client.call<SearchPage>("GET", "search?q=sourdough&type=file")).total;
+  // Nobody hides the file of somebody else.
+  await check(cy);
+  await expect.poll(() => found(cy)).toBe(1);
+  expect(await check(ada)).toMatchObject({ state: "done" });
+  expect([await cy.refusal("GET", `files/${fileId}/content`), await cy.items("files")]).toEqual(["FILE_NOT_FOUND", []]);
+  expect(await cy.call("GET", "search?q=sourdough&type=file")).toMatchObject({ items: [] });
+  await expect.poll(async () => [await found(cy), await found(ada)]).toEqual([0, 1]);
+  await ada.call("DELETE", `files/${fileId}`);
 });

@@ -49,7 +49,7 @@ export async function runImport(input: ImportInput, run: TransferRun): Promise<S
     inPlaceLogs: await inPlaceLogs(run.storage, tenantId),
     keepsModes: keepsAuthors || (await mayChooseModes(run, by.userId)),
     visibility: input.visibility ?? (await run.defaultVisibility(tenantId)),
-    isPrivate: input.visibility === "private",
+    chosenVisibility: input.visibility ?? null,
     next: new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)),
   };
   progress(0, "Reading the file");

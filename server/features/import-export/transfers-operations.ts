@@ -9,6 +9,8 @@ import { GatewayError, invalidField } from "../../core/request/gateway-error.ts"
 import { listed, type PageRequest, pageByOffset, pageNewestFirst } from "../../core/request/paging.ts";
 import { created, found, versioned } from "../../core/request/resource.ts";
 import type { EntryDraft } from "../../core/storage/journal-entry.ts";
+import type { Statement } from "../../core/storage/requests.ts";
+import { hideArchive } from "../../files/uploads/file-privacy.ts";
 import { importReader, requesterOf, requireExporting, requireImporting } from "./transfer-access.ts";
 import type { TransferServices } from "./transfer-services.ts";
 import { addTransfer, type Direction, type ExportInput, type ImportInput, TransferStore, toTransfer } from "./transfer-store.ts";
@@ -45,7 +47,7 @@ class TransfersOperations<View extends Export | Import> {
   }
 
   /** @throws GatewayError CONFLICT */
-  protected async start(input: ExportInput | ImportInput, entryOf: (subject: string) => EntryDraft, call: Call) {
+  protected async start(input: ExportInput | ImportInput, entryOf: (subject: string) => EntryDraft, call: Call, also: Statement[] = []) {
     const { storage, now } = this.options;
     const id = uuidv7();
     const path = `${this.#direction}s/${id}`;
@@ -54,7 +56,7 @@ class TransfersOperations<View extends Export | Import> {
       ...{ result: null, message: null, error: null, ended_at: null },
     });
     const answer = created(path, hashVersion(body), body);
-    const statements = [...addTransfer(this.#direction, id, input, entryOf(path)), ...call.storeResponse(answer)];
+    const statements = [...addTransfer(this.#direction, id, input, entryOf(path)), ...also, ...call.storeResponse(answer)];
     await storage.transact({ kind: "registry", tenantId: call.membership.tenantId }, statements).catch((error: unknown) => {
       if (!isConditionFailure(error)) throw error;
       throw new GatewayError("CONFLICT", `You have ${LIMITS.openTransfers} exports and imports that have not ended. Wait, or cancel one.`);
@@ -106,7 +108,8 @@ export class ImportsOperations extends TransfersOperations<Import> implements re
     const data = { fileId: file.id, dryRun };
     const choices = { copyExisting, agentType, isAgentChosen: body.agentType !== undefined, visibility: body.visibility };
     const input = { ...data, ...choices, fileName: file.name, by: requesterOf(call, Date.now()) };
-    return this.start(input, (subject) => ({ type: "import.created", subject, data, before: null, after: data }), call);
+    const hiding = hideArchive(file.id, call.membership.userId);
+    return this.start(input, (subject) => ({ type: "import.created", subject, data, before: null, after: data }), call, [hiding]);
   }
 
   read({ importId }: rest.ImportsReadInput, call: Call) {

@@ -58,7 +58,7 @@ test.each([
   const outcome = Promise.withResolvers<string>();
   const conversations = new Conversations(
     stub({
-      store: { ofThread: async () => ({ sessionId: "session" }), recipientOf: async () => "eve" },
+      store: { ofThread: async () => ({ sessionId: "session" }), isPublic: async () => false, recipientOf: async () => "eve" },
       channel: { person: async () => ({}), notify: async (_thread: string, _person: string, text: string) => outcome.resolve(text) },
       participants: { memberFor: async () => memberWithout(), mayShowTo: async (userId: string) => userId !== "eve" || mayShow },
       background: { summary: async () => ({ readers }), stopTurn: async () => outcome.resolve("stopped") },

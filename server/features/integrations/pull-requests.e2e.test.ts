@@ -132,12 +132,13 @@ test("a thread gets the link of a pull request that was opened on the host's pag
   expect(JSON.stringify(await answered(slack, mention, "Pull request #1"))).toContain(url);
 });
 
-test("the work of a direct message is not published", async () => {
+test.each(["D1", "CPRIVATE"])("the work of a direct message or private channel is not published (%s)", async (channel) => {
   const { slack, pulls, work } = await start({ pullRequests: true });
-  const message = await slack.say("UBOB", "D1", "Fix the door");
+  slack.channels.set(channel, { is_private: true });
+  const message = await slack.say("UBOB", channel, "<@UBOT> Fix the door");
   await work("Oiled.");
   await answered(slack, message, "Oiled.");
-  await slack.say("UBOB", "D1", "Paint it", message.ts);
+  await slack.say("UBOB", channel, "Paint it", message.ts);
   await work("Painted.");
   expect((await answered(slack, message, "Painted.")).map(shownText)).toEqual([
     expect.stringContaining("Oiled."),

@@ -10,7 +10,7 @@ const WANTED = "IN (SELECT value FROM json_each(?))";
 const EXISTING = `
   SELECT 'sessions/' || id AS subject, name FROM sessions WHERE id ${WANTED}
   UNION ALL SELECT 'files/' || id, name FROM files WHERE id ${WANTED} AND deleted_at IS NULL AND coalesce(expires_at > unixepoch() * 1000, TRUE)
-    AND ${IS_FILE_VISIBLE}
+    AND (is_private = 0 OR created_by = ?) AND ${IS_FILE_VISIBLE}
   UNION ALL SELECT 'automations/' || id, name FROM automations WHERE id ${WANTED}`;
 const HIDDEN_FILES = `SELECT id FROM files WHERE id IN (SELECT file_id FROM file_uses WHERE session_id ${WANTED}) AND NOT ${IS_FILE_VISIBLE}`;
 const CHECKED: readonly SearchHit["type"][] = ["session", "message", "file", "automation"];
@@ -27,6 +27,7 @@ export async function currentHits(
   const rows = await storage.query<{ subject: string; name: string }>({ kind: "registry", tenantId }, EXISTING, [
     ids,
     ids,
+    userId,
     userId,
     userId,
     userId,

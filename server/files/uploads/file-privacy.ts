@@ -1,5 +1,6 @@
 import type { Permission } from "../../../generated/gateway/types.ts";
 import type { Membership } from "../../core/request/membership.ts";
+import type { Statement } from "../../core/storage/requests.ts";
 
 /** Values of the column `is_private`, by what an archive contains. Only its creator reads a private file; a draft until a prompt uses it. */
 export const PRIVACY = { draft: -1, none: 0, sessions: 1, tenant: 2 } as const;
@@ -28,4 +29,11 @@ export function fileReader(caller: Pick<Membership, "userId" | "may">): FileRead
   const { userId } = caller;
   if (!caller.may("session:read")) return { userId, upTo: "none" };
   return { userId, upTo: TENANT_PARTS.every((permission) => caller.may(permission)) ? "tenant" : "sessions" };
+}
+
+/** Returns the statement that makes a user's own upload private for an import. A file that was attached keeps the audience of its sessions. */
+export function hideArchive(fileId: string, userId: string): Statement {
+  const sql = `UPDATE files SET is_private = ${PRIVACY.sessions} WHERE id = ? AND created_by = ? AND is_private = ${PRIVACY.none}
+    AND NOT EXISTS (SELECT 1 FROM file_uses WHERE file_id = files.id)`;
+  return { sql, params: [fileId, userId] };
 }

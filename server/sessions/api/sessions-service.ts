@@ -88,6 +88,9 @@ type AlsoStore = (record: SessionRecord) => Statement[];
 
 type Preset = Partial<Pick<SessionRecord, "id" | "cwd" | "inPlaceFolder" | "restrictions">>;
 
+/** The parts of a call that a change of its session needs. */
+type ChangeCall = Pick<SessionCall, "session" | "actor" | "connection"> & { readonly membership: { readonly tenantId: string } };
+
 /** A session directly after a change. */
 export interface VersionedSession {
   readonly session: Session;
@@ -378,6 +381,17 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     return changed;
   }
 
+  /** Changes who sees a session in the gateway's own name, and announces it. */
+  async changeAudience(
+    tenantId: string,
+    session: SessionRuntime,
+    decide: (record: SessionRecord) => Pick<SessionChange, "visibility" | "members">,
+  ): Promise<void> {
+    const call = { membership: { tenantId }, session, actor: BY_GATEWAY, connection: null };
+    const changed = await this.#changeAccess(call, () => this.#changeNow(call, decide(session.record), () => []));
+    await this.#announced(call, serializeSessionUpdated, changed.session);
+  }
+
   /**
    * Changes who is invited to a session, and announces it.
    *
@@ -417,12 +431,12 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
   }
 
   /** Runs a change that may affect who sees the session, and so its attempts. */
-  #changeAccess({ membership, session: { record } }: SessionCall, run: () => Promise<VersionedSession>): Promise<VersionedSession> {
+  #changeAccess({ membership, session: { record } }: ChangeCall, run: () => Promise<VersionedSession>): Promise<VersionedSession> {
     return this.#changes.run(record.id, () => this.#options.attemptAccess.exclusively(membership.tenantId, record, run));
   }
 
   async #changeNow(
-    call: SessionCall,
+    call: ChangeCall,
     change: SessionChange,
     also: AlsoStore,
     { isOpening = false, now = this.#options.now() } = {},
@@ -434,7 +448,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     applyChange(changed, change, now);
     const isAboutAccess = changesAccess(record, changed);
     const readers = readersOf(record);
-    const following = isAboutAccess ? await accessChanges.statementsFor(tenantId, changed) : [];
+    const following = isAboutAccess ? await accessChanges.statementsFor(tenantId, changed, call.actor === BY_GATEWAY) : [];
     const attempts = isAboutAccess ? await attemptAccess.follow(tenantId, call.actor, changed) : null;
     try {
       await storage.transact({ kind: "registry", tenantId }, [
@@ -454,7 +468,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
   }
 
   /** Sends an event about a session to the other connections that can see it. */
-  async #announced(call: SessionCall, serialize: (event: { session: Session }) => string, session: Session): Promise<{ session: Session }> {
+  async #announced(call: ChangeCall, serialize: (event: { session: Session }) => string, session: Session): Promise<{ session: Session }> {
     const { membership, connection } = call;
     await this.#options.broadcaster.announceEverywhere(
       textFrame(serialize({ session })),

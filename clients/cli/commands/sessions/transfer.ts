@@ -69,7 +69,7 @@ export const COMMANDS = [
         value: "TYPE",
         about: "agent that continues conversations of other products (default: the one that wrote a log, else that of the gateway)",
       },
-      visibility: { ...VISIBILITY_OPTION, about: "who can see the sessions (default: private for logs, else the setting of the tenant)" },
+      visibility: { ...VISIBILITY_OPTION, about: "who can see the sessions (default: private, unless FILE is an archive of a gateway)" },
     },
     async run({ args: [path], options, rest }) {
       const file = await withImportFile(path, async (packed) => {

@@ -50,7 +50,7 @@ export function Imports(): JSX.Element {
       >
         <Row
           name="An archive, or your conversations with ChatGPT or Claude"
-          description="Drop the archive, conversations.json or a log here."
+          description="Drop the archive, conversations.json or a log here. Conversations and logs become private sessions."
         >
           <FileButton disabled={isBusy} input={{ accept: ".zip,.json,.jsonl,.zst,.gz,.tgz,.tar" }} onFiles={([file]) => take(file)}>
             Choose a file

@@ -8,14 +8,14 @@ export const SLACK_MANIFEST = `{
   "oauth_config": {
     "scopes": {
       "bot": [
-        "app_mentions:read", "channels:history", "chat:write", "files:read", "groups:history", "im:history", "mpim:history",
-        "users:read", "users:read.email"
+        "app_mentions:read", "channels:history", "channels:read", "chat:write", "files:read", "groups:history", "im:history",
+        "mpim:history", "users:read", "users:read.email"
       ]
     }
   },
   "settings": {
     "event_subscriptions": {
-      "bot_events": ["app_mention", "message.channels", "message.groups", "message.im", "message.mpim"]
+      "bot_events": ["app_mention", "channel_shared", "message.channels", "message.groups", "message.im", "message.mpim"]
     },
     "interactivity": { "is_enabled": true },
     "socket_mode_enabled": true

@@ -46,7 +46,7 @@ function DefaultVisibility(): JSX.Element {
       <div class="setting wraps">
         <div>
           <span>Who can see a new session</span>
-          <p class="soft">Its creator can change this. Automations and shared threads always start sessions that everybody sees.</p>
+          <p class="soft">Its creator can change this. Automations and public threads always start sessions that everybody sees.</p>
           <Problem message={problem ?? settings.problem} />
         </div>
         {settings.value !== null && <Switch label="Who can see a new session" value={value} choices={VISIBILITIES} onChange={save} />}

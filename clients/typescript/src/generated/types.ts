@@ -4293,7 +4293,8 @@ export interface Integration {
   strangers?: UserId;
   /**
    * If true, the gateway commits and pushes the changes of these sessions after each finished turn, and opens a pull request. It acts for
-   * the member who has sent the last prompt. Sessions of direct messages are excluded. By default, only people open pull requests.
+   * the member who has sent the last prompt. Private sessions and those of direct messages are excluded. By default, only people open
+   * pull requests.
    */
   pullRequests?: boolean;
   /** Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user. */
@@ -6305,7 +6306,8 @@ export interface NewHostGrant {
 export interface NewImport {
   /**
    * An uploaded file: an archive of a gateway, the export of ChatGPT or Claude as ZIP or JSON, or a log of Claude Code or Codex, or a ZIP
-   * or tar archive of such logs.
+   * or tar archive of such logs. If the caller has uploaded it and no prompt has used it, only they can read it from now on, also after a
+   * dry run.
    */
   fileId: FileId;
   /** Whether to check everything and change nothing. */
@@ -6318,8 +6320,8 @@ export interface NewImport {
    */
   agentType?: AgentType;
   /**
-   * Audience of the imported sessions. By default `private` for logs of Claude Code and Codex, and otherwise the setting of the tenant.
-   * Sessions that are private in an archive stay private.
+   * Audience of the imported sessions. By default `private` for conversations of ChatGPT and Claude and for logs of Claude Code and
+   * Codex, and otherwise the setting of the tenant. Sessions that are private in an archive stay private.
    */
   visibility?: SessionVisibility;
 }
@@ -6349,7 +6351,8 @@ export interface NewIntegration {
   strangers?: UserId;
   /**
    * If true, the gateway commits and pushes the changes of these sessions after each finished turn, and opens a pull request. It acts for
-   * the member who has sent the last prompt. Sessions of direct messages are excluded. By default, only people open pull requests.
+   * the member who has sent the last prompt. Private sessions and those of direct messages are excluded. By default, only people open
+   * pull requests.
    */
   pullRequests?: boolean;
   /** Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user. */
@@ -7058,9 +7061,10 @@ export interface PreferencesPatch {
  * `visibility` in the `_meta` of `session/new`. While the configuration store is unavailable, the value that the gateway read last applies.
  * If it has read none, new sessions are private. These sessions ignore the setting:
  *
- * - Forks and imports of a private session, and imported logs of agents, are private.
+ * - Forks and imports of a private session, and imported logs and conversations of other products, are private.
  * - A direct message to the bot in Slack is private. Its thread shows nothing while its member lacks `session:read`.
- * - A thread in a Slack channel or in Linear is visible to the tenant, and cannot become private.
+ * - The session of a thread in Slack or Linear is visible to the tenant if the service confirms that the thread is public, and cannot
+ * become private while it does. Otherwise it is private, and each member who writes or clicks in the thread is added to its `members`.
  * - The session of an agent in a private room is private. If it becomes visible to the tenant, the next turn starts a new session.
  * - The session of an automation, or of an agent in a public room, is visible to the tenant. If it becomes private, a running turn
  * publishes no answer or pull request, and the next one starts a new session.

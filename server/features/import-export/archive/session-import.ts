@@ -115,7 +115,7 @@ class SessionImport {
       restrictions: described.restrictions ?? null,
       source: described.source === undefined ? repository && atRest(repository) : sourceAtRest(described.source),
       createdBy: this.#context.keepsAuthors ? createdBy : this.#context.userId,
-      visibility: this.#context.isPrivate ? ("private" as const) : visibility,
+      visibility: this.#context.chosenVisibility === "private" ? ("private" as const) : visibility,
       members: this.#context.keepsAuthors ? (described.members ?? []) : [],
       excludesCreator: this.#context.keepsAuthors && visibility === "private" && described.excludesCreator === true,
     };

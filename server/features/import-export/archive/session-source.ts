@@ -17,8 +17,8 @@ export interface ImportRules {
   readonly agentType: string;
   /** Audience of new sessions in the tenant. */
   readonly visibility: SessionVisibility;
-  /** Whether the caller has asked for private sessions, whatever their audience in an archive. */
-  readonly isPrivate: boolean;
+  /** Audience that the caller has asked for; null if they have named none. */
+  readonly chosenVisibility: SessionVisibility | null;
   /** Time of the import, in Unix milliseconds. */
   readonly now: number;
   /** Its only element is the index of the archive's next session. The threads of an import share it. */

@@ -93,6 +93,8 @@ export interface Channel<Content = unknown> {
   edit(thread: string, id: string, content: Content): Promise<void>;
   /** Returns the ID of a message that may have been sent by a gateway that was killed before it knew; null if it was not. */
   find(thread: string, key: string): Promise<string | null>;
+  /** Returns whether the service confirms that the whole company, and nobody else, can read a thread. */
+  isPublic(thread: string): Promise<boolean>;
   /** Returns who somebody is. */
   person(id: string): Promise<Person>;
   /** Explains to a person why their message has no effect, if possible only them. @param hasSession whether the thread has a session */

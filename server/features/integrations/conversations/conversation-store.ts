@@ -10,6 +10,13 @@ export interface Conversation {
   readonly shownSeq: number;
 }
 
+/**
+ * Values of the column `is_direct`, by who can read a thread: everybody, one person, or some people. A `public` thread is checked again
+ * whenever it is used. A `private` one stays so, and people decide who sees its session.
+ */
+const KINDS = { public: 0, direct: 1, private: 2 } as const;
+export type ThreadKind = keyof typeof KINDS;
+
 /** State of the delivery of a conversation's work, as of `shownSeq`. */
 export interface DeliveryState {
   /** Member who has sent the last prompt. */
@@ -29,7 +36,8 @@ const WRITE_POST = `INSERT INTO conversation_posts (session_id, key, post_id)
 const REMEMBERED_MS = 30 * 24 * 60 * 60 * 1000;
 const SELECT = 'SELECT thread, session_id AS "sessionId", shown_seq AS "shownSeq" FROM conversations';
 /** Condition for a thread of the bot and one person. Earlier versions did not set `is_direct`; the ID of such a Slack channel starts with D. */
-const IS_DIRECT = "(is_direct = 1 OR (integration = 'slack' AND substr(thread, 1, 1) = 'D'))";
+const IS_DIRECT = `(is_direct = ${KINDS.direct} OR (integration = 'slack' AND substr(thread, 1, 1) = 'D'))`;
+const IS_PUBLIC = `(is_direct = ${KINDS.public} AND NOT ${IS_DIRECT})`;
 
 /** Conversations of a tenant at one service, with the messages that are not handled and the posts that are not complete. */
 export class ConversationStore {
@@ -54,6 +62,17 @@ export class ConversationStore {
     const sql = `SELECT created_by AS id FROM conversations JOIN sessions ON sessions.id = session_id WHERE session_id = ? AND ${IS_DIRECT}`;
     const [recipient] = await this.#query<{ id: string }>(sql, [sessionId]);
     return recipient?.id ?? null;
+  }
+
+  /** Whether the thread of a session counts as public. */
+  async isPublic(sessionId: string): Promise<boolean> {
+    return (await publicThreadOf(this.#storage, this.#tenantId, sessionId)) !== null;
+  }
+
+  /** Lists the conversations in public threads whose IDs begin with a prefix. */
+  publicWithPrefix(prefix: string): Promise<Conversation[]> {
+    const sql = `${SELECT} WHERE integration = ? AND thread >= ? AND thread < ? AND ${IS_PUBLIC}`;
+    return this.#query<Conversation>(sql, [this.#integration, prefix, `${prefix}~`]);
   }
 
   /** Lists the conversations whose sessions have events that the thread may not show yet. */
@@ -81,9 +100,9 @@ export class ConversationStore {
   }
 
   /** Returns the statement that binds a thread to a new session. It fails if the thread has a session. */
-  begin(thread: string, sessionId: string, isDirect = false): Statement {
+  begin(thread: string, sessionId: string, kind: ThreadKind): Statement {
     const sql = "INSERT INTO conversations (integration, thread, session_id, is_direct) VALUES (?, ?, ?, ?)";
-    return { sql, params: [this.#integration, thread, sessionId, isDirect ? 1 : 0] };
+    return { sql, params: [this.#integration, thread, sessionId, KINDS[kind]] };
   }
 
   /** Records that a thread shows everything up to an event. */
@@ -156,8 +175,18 @@ export class ConversationStore {
   }
 }
 
-/** Whether a thread that several people can read shows a session. */
-export async function isInSharedThread(storage: Pick<Storage, "query">, tenantId: string, sessionId: string): Promise<boolean> {
-  const sql = `SELECT 1 FROM conversations WHERE session_id = ? AND NOT ${IS_DIRECT}`;
-  return (await storage.query({ kind: "registry", tenantId }, sql, [sessionId])).length > 0;
+/** Returns the thread that shows a session, if it counts as public; otherwise null. */
+export async function publicThreadOf(
+  storage: Pick<Storage, "query">,
+  tenantId: string,
+  sessionId: string,
+): Promise<{ readonly integration: string; readonly thread: string } | null> {
+  const sql = `SELECT integration, thread FROM conversations WHERE session_id = ? AND ${IS_PUBLIC}`;
+  const [found] = await storage.query<{ integration: string; thread: string }>({ kind: "registry", tenantId }, sql, [sessionId]);
+  return found ?? null;
+}
+
+/** Returns the statement that records that the public thread of a session has become private. */
+export function markPrivate(sessionId: string): Statement {
+  return { sql: `UPDATE conversations SET is_direct = ${KINDS.private} WHERE session_id = ?`, params: [sessionId] };
 }

@@ -10,7 +10,7 @@ import { toGatewayError } from "../../../core/request/report-error.ts";
 import { isReader } from "../../../core/request/session-access.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
 import { codePointCount, excerpt } from "../../../core/util/text.ts";
-import type { BackgroundSessions, SessionSummary } from "../../../sessions/api/background/background-sessions.ts";
+import { type BackgroundSessions, nullIfDeleted, type SessionSummary } from "../../../sessions/api/background/background-sessions.ts";
 import type { SessionsService } from "../../../sessions/api/sessions-service.ts";
 import type { Subscriber } from "../../../sessions/log/broadcaster.ts";
 import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
@@ -21,6 +21,7 @@ import { MessageInbox } from "./message-inbox.ts";
 import type { Participants } from "./participants.ts";
 import { requestPost, typedAnswer } from "./request-post.ts";
 import type { ThreadFollowers } from "./thread-followers.ts";
+import { isKnownPublic } from "./thread-privacy.ts";
 
 export interface ConversationsOptions extends Pick<ModuleContext, "logger" | "now"> {
   readonly tenantId: string;
@@ -34,7 +35,7 @@ export interface ConversationsOptions extends Pick<ModuleContext, "logger" | "no
   readonly participants: Participants;
   readonly followers: ThreadFollowers;
   readonly sessions: Pick<SessionsService, "createSession">;
-  readonly background: Pick<BackgroundSessions, "summary" | "runTurn" | "answer" | "stopTurn">;
+  readonly background: Pick<BackgroundSessions, "summary" | "runTurn" | "answer" | "stopTurn" | "makePrivate" | "invite">;
 }
 
 /** Maximum number of files of a turn. */
@@ -96,6 +97,7 @@ export class Conversations {
       const request = session.requests.find((open) => open.requestId === requestId);
       const answer = request === undefined ? undefined : requestPost(request).choices[index]?.answer;
       if (answer === undefined) throw new GatewayError("QUESTION_NOT_FOUND", "This has been answered already, or the turn has ended.");
+      await this.#admit(conversation, session, member);
       await this.#answer(conversation, member, { requestId, ...answer });
     });
   }
@@ -106,9 +108,22 @@ export class Conversations {
     return this.#act(thread, personId, async (conversation, member) => {
       const { sessionId } = conversation;
       requirePermission(member, "session:write");
-      await this.#find(conversation, member);
+      await this.#admit(conversation, await this.#find(conversation, member), member);
       await background.stopTurn({ tenantId, sessionId, turnId, userId: member.userId }, this.#closing.signal);
     });
+  }
+
+  /** Makes the session of a thread private if the thread is no longer known to be public. */
+  async checkPrivacy(thread: string): Promise<void> {
+    const { store } = this.#options;
+    const conversation = await store.ofThread(thread);
+    if (conversation === null || !(await store.isPublic(conversation.sessionId))) return;
+    if (!(await this.#isPublic(thread))) await this.#makePrivate(conversation);
+  }
+
+  /** Makes the sessions of a place private that is no longer public. @param prefix of the IDs of its threads */
+  async restrict(prefix: string): Promise<void> {
+    for (const conversation of await this.#options.store.publicWithPrefix(prefix)) await this.#makePrivate(conversation);
   }
 
   /** Shows in threads what has happened in their sessions. Never rejects. */
@@ -123,12 +138,23 @@ export class Conversations {
     await Promise.all([this.#inbox.close(), this.#options.followers.close()]);
   }
 
+  #isPublic(thread: string): Promise<boolean> {
+    const { channel, logger } = this.#options;
+    return isKnownPublic(() => channel.isPublic(thread), logger, this.#closing.signal);
+  }
+
+  async #makePrivate({ sessionId }: Conversation): Promise<void> {
+    const { tenantId, background } = this.#options;
+    await background.makePrivate({ tenantId, sessionId }, this.#closing.signal).catch(nullIfDeleted);
+  }
+
   /** Does what a person has clicked on, or explains why not. Never rejects. */
   async #act(thread: string, personId: string, action: (conversation: Conversation, member: Member) => Promise<void>): Promise<void> {
     const { store, channel, participants } = this.#options;
     try {
       const conversation = await store.ofThread(thread);
       if (conversation === null) throw new GatewayError("SESSION_NOT_FOUND", "The session of this thread has been deleted.");
+      await this.checkPrivacy(thread);
       const person = await channel.person(personId);
       const member = await participants.memberFor(person);
       if (member === null) this.#notify(thread, personId, rejectionText(person));
@@ -144,6 +170,7 @@ export class Conversations {
     const { thread, author, starts, markup } = message;
     const known = await store.ofThread(thread);
     if (known === null && !starts) return;
+    await this.checkPrivacy(thread);
     const person = await channel.person(author);
     const member = await participants.memberFor(person);
     if (member === null) {
@@ -155,10 +182,12 @@ export class Conversations {
     const session = await this.#find(conversation, member);
     const history = await channel.threadHistory(message, session.lastSeq === 0);
     const { addressee = "agent", after } = history;
-    if (addressee === "unclear") return this.#notify(thread, author, STAYING_OUT);
-    if (addressee === "others") return;
     const question = session.requests.find((request) => !message.isNoAnswer && typedAnswer(request, message.text) !== null);
     const answer = question === undefined ? null : typedAnswer(question, message.text);
+    const isForAgent = addressee === "agent" || (addressee === "asker" && answer !== null);
+    if (isForAgent || !participants.standsIn(member)) await this.#admit(conversation, session, member);
+    if (addressee === "unclear") return this.#notify(thread, author, STAYING_OUT);
+    if (addressee === "others") return;
     if (question !== undefined && answer !== null) {
       // Recorded first: after a crash the question is closed, and its answer must not become a turn.
       await store.handled(message.id);
@@ -171,25 +200,33 @@ export class Conversations {
   async #begin({ thread, id, sessionName, isDirect }: IncomingMessage, member: Member): Promise<Conversation> {
     const { name, agentOf, projectId, sessions, store, logger } = this.#options;
     requirePermission(member, "session:create");
+    const kind = isDirect ? "direct" : (await this.#isPublic(thread)) ? "public" : "private";
     const message = {
       type: "create_session",
       agentType: await agentOf(),
       name: sessionName?.slice(0, SCALARS.SessionName.maxLength) ?? DEFAULT_NAME,
-      visibility: isDirect ? "private" : "tenant",
+      visibility: kind === "public" ? "tenant" : "private",
       metadata: { [name]: { thread } },
       ...(projectId === undefined ? {} : { projectId }),
     } as const;
     const call = Call.forMember<SessionRuntime, Subscriber>({ membership: member, session: null, correlationId: id, logger: () => logger });
-    const { session } = await sessions.createSession(message, call, undefined, (record) => [store.begin(thread, record.id, isDirect)]);
+    const { session } = await sessions.createSession(message, call, undefined, (record) => [store.begin(thread, record.id, kind)]);
     return { thread, sessionId: session.id, shownSeq: 0 };
   }
 
-  /** @throws GatewayError SESSION_NOT_FOUND if the member cannot see the session, or the thread would not show the answers */
+  /** @throws GatewayError SESSION_NOT_FOUND if the thread is a direct message that is not for the member, or would not show the answers */
   async #find({ sessionId }: Conversation, { userId }: Member): Promise<SessionSummary> {
     const { tenantId, background, participants, store } = this.#options;
     const session = await background.summary({ tenantId, sessionId }, this.#closing.signal);
-    if (isReader(session.readers ?? null, userId) && (await participants.mayShowTo(await store.recipientOf(sessionId)))) return session;
+    const recipient = await store.recipientOf(sessionId);
+    if (recipient === null || (isReader(session.readers ?? null, userId) && (await participants.mayShowTo(recipient)))) return session;
     throw new GatewayError("SESSION_NOT_FOUND", "You have no access to the session of this thread. Start a new thread.");
+  }
+
+  /** Gives a member who takes part in a thread access to its session. Call `#find` first. */
+  async #admit({ sessionId }: Conversation, { readers = null }: SessionSummary, { userId }: Member): Promise<void> {
+    const { tenantId, background } = this.#options;
+    if (!isReader(readers, userId)) await background.invite({ tenantId, sessionId, userId }, this.#closing.signal);
   }
 
   /** The message comes first, so that a new session is named after it. */

@@ -31,6 +31,11 @@ export class Participants {
     return userId === null || userId === undefined ? null : this.#members.current(this.#tenantId, userId);
   }
 
+  /** Whether strangers act for a member, who may then be unable to read the thread. */
+  standsIn({ userId }: Member): boolean {
+    return userId === this.#strangers;
+  }
+
   /** Whether a thread may show its session now. @param recipient see `ConversationStore.recipientOf` */
   async mayShowTo(recipient: string | null): Promise<boolean> {
     return recipient === null || ((await this.#members.current(this.#tenantId, recipient))?.may("session:read") ?? false);

@@ -88,8 +88,9 @@ export class ThreadDelivery {
 
   async #propose(proposals: UnattendedProposals, { turnId, finalText }: FinishedTurn): Promise<void> {
     const { key, posts, background, signal } = this.#options;
-    const { name, createdBy, hasRepository } = await background.summary(key, signal);
-    if (!hasRepository) return;
+    const { name, createdBy, hasRepository, readers = null } = await background.summary(key, signal);
+    // A pull request would publish the name and the answer of a private session.
+    if (!hasRepository || readers !== null) return;
     const title = shortened(withoutCommands(name), SCALARS.GithubTitle.maxLength);
     const work = { ...key, userId: this.state.userId ?? createdBy, correlationId: turnId, title };
     const commit = await proposals.commit(work, signal);

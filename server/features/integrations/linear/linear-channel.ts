@@ -9,6 +9,7 @@ import type { Progress } from "../conversations/thread-posts.ts";
 import type { LinearApi } from "./linear-api.ts";
 import type { LinearFiles } from "./linear-files.ts";
 import { isClosed, NOBODY } from "./linear-issue.ts";
+import { isPublicIssue } from "./linear-privacy.ts";
 
 const SHOWN: Readonly<Record<Exclude<Progress, "ready">, string>> = {
   idle: "Idle",
@@ -60,6 +61,10 @@ export class LinearChannel implements Channel<string> {
       if (error instanceof RejectedError) return null;
       throw error;
     }
+  }
+
+  isPublic(issueId: string): Promise<boolean> {
+    return isPublicIssue(this.#api, issueId);
   }
 
   async person(id: string): Promise<Person> {

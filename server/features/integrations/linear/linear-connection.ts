@@ -83,6 +83,8 @@ export class LinearConnection {
     const { parts, tenantId, connection } = this.#options;
     await this.#issues.run(issueId, async () => {
       const userId = await this.#ownId();
+      // The issue may have moved to a private team, where the gateway may be unable to read it.
+      await this.#conversations.checkPrivacy(issueId);
       try {
         const query = `query ($id: String!) { issue(id: $id) { ${ISSUE_FIELDS} } }`;
         const { issue } = (await this.#api.ask(query, { id: issueId })) as { issue: LinearIssue };

@@ -12,6 +12,7 @@ import type { SettingsCheck } from "../conversations/settings-check.ts";
 import { TenantConnections } from "../conversations/tenant-connections.ts";
 import { LinearApi, LinearError } from "./linear-api.ts";
 import { LINEAR, LINEAR_URL, LinearConnection } from "./linear-connection.ts";
+import { isPublicIssue } from "./linear-privacy.ts";
 
 /** Time limit for the check of a connection, in ms. */
 const CHECK_MS = 15_000;
@@ -55,6 +56,12 @@ export class LinearIntegration implements Integration {
         throw invalidField("/token", "must be an API key of Linear", error.message);
       throw unansweredCheck("Linear", settings.url, error);
     }
+  }
+
+  /** See `Channel.isPublic`. */
+  isPublic({ settings, secrets }: Connection, issueId: string): Promise<boolean> {
+    const options = { fetch: this.#fetch, signal: AbortSignal.timeout(CHECK_MS) };
+    return isPublicIssue(new LinearApi(settings.url ?? LINEAR_URL, secrets.token ?? "", options, this.#parts.now), issueId);
   }
 
   changed(tenantId: string, connection: Connection | null): Promise<void> {

@@ -1,11 +1,11 @@
 import { createHmac } from "node:crypto";
 import { expect, test } from "vitest";
-import type { Session } from "../../../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../../../agents/testing/scripted-agents.ts";
 import type { Config } from "../../../core/config/environment.ts";
 import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import type { TestGateway, TestGatewayOptions } from "../../../test/fixtures/test-gateway.ts";
 import { EXPLAINED, LARGEST } from "../conversations/testing/questions.ts";
+import { sessionsOf } from "../slack/testing/slack-gateway.ts";
 import { BOT, KEY, MockLinear } from "./testing/mock-linear.ts";
 
 const ADA = "acme~ada";
@@ -40,10 +40,6 @@ function report(gateway: TestGateway, type: string, data: object, { secret = SEC
   const signature = createHmac("sha256", secret).update(body).digest("hex");
   const headers = { "content-type": "application/json", "linear-signature": signature };
   return fetch(`${gateway.url}/hooks/linear/${gateway.tenantId("acme")}`, { method: "POST", headers, body });
-}
-
-async function sessionsOf(gateway: TestGateway): Promise<Session[]> {
-  return ((await (await gateway.request("GET", "/api/v1/sessions", { token: ADA })).json()) as { items: Session[] }).items;
 }
 
 test("an assigned issue starts a session, whose state and answers follow into it, and comments are turns", async () => {
@@ -225,4 +221,28 @@ test("webhooks with a wrong signature or an old time are rejected, and a wrong k
   expect((await report(gateway, "Issue", { id: issue.id }, { age: 600_000 })).status).toBe(401);
   const response = await connect(gateway, linear, { token: "wrong" });
   expect([response.status, await response.json()]).toMatchObject([400, { details: [{ path: "/body/token" }] }]);
+});
+
+test("an issue has a private session unless its team is public, and whoever comments joins it", async () => {
+  const { gateway, linear } = await start();
+  linear.addPerson("bob", "bob@example.com");
+  const seenByBob = async () => (await sessionsOf(gateway, "acme~bob")).map(({ name }) => name);
+  const assign = async (title: string, visibility: "public" | "restricted" | "private") => {
+    const issue = linear.create("ada", title, { team: { private: visibility === "private", visibility } });
+    linear.assign("ada", issue);
+    await report(gateway, "Issue", { id: issue.id });
+    await linear.changes.until(() => linear.answersIn(issue).length === 1);
+    return issue;
+  };
+  const [open, closed] = [await assign("Open", "public"), await assign("Closed", "private"), await assign("Inside", "restricted")];
+  expect(await seenByBob()).toEqual(["ENG-1: Open"]);
+  const patch = { token: ADA, body: { visibility: "private" } };
+  expect((await gateway.request("PATCH", `/api/v1/sessions/${(await sessionsOf(gateway, "acme~bob"))[0]?.id}`, patch)).status).toBe(409);
+  open.team = closed.team;
+  await report(gateway, "Issue", { id: open.id });
+  await expect.poll(seenByBob).toEqual([]);
+  linear.comment("bob", closed, "Me too");
+  await report(gateway, "Issue", { id: closed.id });
+  await linear.changes.until(() => linear.answersIn(closed).some((answer) => answer.includes("Me too")));
+  expect(await seenByBob()).toEqual(["ENG-2: Closed"]);
 });

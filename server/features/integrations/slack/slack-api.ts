@@ -16,6 +16,7 @@ const IS_COMPLETE: Readonly<Record<string, (result: Fields) => boolean>> = {
   "apps.connections.open": ({ url }) => typeof url === "string",
   "auth.test": ({ user_id: userId, team_id: teamId }) => typeof userId === "string" && typeof teamId === "string",
   "chat.postMessage": ({ ts }) => typeof ts === "string",
+  "conversations.info": ({ channel }) => isRecord(channel),
   "conversations.replies": ({ messages }) => Array.isArray(messages),
   "users.info": ({ user }) => isRecord(user),
 };

@@ -19,6 +19,7 @@ import { parseThreadId } from "./slack-events.ts";
 import { historyOf } from "./slack-history.ts";
 import { escaped } from "./slack-markup.ts";
 import { type SlackMessage, slackMessages } from "./slack-message.ts";
+import { isPublicThread } from "./slack-privacy.ts";
 import { personOf, type SlackBot } from "./slack-workspace.ts";
 
 /** Name of the metadata by which messages are found again. */
@@ -80,6 +81,10 @@ export class SlackChannel implements Channel<SlackMessage> {
   async find(thread: string, key: string): Promise<string | null> {
     const found = (await this.#messages(thread, Infinity)).find(({ metadata }) => fieldsAt(metadata, "event_payload")["key"] === key);
     return found?.ts ?? null;
+  }
+
+  isPublic(thread: string): Promise<boolean> {
+    return isPublicThread(this.#api, thread);
   }
 
   person(id: string): Promise<Person> {

@@ -5,7 +5,8 @@ import { isRecord } from "../../../core/util/objects.ts";
 import type { Conversations } from "../conversations/conversations.ts";
 import { type ConversationParts, openConversations, reportCall } from "../conversations/open-conversations.ts";
 import { SlackApi, SlackFiles } from "./slack-api.ts";
-import { toClick, toIncomingMessage } from "./slack-events.ts";
+import { threadId, toClick, toIncomingMessage } from "./slack-events.ts";
+import { restrictedChannel } from "./slack-privacy.ts";
 import { isForBot, type SlackBot } from "./slack-workspace.ts";
 import { receiveBySocket } from "./socket-mode.ts";
 
@@ -58,7 +59,10 @@ export class SlackConnection {
     const { bot, conversations } = open;
     if (!isRecord(payload)) return;
     if (type === "events_api") {
-      const message = isForBot(payload, bot) ? toIncomingMessage(payload["event"], bot.userId) : null;
+      if (!isForBot(payload, bot)) return;
+      const channel = restrictedChannel(payload["event"]);
+      if (channel !== null) await conversations.restrict(threadId(channel, ""));
+      const message = toIncomingMessage(payload["event"], bot.userId);
       if (message !== null) await conversations.receive([message]);
       return;
     }

@@ -12,6 +12,7 @@ import type { SettingsCheck } from "../conversations/settings-check.ts";
 import { TenantConnections } from "../conversations/tenant-connections.ts";
 import { SlackApi, SlackError } from "./slack-api.ts";
 import { botOf, SLACK, SLACK_URL, SlackConnection } from "./slack-connection.ts";
+import { isPublicThread } from "./slack-privacy.ts";
 
 /** Time limit for the check of a connection, in ms. */
 const CHECK_MS = 15_000;
@@ -54,6 +55,12 @@ export class SlackIntegration implements Integration {
     }
     await this.#check.claim(tenantId, SLACK, url, teamId);
     return account;
+  }
+
+  /** See `Channel.isPublic`. */
+  isPublic({ settings, secrets }: Connection, thread: string): Promise<boolean> {
+    const options = { fetch: this.#fetch, signal: AbortSignal.timeout(CHECK_MS) };
+    return isPublicThread(new SlackApi(settings.url ?? SLACK_URL, secrets.token ?? "", options), thread);
   }
 
   changed(tenantId: string, connection: Connection | null): Promise<void> {

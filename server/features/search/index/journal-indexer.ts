@@ -143,8 +143,10 @@ export class JournalIndexer {
 }
 
 /** Returns the sources whose documents an entry may have changed. */
-function sourcesOf({ type, subject }: StoredEntry): string[] {
+function sourcesOf({ type, subject, data }: StoredEntry): string[] {
   if (type === "configuration.skipped") return LISTS;
+  // An import makes its file private.
+  if (type === "import.created") return [`files/${(JSON.parse(data) as { fileId: string }).fileId}`];
   const [kind = "", id] = subject.split("/");
   if (LISTS.includes(kind)) return [kind];
   return Object.hasOwn(TABLES, kind) && id !== undefined ? [`${kind}/${id}`] : [];

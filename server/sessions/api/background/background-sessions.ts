@@ -11,12 +11,15 @@ import type { Broadcaster, Subscriber } from "../../log/broadcaster.ts";
 import type { SessionRuntime } from "../../runtime/session-runtime.ts";
 import { stopTurn } from "../../runtime/stop-turns.ts";
 import type { SessionCall } from "../../session-call.ts";
+import { withMember } from "../../session-members.ts";
 import type { OpenRequest } from "../../state/session-state.ts";
+import type { SessionsService } from "../sessions-service.ts";
 import type { TurnsService } from "../turns-service.ts";
 import type { WorkspaceReducer } from "./workspace-reducer.ts";
 
 export interface BackgroundSessionsOptions extends Pick<ModuleContext, "storage" | "now" | "logger"> {
   readonly owners: Pick<OwnerCalls, "define">;
+  readonly sessions: Pick<SessionsService, "changeAudience">;
   readonly turns: Pick<TurnsService, "runTurn" | "answerQuestion">;
   readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog" | "participants">;
   readonly reducer: Pick<WorkspaceReducer, "soon">;
@@ -67,6 +70,9 @@ export interface BackgroundSessions {
   readonly answer: SessionOperation<OnBehalf & { readonly message: AnswerQuestionReceived }, null>;
   /** See `stopTurn`. */
   readonly stopTurn: SessionOperation<{ readonly turnId: string; readonly userId: string }, null>;
+  readonly makePrivate: SessionOperation<object, null>;
+  /** Adds a user to the members of the session. Fails with `CONFLICT` if there is no room. */
+  readonly invite: SessionOperation<{ readonly userId: string }, null>;
   /** Shuts the agent down, unless a turn is running or queued, or somebody has joined the session. `reduces` also frees its disk. */
   readonly closeUnusedAgent: SessionOperation<{ readonly reduces?: boolean }, null>;
   /** Returns the periods for which the session has been paused, including the current one. */
@@ -79,7 +85,7 @@ export interface BackgroundSessions {
 const AWAIT_MS = 20_000;
 
 export function backgroundSessions(options: BackgroundSessionsOptions): BackgroundSessions {
-  const { owners, turns, broadcaster, members, logger } = options;
+  const { owners, sessions, turns, broadcaster, members, logger } = options;
   const forMember = <Message>(name: string, handle: (message: Message, call: SessionCall) => Promise<unknown>) =>
     owners.define<OnBehalf & { readonly message: Message }, null>(name, async (session, request) => {
       const { correlationId, address = null, message } = request;
@@ -115,6 +121,12 @@ export function backgroundSessions(options: BackgroundSessionsOptions): Backgrou
     runTurn: forMember<RunTurnReceived>("session.run-turn", (message, call) => turns.runTurn(message, call)),
     answer: forMember<AnswerQuestionReceived>("session.answer", (message, call) => turns.answerQuestion(message, call)),
     stopTurn: owners.define("session.stop-turn", (session, { turnId, userId }) => stopTurn(session, turnId, userId).then(() => null)),
+    makePrivate: owners.define("session.make-private", (session, { tenantId }) =>
+      sessions.changeAudience(tenantId, session, () => ({ visibility: "private" })).then(() => null),
+    ),
+    invite: owners.define("session.invite", (session, { tenantId, userId }) =>
+      sessions.changeAudience(tenantId, session, (record) => ({ members: withMember(record, userId) })).then(() => null),
+    ),
     closeUnusedAgent: owners.define("session.close-unused-agent", (session, request) => {
       if (broadcaster.participants(session.record.id).size > 0) return null;
       session.closeIdleAgent();

@@ -12,7 +12,7 @@ import type { SessionCall } from "../../session-call.ts";
 import { type SessionRecord, toSession } from "../../session-record.ts";
 
 /** Returns statements for the transaction after which only some users can see a session. Rejects to prevent the change. */
-type RestrictionHook = (restriction: Restriction) => Promise<readonly Statement[]>;
+type RestrictionHook = (restriction: Restriction, isByGateway: boolean) => Promise<readonly Statement[]>;
 
 /** The readers of a session before and after a change. */
 interface ChangeOfReaders extends Omit<Restriction, "readers"> {
@@ -44,10 +44,10 @@ export class AccessChanges {
   }
 
   /** Returns further statements for the transaction of a change. @throws GatewayError if a feature prevents it */
-  async statementsFor(tenantId: string, changed: SessionRecord): Promise<Statement[]> {
+  async statementsFor(tenantId: string, changed: SessionRecord, isByGateway = false): Promise<Statement[]> {
     const readers = readersOf(changed);
     if (readers === null) return [];
-    return (await Promise.all(this.#hooks.map((hook) => hook({ tenantId, sessionId: changed.id, readers })))).flat();
+    return (await Promise.all(this.#hooks.map((hook) => hook({ tenantId, sessionId: changed.id, readers }, isByGateway)))).flat();
   }
 
   /**

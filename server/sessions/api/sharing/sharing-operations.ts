@@ -1,4 +1,3 @@
-import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type * as rest from "../../../../generated/gateway/operations.ts";
 import type { PrivateSession } from "../../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
@@ -9,6 +8,7 @@ import { maySee } from "../../../core/request/session-access.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
 import type { SessionDirectory, SessionRecords } from "../../directory/session-directory.ts";
 import type { SessionCall } from "../../session-call.ts";
+import { withMember } from "../../session-members.ts";
 import { type SessionRecord, toSession } from "../../session-record.ts";
 import { privateSessions } from "../../session-store.ts";
 import { nullIfDeleted } from "../background/background-sessions.ts";
@@ -92,15 +92,6 @@ export class PrivateSessionsOperations implements rest.PrivateSessionsOperations
     opened.runningRequests++;
     return sessions.changeMembers(call.forSession(opened), admit, true).finally(() => opened.runningRequests--);
   }
-}
-
-/** @throws GatewayError CONFLICT if there is no room */
-function withMember({ createdBy, members, excludesCreator }: SessionRecord, userId: string): readonly string[] {
-  if ((userId === createdBy && !excludesCreator) || members.includes(userId)) return members;
-  if (members.length >= LIMITS.sessionMembers) {
-    throw new GatewayError("CONFLICT", `The session has the maximum of ${LIMITS.sessionMembers} members. Remove one first.`);
-  }
-  return [...members, userId];
 }
 
 function toPrivateSession(record: SessionRecord): PrivateSession {

@@ -33,7 +33,8 @@ export async function conversationSession(
   scope: string,
   assets = new ExportAssets([], context.tally),
 ): Promise<ReadSession | null> {
-  const { tally, ids, staging, tenantId, userId, agentType, visibility, now } = context;
+  const { tally, ids, staging, tenantId, userId, agentType, now } = context;
+  const visibility = context.chosenVisibility ?? "private";
   const { product, messages, isArchived: archived } = conversation;
   if (messages.every(({ parts }) => parts.every(isBlank))) {
     tally.omit("empty conversations");

@@ -35,7 +35,8 @@ export const LINEAR_SCHEMA: GraphQLSchema = buildSchema(`
   type Organization { id: ID!, name: String! }
   type Label { id: ID!, name: String! }
   type State { id: ID!, name: String!, type: String! }
-  type Team { states(first: Int): StatePage! }
+  enum TeamVisibility { public, restricted, private }
+  type Team { private: Boolean!, visibility: TeamVisibility!, states(first: Int): StatePage! }
   type Result { success: Boolean! }
   type PageInfo { hasNextPage: Boolean!, endCursor: String }
   ${PAGES.join("\n")}

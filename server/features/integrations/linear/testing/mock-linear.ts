@@ -28,6 +28,7 @@ interface MockIssue {
   /** Newest first. */
   history: { nodes: LinearIssue["history"]["nodes"][number][] };
   state: { id: string; type: string };
+  team: { private: boolean; visibility: "public" | "restricted" | "private" };
   completedAt: string | null;
   canceledAt: string | null;
   attachments: { url: string; title: string; subtitle: string }[];
@@ -120,6 +121,7 @@ export class MockLinear {
       comments: { nodes: [] },
       history: { nodes: [] },
       state: { id: "todo", type: "unstarted" },
+      team: { private: false, visibility: "public" },
       completedAt: null,
       canceledAt: null,
       attachments: [],
@@ -206,7 +208,7 @@ export class MockLinear {
     return {
       viewer: () => ({ id: BOT, name: "Agent", organization: { id: "org-1", name: "Acme" } }),
       user: ({ id }) => this.#people.get(id) ?? invalid("Entity not found: User"),
-      issue: ({ id }) => ({ ...issueOf(id), team: { states: { nodes: STATES } } }),
+      issue: ({ id }) => ({ ...issueOf(id), team: { ...issueOf(id).team, states: { nodes: STATES } } }),
       issues: ({ filter }) => page(matching(filter)),
       comment: ({ id }) => commentOf(id),
       comments: ({ filter }) => page(matching(filter).flatMap((issue) => issue.comments.nodes.map((one) => ({ ...one, issue })))),

@@ -37,6 +37,11 @@ export interface MockFailure {
 /** Number of messages in a page of a thread. Slack may return fewer than were asked for. */
 const PAGE = 15;
 
+const PUBLIC_CHANNEL = {
+  ...{ is_channel: true, is_group: false, is_im: false, is_mpim: false, is_private: false },
+  ...{ is_shared: false, is_ext_shared: false, is_org_shared: false, is_pending_ext_shared: false },
+};
+
 export const BOT = "UBOT";
 export const TEAM = "T1";
 
@@ -56,6 +61,8 @@ export class MockSlack {
   readonly mentions: string[] = [];
   /** Files that `files.info` knows, by ID. */
   readonly files = new Map<string, object>();
+  /** Fields of `conversations.info` by which channels differ from a public one, by ID. */
+  readonly channels = new Map<string, Record<string, boolean>>();
   /** Further fields of `auth.test`. */
   installation: Record<string, unknown> = {};
   /** Blocks that are rejected although they follow the documented rules. */
@@ -118,9 +125,10 @@ export class MockSlack {
   /** Sends the event of a message by Socket Mode. Returns the ID of its envelope. */
   async deliver(message: MockMessage, type: "message" | "app_mention" = "message", envelope: object = {}): Promise<string> {
     const { edits: _edits, ...event } = message;
-    const isDirect = message.channel.startsWith("D");
+    const { is_mpim: isGroup, is_private: isPrivate } = this.channels.get(message.channel) ?? {};
+    const kind = message.channel.startsWith("D") ? "im" : isGroup ? "mpim" : isPrivate ? "group" : "channel";
     const authorizations = [{ enterprise_id: null, team_id: TEAM, user_id: BOT, is_bot: true, is_enterprise_install: false }];
-    const channelType = type === "message" ? { channel_type: isDirect ? "im" : "channel" } : {};
+    const channelType = type === "message" ? { channel_type: kind } : {};
     return this.send("events_api", { team_id: TEAM, authorizations, ...envelope, event: { type, ...event, ...channelType } });
   }
 
@@ -231,6 +239,8 @@ export class MockSlack {
       case "chat.postEphemeral":
         this.notices.push({ channel: field("channel"), user: field("user"), text: field("text") });
         return { message_ts: this.#nextTs() };
+      case "conversations.info":
+        return { channel: { id: channel, ...PUBLIC_CHANNEL, ...this.channels.get(channel) } };
       case "conversations.replies": {
         const [first, ...replies] = inChannel.filter(({ ts, thread_ts: threadTs }) => ts === field("ts") || threadTs === field("ts"));
         if (first === undefined) return { ok: false, error: "thread_not_found" };

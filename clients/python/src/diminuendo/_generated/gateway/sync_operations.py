@@ -12092,7 +12092,8 @@ class SyncIntegrationsOperations:
         - strangers: Member with whose permissions people act who are not members of the tenant. The caller must have all of these permissions. By default,
           such people are rejected.
         - pull_requests: If true, the gateway commits and pushes the changes of these sessions after each finished turn, and opens a pull request. It acts for
-          the member who has sent the last prompt. Sessions of direct messages are excluded. By default, only people open pull requests.
+          the member who has sent the last prompt. Private sessions and those of direct messages are excluded. By default, only people open
+          pull requests.
         - label: Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user.
         - working_state: State in Linear to which an issue moves when the agent begins to work. By default it stays.
         - done_state: State in Linear to which an issue moves when the agent has answered. A session with a repository must also have an open pull request.
@@ -14653,13 +14654,14 @@ class SyncImportsOperations:
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
           different request, or if the first request is still being processed.
         - file_id: An uploaded file: an archive of a gateway, the export of ChatGPT or Claude as ZIP or JSON, or a log of Claude Code or Codex, or a ZIP
-          or tar archive of such logs.
+          or tar archive of such logs. If the caller has uploaded it and no prompt has used it, only they can read it from now on, also after a
+          dry run.
         - dry_run: Whether to check everything and change nothing.
         - copy_existing: Whether a session that the tenant has already is imported again, with a new ID. By default it is skipped.
         - agent_type: Agent that continues conversations of other products. By default one that runs the program which has written a log, else that of
           sessions which are created without one.
-        - visibility: Audience of the imported sessions. By default `private` for logs of Claude Code and Codex, and otherwise the setting of the tenant.
-          Sessions that are private in an archive stay private.
+        - visibility: Audience of the imported sessions. By default `private` for conversations of ChatGPT and Claude and for logs of Claude Code and
+          Codex, and otherwise the setting of the tenant. Sessions that are private in an archive stay private.
         """
         request = Request(
             "POST",

@@ -19,7 +19,8 @@ import java.time.Instant;
  * @param strangers Member with whose permissions people act who are not members of the tenant. The caller must have all of these permissions. By default,
  * such people are rejected. Optional.
  * @param pullRequests If true, the gateway commits and pushes the changes of these sessions after each finished turn, and opens a pull request. It acts for
- * the member who has sent the last prompt. Sessions of direct messages are excluded. By default, only people open pull requests. Optional.
+ * the member who has sent the last prompt. Private sessions and those of direct messages are excluded. By default, only people open
+ * pull requests. Optional.
  * @param label Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user. Optional.
  * @param workingState State in Linear to which an issue moves when the agent begins to work. By default it stays. Optional.
  * @param doneState State in Linear to which an issue moves when the agent has answered. A session with a repository must also have an open pull request.
@@ -89,7 +90,8 @@ public record Integration(
     public Builder strangers(String value) { this.strangers = value; return this; }
     /**
      * If true, the gateway commits and pushes the changes of these sessions after each finished turn, and opens a pull request. It acts for
-     * the member who has sent the last prompt. Sessions of direct messages are excluded. By default, only people open pull requests. Optional.
+     * the member who has sent the last prompt. Private sessions and those of direct messages are excluded. By default, only people open
+     * pull requests. Optional.
      */
     public Builder pullRequests(boolean value) { this.pullRequests = value; return this; }
     /** Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user. Optional. */

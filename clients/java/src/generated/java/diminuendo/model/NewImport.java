@@ -18,13 +18,14 @@ import java.util.Objects;
  * at the remote that a log of Codex names, or else the only one with the name of that folder. The next turn clones the log's branch if that
  * existed at the import, else the branch of its worktree, else the default branch.
  * @param fileId An uploaded file: an archive of a gateway, the export of ChatGPT or Claude as ZIP or JSON, or a log of Claude Code or Codex, or a ZIP
- * or tar archive of such logs.
+ * or tar archive of such logs. If the caller has uploaded it and no prompt has used it, only they can read it from now on, also after a
+ * dry run.
  * @param dryRun Whether to check everything and change nothing. Default: {@code false}. Optional.
  * @param copyExisting Whether a session that the tenant has already is imported again, with a new ID. By default it is skipped. Default: {@code false}. Optional.
  * @param agentType Agent that continues conversations of other products. By default one that runs the program which has written a log, else that of
  * sessions which are created without one. Optional.
- * @param visibility Audience of the imported sessions. By default {@code private} for logs of Claude Code and Codex, and otherwise the setting of the tenant.
- * Sessions that are private in an archive stay private. See {@link SessionVisibility}. Optional.
+ * @param visibility Audience of the imported sessions. By default {@code private} for conversations of ChatGPT and Claude and for logs of Claude Code and
+ * Codex, and otherwise the setting of the tenant. Sessions that are private in an archive stay private. See {@link SessionVisibility}. Optional.
  */
 public record NewImport(
     String fileId,
@@ -45,7 +46,8 @@ public record NewImport(
 
     /**
      * An uploaded file: an archive of a gateway, the export of ChatGPT or Claude as ZIP or JSON, or a log of Claude Code or Codex, or a ZIP
-     * or tar archive of such logs.
+     * or tar archive of such logs. If the caller has uploaded it and no prompt has used it, only they can read it from now on, also after a
+     * dry run.
      */
     public Builder fileId(String value) { this.fileId = value; return this; }
     /** Whether to check everything and change nothing. Default: {@code false}. Optional. */
@@ -58,8 +60,8 @@ public record NewImport(
      */
     public Builder agentType(String value) { this.agentType = value; return this; }
     /**
-     * Audience of the imported sessions. By default {@code private} for logs of Claude Code and Codex, and otherwise the setting of the tenant.
-     * Sessions that are private in an archive stay private. See {@link SessionVisibility}. Optional.
+     * Audience of the imported sessions. By default {@code private} for conversations of ChatGPT and Claude and for logs of Claude Code and
+     * Codex, and otherwise the setting of the tenant. Sessions that are private in an archive stay private. See {@link SessionVisibility}. Optional.
      */
     public Builder visibility(String value) { this.visibility = value; return this; }
 

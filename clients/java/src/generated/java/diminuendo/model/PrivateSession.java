@@ -11,9 +11,9 @@ import java.util.List;
  * {@code visibility} in the {@code _meta} of {@code session/new}. While the configuration store is unavailable, the value that the gateway read last applies.
  * If it has read none, new sessions are private. These sessions ignore the setting:
  * <ul>
- * <li>Forks and imports of a private session, and imported logs of agents, are private.
+ * <li>Forks and imports of a private session, and imported logs and conversations of other products, are private.
  * <li>A direct message to the bot in Slack is private. Its thread shows nothing while its member lacks {@code session:read}.
- * <li>A thread in a Slack channel or in Linear is visible to the tenant, and cannot become private.
+ * <li>The session of a thread in Slack or Linear is visible to the tenant if the service confirms that the thread is public, and cannot become private while it does. Otherwise it is private, and each member who writes or clicks in the thread is added to its {@code members}.
  * <li>The session of an agent in a private room is private. If it becomes visible to the tenant, the next turn starts a new session.
  * <li>The session of an automation, or of an agent in a public room, is visible to the tenant. If it becomes private, a running turn publishes no answer or pull request, and the next one starts a new session.
  * </ul>
