@@ -160,7 +160,7 @@ test("the purpose of an upload decides who sees its file and whether it is kept,
   const resumable = new ResumableUploads(storage, uploads, () => NOW);
   const declared = (values: Record<string, string>) => readMetadata(metadata(values)["upload-metadata"]);
   const purposes: [Record<string, string>, Partial<NewFileRow>][] = [
-    [{}, { is_private: PRIVACY.none, used_at: null }],
+    [{}, { is_private: PRIVACY.none, used_at: 0 }],
     [{ keep: "true" }, { is_private: PRIVACY.none, used_at: NOW }],
     [{ purpose: "draft" }, { is_private: PRIVACY.draft, used_at: null }],
     [{ purpose: "import" }, { is_private: PRIVACY.sessions, used_at: NOW }],

@@ -15,7 +15,7 @@ export interface FileRow {
   hash: string;
   created_by: string;
   created_at: number;
-  /** Time since which the file is kept: its upload, its first prompt or its restoring. Null if it is deleted for lack of use. */
+  /** Time of the file's first use. Until then it is `NOT_USED`, or null if the file is deleted for lack of use. */
   used_at: number | null;
   deleted_at: number | null;
   expires_at: number | null;
@@ -38,8 +38,11 @@ export interface FileUse {
 /** Name of a file in the audit log. Drafts and the files of private sessions have none. */
 export const AUDITED_FILE_NAME = `CASE WHEN is_private >= 0 AND ${IS_FILE_OF_TENANT} THEN name ELSE '' END`;
 
+/** Value of `used_at` for a file that stays although nothing has used it. */
+export const NOT_USED = 0;
+
 /** Sets `used_at` to the parameter, but later than the upload, so that the version of the file changes. */
-export const MARK_USED = "used_at = coalesce(used_at, max(?, created_at + 1))";
+export const MARK_USED = `used_at = coalesce(nullif(used_at, ${NOT_USED}), max(?, created_at + 1))`;
 
 /** Returns the condition for files that exist or can be restored. It holds whether or not the sweep has run. */
 export function isPresent(now: number): Condition {
@@ -62,7 +65,7 @@ export function isVisibleTo(reader: FileReader | null): Condition {
 export function recordUse({ id, created_by, used_at }: FileRow, { userId, sessionId }: FileUse, now: number): Statement[] {
   const forTenant = "INSERT INTO file_uses SELECT ?, '' WHERE NOT EXISTS (SELECT 1 FROM file_uses WHERE file_id = ?)";
   return [
-    ...(used_at === null && created_by === userId ? [] : [{ sql: forTenant, params: [id, id] }]),
+    ...(isUnused(used_at) && created_by === userId ? [] : [{ sql: forTenant, params: [id, id] }]),
     { sql: "INSERT OR IGNORE INTO file_uses VALUES (?, ?)", params: [id, sessionId] },
     { sql: `UPDATE files SET ${MARK_USED}, is_private = 0 WHERE id = ?`, params: [now, id] },
   ];
@@ -117,7 +120,7 @@ export function purge(actor: Actor, row: FileRow, now: number, [condition, ...pa
 
 /** Returns the version of a file. It changes once, with the first use, which ends the expiry of a draft. */
 export function fileVersion({ used_at, created_at }: NewFileRow): number {
-  return used_at === null || used_at === created_at ? 1 : 2;
+  return isUnused(used_at) || used_at === created_at ? 1 : 2;
 }
 
 export function toUploadedFile(row: NewFileRow): UploadedFile {
@@ -131,10 +134,14 @@ export function toUploadedFile(row: NewFileRow): UploadedFile {
 }
 
 /** Returns the time at which a file is deleted or removed; infinity if it stays. */
-function expiryTime({ created_at, used_at, is_private, deleted_at, expires_at }: NewFileRow): number {
+function expiryTime({ created_at, used_at, deleted_at, expires_at }: NewFileRow): number {
   const fixed = expires_at ?? Number.POSITIVE_INFINITY;
   if (deleted_at !== null) return Math.min(fixed, deleted_at + LIMITS.deletedFileTime);
-  return used_at === null && is_private === PRIVACY.draft ? created_at + LIMITS.unusedUploadTime : fixed;
+  return used_at === null ? created_at + LIMITS.unusedUploadTime : fixed;
+}
+
+function isUnused(usedAt: FileRow["used_at"]): boolean {
+  return usedAt === null || usedAt === NOT_USED;
 }
 
 function auditedState({ mime_type: mimeType, size, hash }: NewFileRow) {

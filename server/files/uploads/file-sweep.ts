@@ -2,15 +2,14 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
-import { PRIVACY } from "./file-privacy.ts";
 import { type Condition, deletion, type FileRow, isPresent, purge } from "./file-rows.ts";
 import type { ResumableUploads } from "./resumable-uploads.ts";
 import type { Uploads, UploadsOptions } from "./uploads.ts";
 
 /** Age from which content without a file is removed, in ms. A killed gateway may have left it. */
 const ORPHANED_MS = 24 * 60 * 60 * 1000;
-/** Condition for drafts that no prompt has used. */
-const UNUSED = `used_at IS NULL AND is_private = ${PRIVACY.draft}`;
+/** Condition for files that are deleted unless a prompt uses them, such as drafts. */
+const UNUSED = "used_at IS NULL";
 /** Number of files that one transaction changes. */
 const BATCH = 500;
 

@@ -182,7 +182,7 @@ export class Uploads {
   async restore(tenantId: string, actor: Actor, row: rows.FileRow, also: (row: rows.FileRow) => Statement[]): Promise<rows.FileRow> {
     if (row.deleted_at === null) return row;
     const now = Math.max(this.#now(), row.created_at + 1);
-    const restored = { ...row, deleted_at: null, used_at: row.used_at ?? now };
+    const restored = { ...row, deleted_at: null, used_at: row.used_at || now };
     await this.transact(tenantId, [...rows.restoration(actor, row, now), ...also(restored)]).catch((error: unknown) => {
       throw isConditionFailure(error) ? fileNotFound() : error;
     });
@@ -241,7 +241,7 @@ function newRow(file: LocalFile, now: number): rows.NewFileRow {
     hash,
     created_by: createdBy,
     created_at: createdAt,
-    used_at: file.isKept ? createdAt : null,
+    used_at: file.isKept ? createdAt : file.privacy === "draft" ? null : rows.NOT_USED,
     deleted_at: null,
     expires_at: expiresAt,
     is_private: PRIVACY[file.privacy ?? "none"],
