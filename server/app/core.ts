@@ -16,7 +16,7 @@ import { Storage } from "../core/storage/storage.ts";
 import type { FaultListener, StartThread } from "../core/storage/thread-client.ts";
 import { ALONE } from "../core/util/gateways.ts";
 import { MIGRATIONS } from "../features/migrations.ts";
-import { loadClosedTenants } from "../features/tenants/tenant-store.ts";
+import { loadClosedTenants } from "../features/tenants/closed-tenants.ts";
 import type { BuiltinIdentity } from "../identity/builtin/builtin-identity.ts";
 import type { TokenVerifier } from "../identity/people/auth/authenticator.ts";
 import { slotsOf } from "../sessions/agent/limit/agent-limit.ts";
@@ -57,9 +57,9 @@ export async function openCore(options: CoreOptions): Promise<Core> {
     options.podium.records.share(storage.files.keys, { folder: storage.layout.podiumInstances, hasSession });
   }
   const gate = new TenantGate();
-  // Tenants keep working if `platform.db` is damaged.
-  await loadClosedTenants(storage, gate).catch((error: unknown) => {
-    logger.error({ error }, "reading the states of tenants failed, all tenants are admitted");
+  await loadClosedTenants(storage, gate, logger).catch(async (error: unknown) => {
+    if (cluster === null) await storage.close();
+    throw error;
   });
   const encryptionKeys = new EncryptionKeys(config.encryptionKeys, storage.layout.encryptionKeys, storage.files.keys);
   return {

@@ -63,7 +63,7 @@ test("a purge that is killed in each of its steps ends the agents, and leaves no
   if (sample.isFull) expect(killedAfter.at(-1)).toEqual(expect.arrayContaining(steps));
 
   expect(filesWith(dataDir, MARKER)).toEqual([]);
-  expect(filesWith(dataDir, "acme").filter((path) => !path.startsWith("platform.db"))).toEqual([]);
+  expect(filesWith(dataDir, "acme").filter((path) => !/^(platform\.db|closed-tenants\.json)/.test(path))).toEqual([]);
   expect(startedWith(mark)).toEqual([]);
   await expect.poll(async () => (await apiOf(gateway.url, ada)("GET", "me")).status).toBe(410);
   expect((await apiOf(gateway.url, gil)("GET", "settings")).body).toEqual({ settings: { kept: "zqneighbour" } });

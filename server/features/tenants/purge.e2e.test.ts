@@ -9,7 +9,7 @@ import { ADA, apiOf, filesWith, GIL, leaveMarks, startWithOperator, whenPurged }
 
 const MARKER = "zqmarkerofacme";
 
-test("after a purge no file has the tenant's marker, only platform.db has its ID, and its neighbour has everything", async () => {
+test("after a purge no file has the tenant's marker, only the states of tenants have its ID, and its neighbour has everything", async () => {
   const { gateway, operator, ada, gil } = await startWithOperator();
   const { url, dataDir } = gateway;
   await operator("POST", "tenants", { id: "acme", name: MARKER, note: MARKER }, { "idempotency-key": "first" });
@@ -39,7 +39,7 @@ test("after a purge no file has the tenant's marker, only platform.db has its ID
   expect(await whenPurged(operator, "acme")).toMatchObject({ name: "acme", note: "", totals: { members: 1, sessions: 2 } });
 
   expect(filesWith(dataDir, MARKER)).toEqual([]);
-  expect(filesWith(dataDir, "acme").filter((path) => !path.startsWith("platform.db"))).toEqual([]);
+  expect(filesWith(dataDir, "acme").filter((path) => !/^(platform\.db|closed-tenants\.json)/.test(path))).toEqual([]);
   expect(await apiOf(url, key)("GET", "me")).toMatchObject({ status: 401 });
   expect(await gil("PATCH", "settings", { settings: { later: true } })).toMatchObject({ body: { settings: { kept: "zqneighbour" } } });
   await editor.next((message) => JSON.stringify(message).includes('"later"'));

@@ -12,18 +12,19 @@ import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import { registerSession } from "../../core/storage/testing/test-storage.ts";
 import { ALONE } from "../../core/util/gateways.ts";
 import { callOf, openPeople } from "../../identity/people/testing/test-people.ts";
+import { loadClosedTenants } from "./closed-tenants.ts";
 import { FlagStore } from "./flag-store.ts";
 import { Purges } from "./purges.ts";
 import { TenantData } from "./tenant-data.ts";
 import { TenantLifecycle, type TenantPart } from "./tenant-lifecycle.ts";
-import { loadClosedTenants, newTenant, TenantStore, writeTenant } from "./tenant-store.ts";
+import { newTenant, TenantStore, writeTenant } from "./tenant-store.ts";
 import { TenantsOperations } from "./tenants-operations.ts";
 
 async function open(parts: TenantPart[] = []) {
   const opened = await openPeople(true);
   const { platform, storage, gate, clock, people } = opened;
   const store = new TenantStore({ platform, storage, sessions: { storedTenants: () => storage.registries() } });
-  const common = { platform, gateways: ALONE, store, gate, now: () => clock.now, logger: testLog() };
+  const common = { storage, platform, gateways: ALONE, store, gate, now: () => clock.now, logger: testLog() };
   const lifecycle = new TenantLifecycle({ ...common, parts: () => parts });
   const flags = new FlagStore(platform);
   const tenants = new TenantsOperations({
@@ -105,7 +106,7 @@ test("a purge continues with the step that was not completed, stops its tenant o
   await platform.transact(Object.entries(states).map(([id, state]) => writeTenant({ ...newTenant(id, 1), state, purgedSteps: ["a"] })));
   const loaded = new TenantGate();
   const seal = vi.spyOn(storage, "seal");
-  await loadClosedTenants(storage, loaded);
+  await loadClosedTenants(storage, loaded, common.logger);
   expect(Object.keys(states).map((tenantId) => loaded.closedState(tenantId))).toEqual(Object.values(states));
   expect(seal.mock.calls.flat()).toEqual(["emptied", "gone"]);
   await platform.transact([writeTenant(newTenant("emptied", 1))]);

@@ -5,6 +5,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Actor } from "../../core/storage/journal-entry.ts";
 import { onAllGateways, Unreachable } from "../../core/util/gateways.ts";
 import { type Queue, SerialQueue } from "../../core/util/queues.ts";
+import { copyClosedTenants } from "./closed-tenants.ts";
 import { type StoredTenant, type TenantStore, tenantSubject, writeTenant } from "./tenant-store.ts";
 
 /** A part of the gateway that keeps connections or work of tenants. Every gateway of a cluster calls both functions, possibly twice in a row. */
@@ -17,7 +18,7 @@ export interface TenantPart {
   readonly resume?: ((tenantId: string) => Promise<void>) | undefined;
 }
 
-export interface TenantLifecycleOptions extends Pick<ModuleContext, "platform" | "gate" | "gateways" | "logger" | "now"> {
+export interface TenantLifecycleOptions extends Pick<ModuleContext, "storage" | "platform" | "gate" | "gateways" | "logger" | "now"> {
   readonly store: TenantStore;
   /** Returns the parts of the gateway in the order in which they stop. They resume in the opposite order. */
   readonly parts: () => readonly TenantPart[];
@@ -93,12 +94,13 @@ export class TenantLifecycle {
   }
 
   async #store(tenant: StoredTenant, state: keyof typeof ENTRY_TYPES, actor: Actor): Promise<StoredTenant> {
-    const { platform, gate, now } = this.#options;
+    const { storage, platform, gate, logger, now } = this.#options;
     const totals = state === "archived" || state === "purging" ? await this.totalsOf(tenant) : null;
     const moved = { ...tenant, state, totals, stateChangedAt: now(), version: tenant.version + 1 };
     const change = { subject: tenantSubject(tenant.id), data: {}, before: { state: tenant.state }, after: { state } };
     await platform.transact([writeTenant(moved), platformEntry(actor, { type: ENTRY_TYPES[state], ...change }, moved.stateChangedAt)]);
     gate.set(tenant.id, state);
+    await copyClosedTenants(storage.layout, platform, logger);
     return moved;
   }
 

@@ -1,11 +1,7 @@
-import { existsSync } from "node:fs";
 import type { TenantState, TenantTotals } from "../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
-import { GatewayDatabase } from "../../core/platform/platform-database.ts";
-import type { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { type Columns, fromRows, json, toSql } from "../../core/storage/columns.ts";
 import type { Statement } from "../../core/storage/requests.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import { firstJoin } from "../../identity/people/members/member-store.ts";
 import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";
 
@@ -99,14 +95,4 @@ export function writeTenant(tenant: StoredTenant): Statement {
 /** Returns the subject of a tenant's entries in the operators' journal. */
 export function tenantSubject(tenantId: string): string {
   return `tenants/${tenantId}`;
-}
-
-/** Reports to the gate and the storage which tenants cannot be used. Call it before anything opens a tenant. */
-export async function loadClosedTenants(storage: Storage, gate: TenantGate): Promise<void> {
-  if (!storage.layout.hasCopies && !existsSync(storage.layout.platform)) return;
-  for (const { id, state } of await new GatewayDatabase(storage).query<{ id: string; state: TenantState }>(READ_STATES, [])) {
-    if (state === "active") continue;
-    gate.set(id, state);
-    if (state === "purged" || (state === "purging" && !storage.hasRegistry(id))) storage.seal(id);
-  }
 }

@@ -76,7 +76,7 @@ const RULES: readonly FolderRule[] = [
   // Of the running process, or created again by the next one.
   { ...OMITTED, paths: ["process", "stopped-process", "restart-rejected", "open-logs", "hosts", "incoming", "trash", "authorities.pem"] },
   { ...OMITTED, paths: ["drain-report", "drain-accepts-loss"] },
-  { ...OMITTED, paths: ["paired-devices.json*"] },
+  { ...OMITTED, paths: ["paired-devices.json*", "closed-tenants.json*"] },
   { ...OMITTED, paths: ["git-proxy", "owner-key", "owner-key.new", "concordance-keys.json", "cluster-id*", "tenants/*/search.db*"] },
   {
     ...OMITTED,

@@ -69,6 +69,11 @@ export class Layout {
     return join(this.root, "platform.db");
   }
 
+  /** Copy of the states of the tenants that are not active. A cluster has none. */
+  get closedTenants(): string {
+    return join(this.root, "closed-tenants.json");
+  }
+
   get tenants(): string {
     return join(this.root, "tenants");
   }
