@@ -732,20 +732,24 @@ type HoldingKind = string
 
 // Known values of [HoldingKind].
 const (
-	HoldingKindTurn          = "turn"
-	HoldingKindTerminal      = "terminal"
-	HoldingKindAutomation    = "automation"
-	HoldingKindWebhook       = "webhook"
-	HoldingKindAPIKey        = "apiKey"
-	HoldingKindInvitation    = "invitation"
-	HoldingKindCredential    = "credential"
-	HoldingKindAgentSignIn   = "agentSignIn"
-	HoldingKindMCPConnection = "mcpConnection"
-	HoldingKindApplication   = "application"
-	HoldingKindIntegration   = "integration"
-	HoldingKindStrangers     = "strangers"
-	HoldingKindRoomAgents    = "roomAgents"
-	HoldingKindLanding       = "landing"
+	HoldingKindTurn           = "turn"
+	HoldingKindTerminal       = "terminal"
+	HoldingKindAutomation     = "automation"
+	HoldingKindWebhook        = "webhook"
+	HoldingKindAPIKey         = "apiKey"
+	HoldingKindInvitation     = "invitation"
+	HoldingKindCredential     = "credential"
+	HoldingKindAgentSignIn    = "agentSignIn"
+	HoldingKindMCPConnection  = "mcpConnection"
+	HoldingKindApplication    = "application"
+	HoldingKindIntegration    = "integration"
+	HoldingKindStrangers      = "strangers"
+	HoldingKindRoomAgents     = "roomAgents"
+	HoldingKindLanding        = "landing"
+	HoldingKindAutoMerge      = "autoMerge"
+	HoldingKindMCPServer      = "mcpServer"
+	HoldingKindHostGrant      = "hostGrant"
+	HoldingKindPrivateSession = "privateSession"
 )
 
 // NotificationChannel: Way to reach a person.
@@ -1872,7 +1876,8 @@ type Session struct {
 	// Session whose comparison or review has created this one; absent for other sessions. As long as that session exists, an attempt has
 	// its audience, or a part of it if the attempt was restricted separately.
 	AttemptOf *string `json:"attemptOf,omitzero"`
-	// True for a private attempt that its creator cannot see, because they have lost access to the session `attemptOf`; absent otherwise.
+	// True for a private session whose creator sees it only if they are among `members`; absent otherwise. They were removed from the tenant,
+	// or have lost access to the session `attemptOf`.
 	ExcludesCreator *bool `json:"excludesCreator,omitzero"`
 	// Total usage of a session. Failed turns are not included; `GET /api/v1/billing/usage` includes them.
 	Usage SessionUsage `json:"usage"`
@@ -5350,7 +5355,8 @@ type PrivateSession struct {
 	CreatedBy string `json:"createdBy"`
 	// Users who are invited. Absent if there are none.
 	Members []string `json:"members,omitzero"`
-	// True for a private attempt that its creator cannot see, because they have lost access to the session `attemptOf`; absent otherwise.
+	// True for a private session whose creator sees it only if they are among `members`; absent otherwise. They were removed from the tenant,
+	// or have lost access to the session `attemptOf`.
 	ExcludesCreator *bool `json:"excludesCreator,omitzero"`
 	// Total usage of a session. Failed turns are not included; `GET /api/v1/billing/usage` includes them.
 	Usage SessionUsage `json:"usage"`
@@ -6144,7 +6150,7 @@ type SessionHostAccess struct {
 	Reason *string `json:"reason,omitzero"`
 }
 
-// HostGrant: A host that a member has permitted in sandboxes. It outlasts the membership, and is neither forked nor exported.
+// HostGrant: A host that a member has permitted in sandboxes. It ends with the membership, and is neither forked nor exported.
 type HostGrant struct {
 	// ID of the grant.
 	ID string `json:"id"`
@@ -8452,7 +8458,7 @@ type Holding struct {
 	ID string `json:"id"`
 	// Name for people. Absent if it has none besides its ID.
 	Name *string `json:"name,omitzero"`
-	// Session of a turn, terminal or landing.
+	// Session that it belongs to, if there is one.
 	SessionID *string `json:"sessionId,omitzero"`
 	// Effect of the removal of the member. Something that is `transferred` stays switched off until somebody switches it on. Values: `stopped`, `deleted`, `transferred`, `kept`.
 	Outcome string `json:"outcome"`

@@ -5078,14 +5078,14 @@ export interface Holding {
   id: string;
   /** Name for people. Absent if it has none besides its ID. */
   name?: string;
-  /** Session of a turn, terminal or landing. */
+  /** Session that it belongs to, if there is one. */
   sessionId?: SessionId;
   /** Effect of the removal of the member. Something that is `transferred` stays switched off until somebody switches it on. */
   outcome: "stopped" | "deleted" | "transferred" | "kept";
 }
 
 /** Kind of thing that acts in a member's name. */
-export type HoldingKind = string | "turn" | "terminal" | "automation" | "webhook" | "apiKey" | "invitation" | "credential" | "agentSignIn" | "mcpConnection" | "application" | "integration" | "strangers" | "roomAgents" | "landing";
+export type HoldingKind = string | "turn" | "terminal" | "automation" | "webhook" | "apiKey" | "invitation" | "credential" | "agentSignIn" | "mcpConnection" | "application" | "integration" | "strangers" | "roomAgents" | "landing" | "autoMerge" | "mcpServer" | "hostGrant" | "privateSession";
 
 /** A page of what acts in a member's name, sorted by kind. */
 export interface HoldingPage {
@@ -5178,7 +5178,7 @@ export interface HostError {
   data?: Record<string, unknown>;
 }
 
-/** A host that a member has permitted in sandboxes. It outlasts the membership, and is neither forked nor exported. */
+/** A host that a member has permitted in sandboxes. It ends with the membership, and is neither forked nor exported. */
 export interface HostGrant {
   /** ID of the grant. */
   id: Uuid;
@@ -6140,7 +6140,7 @@ export interface JournalData {
   };
   /** A member has permitted a host. */
   "host_grant.created": HostGrantEntry;
-  /** A member has revoked a host grant. */
+  /** A member has revoked a host grant, or the gateway has done so for a removed member. */
   "host_grant.deleted": HostGrantEntry;
   /** A commit was proposed in the session's pull request. */
   "pull_request.proposed": {
@@ -6180,7 +6180,7 @@ export interface JournalData {
     base: GitReference;
     method: MergeMethod;
   };
-  /** A member has turned off the automatic merge, or the gateway has done so for a push or a rewind. */
+  /** A member has turned off the automatic merge, or the gateway has done so for a push, a rewind or the removal of a member. */
   "pull_request.auto_merge_cancelled": {
     /** Number of the pull request within its repository. */
     number: number;
@@ -8509,7 +8509,10 @@ export interface PrivateSession {
   createdBy: UserId;
   /** Users who are invited. Absent if there are none. */
   members?: SessionMembers;
-  /** True for a private attempt that its creator cannot see, because they have lost access to the session `attemptOf`; absent otherwise. */
+  /**
+   * True for a private session whose creator sees it only if they are among `members`; absent otherwise. They were removed from the tenant,
+   * or have lost access to the session `attemptOf`.
+   */
   excludesCreator?: boolean;
   usage: SessionUsage;
 }
@@ -10537,7 +10540,10 @@ export interface Session {
    * its audience, or a part of it if the attempt was restricted separately.
    */
   attemptOf?: SessionId;
-  /** True for a private attempt that its creator cannot see, because they have lost access to the session `attemptOf`; absent otherwise. */
+  /**
+   * True for a private session whose creator sees it only if they are among `members`; absent otherwise. They were removed from the tenant,
+   * or have lost access to the session `attemptOf`.
+   */
   excludesCreator?: boolean;
   usage: SessionUsage;
   /**

@@ -112,6 +112,15 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
     ],
   },
   {
+    reason: "Runs for the holdings and the removal of a member, and once at a start for a tenant with former members.",
+    statements: [
+      "server/repositories/network-grants/host-grant-store.ts: WHERE type = 'host_grant.created'",
+      "server/repositories/pull-requests/auto-merges.ts: FROM sessions WHERE pull_request LIKE",
+      "server/sessions/api/sharing/former-readers.ts: UPDATE deleted_private_sessions",
+      "server/sessions/session-store.ts: excludes_creator = 0 AND created_by IN",
+    ],
+  },
+  {
     reason: "Reads only the entries that were added while a removal or a session was being prepared.",
     statements: [
       "server/identity/people/members/holdings.ts: FROM journal WHERE sequence > ?",

@@ -37,6 +37,7 @@ import { peopleModule } from "../identity/people/people-module.ts";
 import { comparisonsModule } from "../repositories/comparisons/comparisons-module.ts";
 import type { DraftHooks } from "../repositories/drafts/drafts-operations.ts";
 import { landingsModule } from "../repositories/landings/landings-module.ts";
+import { leaverGrantsModule } from "../repositories/leaver-grants-module.ts";
 import { repositoriesModule } from "../repositories/repositories-module.ts";
 import { reviewsModule } from "../repositories/reviews/reviews-module.ts";
 import { testRunsModule } from "../repositories/test-runs/test-runs-module.ts";
@@ -89,7 +90,10 @@ export async function createModules(core: Core, port: number, connections: () =>
     permitsProject: (tenantId, folder) => repositories.folders.permits(tenantId, folder),
     standingApprovals: () => repositories.permissionRules,
     agentsOf: (tenantId) => agents.tenantAgents.read(tenantId),
-    onTenantOpened: (tenantId) => sessions.attemptAccess.settle(tenantId),
+    async onTenantOpened(tenantId) {
+      await sessions.attemptAccess.settle(tenantId);
+      await sessions.settleFormerMembers(tenantId);
+    },
     async onLoaded(tenantId, session) {
       await sessions.rewinds.repositories.resume(tenantId, session);
       await modules.processes.onLoaded(tenantId, session);
@@ -191,7 +195,8 @@ export async function createModules(core: Core, port: number, connections: () =>
     testRuns,
     comparisons,
     githubResults: githubResultsModule(contextOf("githubResults"), { people, integrations, automations, repositories }),
-    leavers: leaversModule(contextOf("leavers"), { parts }),
+    leavers: leaversModule(contextOf("leavers"), { parts, sessions }),
+    leaverGrants: leaverGrantsModule(contextOf("leaver-grants"), { parts, repositories }),
     processes: processesModule(contextOf("processes"), {
       parts,
       people,

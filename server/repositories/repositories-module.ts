@@ -99,6 +99,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
   return {
     folders,
     permissionRules,
+    hostGrants,
     repositories: clones.service,
     preparedClones: new PreparedClones({ ...basics, clones: clones.service, queue: clones.queue }),
     filler: clones.filler,
@@ -149,6 +150,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
   } satisfies Module & {
     folders: FolderAccess;
     permissionRules: PermissionRules;
+    hostGrants: HostGrantStore;
     filler: WorkspaceFiller;
     registry: RepositoryRegistry;
     repositories: SessionRepositories;

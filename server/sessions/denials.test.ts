@@ -155,7 +155,10 @@ test.each([
   const define = (_name: string, operation: (...call: unknown[]) => unknown) => (request: unknown) => operation(session, request);
   const { jobs } = leaversModule(
     stub({ storage: { query: async () => removed, onNotification: () => undefined }, gateways: { serve: () => undefined } }),
-    stub({ parts: { owners: { define }, directory: { recovery: { live: async () => ({ working: ["session"] }) } } } }),
+    stub({
+      sessions: { settleFormerMembers: async () => undefined },
+      parts: { owners: { define }, directory: { recovery: { live: async () => ({ working: ["session"] }) } } },
+    }),
   );
   await jobs[0]?.run({ userId: "bob" }, stub({ tenantId: "acme" }));
   expect(stopped).toEqual(expected);

@@ -11,17 +11,19 @@ import type { SessionRuntime } from "./runtime/session-runtime.ts";
 import { openTurnsOf, stopTurns } from "./runtime/stop-turns.ts";
 import { hasLeft } from "./runtime/turn-access.ts";
 import type { SessionParts } from "./session-parts.ts";
+import type { Sessions } from "./sessions-module.ts";
 import { userOfTurn } from "./state/session-state.ts";
 
 interface Needs {
   readonly parts: SessionParts;
+  readonly sessions: Pick<Sessions, "settleFormerMembers">;
 }
 
 interface Leaver {
   readonly userId: string;
 }
 
-/** Delay of the job, in ms, so that it also finds the turns that were being accepted during the removal. */
+/** Delay of the job, in ms, so that it also finds the turns, sessions and MCP servers that were being accepted during the removal. */
 const LATE_TURNS_MS = 1000;
 const LIST_CALL = "member.holdings";
 
@@ -29,7 +31,7 @@ const LIST_CALL = "member.holdings";
  * Stops the turns of removed members. Each gateway does so at once in the sessions that it has in memory. A job follows for the rest, such
  * as the turns that have outlived a gateway. `ProcessReaper` ends terminals.
  */
-export function leaversModule({ storage, gateways, logger, now }: ModuleContext, { parts }: Needs) {
+export function leaversModule({ storage, gateways, logger, now }: ModuleContext, { parts, sessions }: Needs) {
   const { directory, owners, hosts } = parts;
   const stopOnOwner = owners.define<Leaver, null>("session.stop-turns-of", (session, { userId }) => stopTurnsOf(session, userId));
   const listHere = async ({ tenantId, userId }: Leaver & { tenantId: string }): Promise<Holding[]> => [
@@ -61,7 +63,7 @@ export function leaversModule({ storage, gateways, logger, now }: ModuleContext,
       const { working } = await directory.recovery.live(tenantId);
       const stops = working.map((sessionId) => stopOnOwner({ tenantId, sessionId, userId }, signal).catch(nullIfDeleted));
       // One session that fails must not keep the others running.
-      await finishAll(stops);
+      await finishAll([...stops, sessions.settleFormerMembers(tenantId)]);
     },
   };
   return {

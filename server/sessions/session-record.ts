@@ -73,7 +73,7 @@ export interface SessionRecord {
   attemptOf: string | null;
   /** Whether an attempt was restricted separately. It then gains no readers from its session. */
   hasOwnAccess: boolean;
-  /** Whether a private attempt is hidden from its creator. */
+  /** Whether a private session is hidden from its creator. */
   excludesCreator: boolean;
   credentialScope: CredentialScope;
   authorship: Authorship;

@@ -222,6 +222,13 @@ export async function privateSessions(storage: Reader, tenantId: string, after: 
   return fromRows(RECORD, await query(storage, tenantId, sql, [after, limit]));
 }
 
+/** Lists the sessions to which one of some users is invited, and the private ones that they see as their creator. */
+export async function sessionsGrantedTo(storage: Reader, tenantId: string, userIds: readonly string[]): Promise<SessionRecord[]> {
+  const sql = `SELECT * FROM sessions WHERE (visibility = 'private' AND excludes_creator = 0 AND created_by IN (SELECT value FROM json_each(?)))
+    OR (members <> '[]' AND EXISTS (SELECT 1 FROM json_each(sessions.members) WHERE value IN (SELECT value FROM json_each(?))))`;
+  return fromRows(RECORD, await query(storage, tenantId, sql, [JSON.stringify(userIds), JSON.stringify(userIds)]));
+}
+
 /** Lists all sessions, by ID. @param after ID of the last one of the previous page */
 export async function sessionsAfter(storage: Reader, tenantId: string, after: string, limit: number): Promise<StoredSession[]> {
   return fromRows(COLUMNS, await query(storage, tenantId, "SELECT * FROM sessions WHERE id > ? ORDER BY id LIMIT ?", [after, limit]));

@@ -1,4 +1,5 @@
 import { randomUUID } from "node:crypto";
+import type { Holding } from "../../generated/gateway/types.ts";
 import { isProgram } from "../agents/agent-problems.ts";
 import { AgentsOperations, type AgentWriter } from "../agents/agents-operations.ts";
 import { refreshableFiles, shareSignIn } from "../agents/home/shared-sign-ins.ts";
@@ -8,6 +9,7 @@ import { sandboxInstructions } from "../agents/sandbox/sandbox-instructions.ts";
 import type { Module, ModuleContext } from "../core/modules/module.ts";
 import type { Membership } from "../core/request/membership.ts";
 import { askWorker, onWorker } from "../core/request/on-worker.ts";
+import { type Actor, BY_GATEWAY } from "../core/storage/journal-entry.ts";
 import { FilesService, SessionFilesOperations } from "../files/workspace/files-service.ts";
 import { AgentChecks } from "./agent/agent-checks.ts";
 import { OfferedSettings } from "./agent/settings/offered-settings.ts";
@@ -28,14 +30,17 @@ import { SessionsService, type SessionsServiceOptions } from "./api/sessions-ser
 import { SessionSettingsOperations, SettingsService } from "./api/settings-service.ts";
 import { AccessChanges } from "./api/sharing/access-changes.ts";
 import { AttemptAccess } from "./api/sharing/attempt-access.ts";
+import { FormerReaders, hideDeletedSessions } from "./api/sharing/former-readers.ts";
 import { type MemberNames, PrivateSessionsOperations, SessionInvitationsOperations } from "./api/sharing/sharing-operations.ts";
 import { SessionQueueOperations, TurnsService } from "./api/turns-service.ts";
 import { initialScope, type PersonalLookup } from "./credential-scope.ts";
+import { formerMembers } from "./former-members.ts";
 import { versionBlobs } from "./git/checkpoint-files.ts";
 import { HistoryService } from "./history/history-service.ts";
 import { CopyRemover } from "./homes/copy-remover.ts";
 import { OwnMachine } from "./homes/own-machine.ts";
 import { SessionHomes } from "./homes/session-homes.ts";
+import { AddedServers } from "./mcp/added-servers.ts";
 import { McpConnections } from "./mcp/mcp-connections.ts";
 import {
   AgentMcpServersOperations,
@@ -71,6 +76,8 @@ export interface Sessions extends SessionParts {
   readonly conversations: ConversationsService;
   readonly pauses: Pauses;
   readonly mcpConnections: McpConnections;
+  /** Ends the access and deletes the MCP servers that former members still have, for example from an earlier version. */
+  readonly settleFormerMembers: (tenantId: string) => Promise<void>;
 }
 
 /** The services that sessions need from modules of higher layers. */
@@ -162,6 +169,12 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
   const accessChanges = new AccessChanges(broadcaster, activity);
   const queue = gateways.queue("session-access");
   const attemptAccess = new AttemptAccess({ storage, queue, directory, list, broadcaster, accessChanges, logger });
+  const formerReaders = new FormerReaders(storage, accessChanges);
+  const addedServers = new AddedServers({ storage, logger, store: parts.mcpStore, ofTenant: tenantServers, directory });
+  const endingsOf = async (tenantId: string, userIds: readonly string[], actor: Actor) => [
+    ...(await formerReaders.exclude(tenantId, userIds, actor)),
+    ...(await addedServers.deletionsOf(tenantId, userIds, actor)),
+  ];
   const { defaultVisibility } = settings;
   const { configuration } = settings;
   const remover = new SessionRemover({ storage, directory, repositories, credits, copies, configuration, podium, logger });
@@ -255,6 +268,12 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
     conversations,
     pauses,
     mcpConnections,
+    async settleFormerMembers(tenantId: string) {
+      const former = await formerMembers(storage, tenantId);
+      const statements = former.length === 0 ? [] : await endingsOf(tenantId, former, BY_GATEWAY);
+      if (statements.length > 0)
+        await storage.transact({ kind: "registry", tenantId }, [...statements, ...former.map(hideDeletedSessions)]);
+    },
     background: backgroundSessions({ storage, now, owners, sessions, turns, broadcaster, members: people.members, reducer, logger }),
     operations: {
       sessions: new SessionsOperations({ sessions, turns, restoring, history, storage, streams, forker }),
@@ -313,7 +332,17 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
     stop: () => Promise.all([signIns.close(), prepared.discardAll(), questions.stop(), reducer.stop(), parts.agentLimit.close()]),
     stopTenant: (tenantId) => prepared.discardAll(tenantId),
     close: () => Promise.all([parts.git.sandboxes.releaseAll(), mcpConnections.close(), refresh.close()]),
-    onMemberRemoval: async (_tenantId, userId) => [deleteLimitsOf(userId)],
+    holdingsOf: async (tenantId, userId) => [
+      ...(await addedServers.holdingsOf(tenantId, userId)),
+      ...(await formerReaders.privateSessionsOf(tenantId, userId)).map(
+        (id): Holding => ({ kind: "privateSession", id, sessionId: id, outcome: "kept" }),
+      ),
+    ],
+    onMemberRemoval: async (tenantId, userId, actor) => [
+      deleteLimitsOf(userId),
+      hideDeletedSessions(userId),
+      ...(await endingsOf(tenantId, [userId], actor)),
+    ],
     encryptedColumns: [MCP_SECRETS],
     auditNames: [{ prefix: "sessions/", table: "sessions", id: "id", name: "CASE visibility WHEN 'tenant' THEN name ELSE '' END" }],
   } satisfies Module & Sessions;

@@ -259,7 +259,10 @@ model Session {
    */
   attemptOf?: SessionId;
 
-  /** True for a private attempt that its creator cannot see, because they have lost access to the session `attemptOf`; absent otherwise. */
+  /**
+   * True for a private session whose creator sees it only if they are among `members`; absent otherwise. They were removed from the tenant,
+   * or have lost access to the session `attemptOf`.
+   */
   excludesCreator?: boolean;
 
   usage: SessionUsage;

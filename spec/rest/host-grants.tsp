@@ -21,7 +21,7 @@ model NewHostGrant {
   scope: HostGrantScope;
 }
 
-/** A host that a member has permitted in sandboxes. It outlasts the membership, and is neither forked nor exported. */
+/** A host that a member has permitted in sandboxes. It ends with the membership, and is neither forked nor exported. */
 model HostGrant {
   /** ID of the grant. */
   id: Uuid;
@@ -71,7 +71,7 @@ model HostGrantEntries {
   @withoutContent
   `host_grant.created`: HostGrantEntry;
 
-  /** A member has revoked a host grant. */
+  /** A member has revoked a host grant, or the gateway has done so for a removed member. */
   @withoutContent
   `host_grant.deleted`: HostGrantEntry;
 }

@@ -73,6 +73,18 @@ union HoldingKind {
 
   /** An open landing that the member has approved last. */
   landing: "landing",
+
+  /** The automatic merge of a session's pull request, which the member has turned on. Its ID is that of the session. */
+  autoMerge: "autoMerge",
+
+  /** An MCP server of a session, an agent or the tenant that the member has written last. */
+  mcpServer: "mcpServer",
+
+  /** A host that the member has permitted for a session or a repository. */
+  hostGrant: "hostGrant",
+
+  /** A private session that the member can see. It stays, but they lose access to it, also as its creator. */
+  privateSession: "privateSession",
 }
 
 /** Something that acts in a member's name. */
@@ -86,7 +98,7 @@ model Holding {
   /** Name for people. Absent if it has none besides its ID. */
   name?: string;
 
-  /** Session of a turn, terminal or landing. */
+  /** Session that it belongs to, if there is one. */
   sessionId?: SessionId;
 
   /** Effect of the removal of the member. Something that is `transferred` stays switched off until somebody switches it on. */
@@ -160,6 +172,10 @@ interface Members {
    *
    * - Their turns, runs of automations and terminals are stopped, also in the sessions of others.
    * - Landings that they have approved are held until somebody else approves them. A merge that was sent already can still succeed.
+   * - Automatic merges that they have turned on are turned off, and hosts that they have permitted are revoked. A job does both within
+   *   seconds, and retries while the server of a pull request is unreachable.
+   * - MCP servers that they have written last are deleted. To keep one, another member writes it again before the removal.
+   * - They lose access to private sessions, also to their own, and do not regain it by joining again. Other readers keep theirs.
    * - Their automations are paused and their webhooks are disabled. The successor gets both, and needs `automation:write`, `session:create`
    *   and `session:write`. Resumed automations act in the successor's name.
    * - Their API keys, personal credentials, sign-ins of agents and "always allow" rules are deleted. So are open invitations by them, or

@@ -478,7 +478,7 @@ model PullRequestEntries {
     method: MergeMethod;
   };
 
-  /** A member has turned off the automatic merge, or the gateway has done so for a push or a rewind. */
+  /** A member has turned off the automatic merge, or the gateway has done so for a push, a rewind or the removal of a member. */
   `pull_request.auto_merge_cancelled`: {
     ...OfPullRequest;
   };

@@ -4,7 +4,8 @@ import { readGrants, type StoredGrant } from "../../agents/sandbox/network/grant
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { found } from "../../core/request/resource.ts";
-import { type Actor, eventEntry } from "../../core/storage/journal-entry.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
+import { type Actor, BY_GATEWAY, eventEntry } from "../../core/storage/journal-entry.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { replaceFile } from "../../core/util/durable-files.ts";
 import type { Queue } from "../../core/util/queues.ts";
@@ -15,6 +16,10 @@ interface GrantOwner {
   readonly tenantId: string;
   readonly sessionId?: string;
 }
+
+/** @reads sessions: finds the sessions that may have grants, among them those whose first entries the journal has lost. */
+const SESSIONS_WITH_GRANTS = `SELECT id FROM sessions WHERE 'sessions/' || id IN (SELECT subject FROM journal WHERE type = 'host_grant.created')
+  OR created_at < (SELECT time FROM journal ORDER BY sequence LIMIT 1)`;
 
 /**
  * Writes the files of host grants: see `GrantFiles`. The journal gets a grant before it applies, and a revocation afterwards, so that a
@@ -39,6 +44,17 @@ export class HostGrantStore {
     return readGrants(this.#fileOf(owner));
   }
 
+  /** Lists the grants of a tenant's repositories and sessions, on any gateway. */
+  async all(tenantId: string): Promise<{ sessionId?: string; grant: StoredGrant }[]> {
+    const all: { sessionId?: string; grant: StoredGrant }[] = (await this.read({ tenantId })).map((grant) => ({ grant }));
+    for (const { id } of await this.#storage.query<{ id: string }>({ kind: "registry", tenantId }, SESSIONS_WITH_GRANTS, [])) {
+      const read = (layout: Layout) => readGrants(layout.sessionHostGrants(id));
+      for (const grant of await this.#storage.files.sessions.read(tenantId, id, read, ["host-grants.json"]))
+        all.push({ sessionId: id, grant });
+    }
+    return all;
+  }
+
   /** @throws GatewayError CONFLICT, INVALID_STATE */
   add(owner: GrantOwner, grant: StoredGrant, actor: Actor): Promise<void> {
     return this.#change(owner, async (all) => {
@@ -57,6 +73,13 @@ export class HostGrantStore {
       const grant = found(all.find(({ id }) => id === grantId) ?? null, "host grant");
       await this.#write(owner, all.toSpliced(all.indexOf(grant), 1));
       await this.#record("host_grant.deleted", owner, grant, actor);
+    });
+  }
+
+  /** Revokes the grant of a member who has left, unless it is gone. */
+  withdraw(owner: GrantOwner, grantId: string): Promise<void> {
+    return this.delete(owner, grantId, BY_GATEWAY).catch((error: unknown) => {
+      if (!(error instanceof GatewayError) || error.code !== "NOT_FOUND") throw error;
     });
   }
 

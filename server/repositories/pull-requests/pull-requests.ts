@@ -336,6 +336,14 @@ export class PullRequests {
     });
   }
 
+  /** Turns off the automatic merge of a member who has left. @throws GatewayError if it stays on */
+  withdrawAutoMerge(tenantId: string, session: SessionRuntime, number: number): Promise<void> {
+    return this.#alone(session, async () => {
+      const known = session.record.pullRequest;
+      if (known?.number === number) await this.stopAutoMerge(tenantId, session, known.head);
+    });
+  }
+
   /** Turns off the automatic merge before a rewind undoes a commit of the pull request. @throws GatewayError CONFLICT if it stays on */
   async beforeRewind(tenantId: string, session: SessionRuntime, { store, target, present }: RepositoryPlan): Promise<void> {
     const known = session.record.pullRequest;

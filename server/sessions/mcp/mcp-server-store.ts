@@ -6,9 +6,10 @@ import { type McpSummary, mcpSummary } from "../../agents/mcp/mcp-config.ts";
 import type { EncryptedColumn } from "../../core/modules/module.ts";
 import type { SealedSecrets } from "../../core/security/sealed-secrets.ts";
 import { type Columns, fromRows, json, type Row } from "../../core/storage/columns.ts";
-import { type Actor, journalEntry } from "../../core/storage/journal-entry.ts";
+import { type Actor, BY_GATEWAY, journalEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import { memberBehind } from "../former-members.ts";
 
 /** Owner of the servers that sessions choose by name. */
 export const TENANT = { isTenant: true } as const;
@@ -23,6 +24,13 @@ export interface SealedServer {
   /** With `ofTenant`, the row of a session only refers to the tenant's server of its name. Only the latter has the further fields. */
   readonly summary: McpSummary & Partial<Pick<TenantMcpServer, "credentials" | "oauth">>;
   readonly config: string;
+  /** The member who has written the server last. Absent for a reference, and in the rows of earlier versions. */
+  readonly addedBy?: string | undefined;
+}
+
+/** A server that a member has added. */
+interface AddedServer extends Pick<SealedServer, "id" | "name"> {
+  readonly owner: McpOwner;
 }
 
 /** The encrypted part of a server. */
@@ -30,7 +38,15 @@ type SealedConfig = Omit<TenantMcpServerConfig, "credentials">;
 
 export const MCP_SECRETS: EncryptedColumn = { table: "mcp_servers", column: "config", path: "mcp-servers", names: "id" };
 
-const COLUMNS: Columns<SealedServer> = { id: "id", name: "name", summary: json("summary"), config: "config" };
+/** The column `summary` also has `addedBy`. */
+type StoredSummary = SealedServer["summary"] & Pick<SealedServer, "addedBy">;
+
+const COLUMNS: Columns<Omit<SealedServer, "addedBy"> & { summary: StoredSummary }> = {
+  id: "id",
+  name: "name",
+  summary: json("summary"),
+  config: "config",
+};
 
 /** The table `mcp_servers`. */
 export class McpServerStore {
@@ -45,7 +61,30 @@ export class McpServerStore {
   /** Lists the servers of an owner by name. */
   async list(tenantId: string, owner: McpOwner): Promise<SealedServer[]> {
     const sql = "SELECT * FROM mcp_servers WHERE owner = ? ORDER BY name";
-    return fromRows(COLUMNS, await this.#storage.query<Row>({ kind: "registry", tenantId }, sql, [ownerPath(owner)]));
+    const rows = fromRows(COLUMNS, await this.#storage.query<Row>({ kind: "registry", tenantId }, sql, [ownerPath(owner)]));
+    return rows.map(({ summary: { addedBy, ...summary }, ...server }) => ({ ...server, summary, addedBy }));
+  }
+
+  /** Lists the servers that one of some users has written last. */
+  async addedBy(tenantId: string, userIds: readonly string[]): Promise<AddedServer[]> {
+    type Listed = Record<"id" | "owner" | "name" | "summary", string>;
+    const sql = "SELECT id, owner, name, summary FROM mcp_servers ORDER BY owner, name";
+    const found: AddedServer[] = [];
+    for (const { id, name, ...row } of await this.#storage.query<Listed>({ kind: "registry", tenantId }, sql, [])) {
+      const [owner, { ofTenant, addedBy }] = [ownerAt(row.owner), JSON.parse(row.summary) as StoredSummary];
+      const userId = ofTenant ? undefined : (addedBy ?? (await this.#writerInJournal(tenantId, owner, name)));
+      if (userId !== undefined && userIds.includes(userId)) found.push({ id, name, owner });
+    }
+    return found;
+  }
+
+  async #writerInJournal(tenantId: string, owner: McpOwner, name: string): Promise<string | undefined> {
+    // Earlier versions have recorded only in the journal who has added a server.
+    const sql = `SELECT actor FROM journal WHERE subject = ? AND type = 'mcp_server.changed' AND data = ? AND actor <> ?
+      ORDER BY sequence DESC LIMIT 1`;
+    const params = [journalSubject(owner, name), JSON.stringify({ name }), BY_GATEWAY.actor];
+    const [entry] = await this.#storage.query<{ actor: string }>({ kind: "registry", tenantId }, sql, params);
+    return entry && memberBehind(this.#storage, tenantId, entry.actor);
   }
 
   /** Returns the names of the tenant's servers that a session has chosen. */
@@ -90,12 +129,12 @@ export function readServerNames(storage: Pick<Storage, "query">, tenantId: strin
 }
 
 /** Returns the statements that add or replace a server. They fail if the owner would have more than `mcpServers`. */
-export function putServer(actor: Actor, owner: McpOwner, { id, name, summary, config }: SealedServer): Statement[] {
+export function putServer(actor: Actor, owner: McpOwner, { id, name, summary, config, addedBy }: SealedServer): Statement[] {
   const [path, subject] = [ownerPath(owner), journalSubject(owner, name)];
   const sql = `INSERT INTO mcp_servers (id, owner, session_id, name, summary, config)
     SELECT ?, ?, ?, ?, ?, ? WHERE (SELECT count(*) FROM mcp_servers WHERE owner = ? AND name <> ?) < ?
     ON CONFLICT (owner, name) DO UPDATE SET id = excluded.id, summary = excluded.summary, config = excluded.config`;
-  const row = [id, path, "sessionId" in owner ? owner.sessionId : null, name, JSON.stringify(summary), config];
+  const row = [id, path, "sessionId" in owner ? owner.sessionId : null, name, JSON.stringify({ ...summary, addedBy }), config];
   return [
     { sql, params: [...row, path, name, LIMITS.mcpServers], expectChanges: 1 },
     journalEntry(actor, {
@@ -115,7 +154,7 @@ export function expectVersion(owner: McpOwner, name: string, id: string | null):
 }
 
 /** Returns the statements that remove a server. They fail if it does not exist, or if its row has another `id`. */
-export function deleteServer(actor: Actor, owner: McpOwner, name: string, id?: string): Statement[] {
+export function deleteServer(actor: Actor, owner: McpOwner, name: string, id?: string): [deletion: Statement, entry: Statement] {
   const subject = journalSubject(owner, name);
   const byName = { sql: "DELETE FROM mcp_servers WHERE owner = ? AND name = ?", params: [ownerPath(owner), name], expectChanges: 1 };
   return [
@@ -126,6 +165,12 @@ export function deleteServer(actor: Actor, owner: McpOwner, name: string, id?: s
 
 function journalSubject(owner: McpOwner, name: string): string {
   return "isTenant" in owner ? `${ownerPath(owner)}/${name}` : ownerPath(owner);
+}
+
+function ownerAt(path: string): McpOwner {
+  if (path === ownerPath(TENANT)) return TENANT;
+  const id = path.slice(path.indexOf("/") + 1);
+  return path.startsWith("sessions/") ? { sessionId: id } : { agentType: id };
 }
 
 function ownerPath(owner: McpOwner): string {

@@ -126,7 +126,7 @@ test("a server that is invalid, or that the caller or the agent may not use, is 
   expect([(await call("PUT", `${full}/s0`, REMOTE)).status, (await call("PUT", `${full}/more`, REMOTE)).status]).toEqual([200, 400]);
 });
 
-test("servers outlast their author and a rotation of keys, lend their secrets to no other, and end with their tenant", async () => {
+test("servers outlast a rotation of keys, lend their secrets to no other, and end with their tenant", async () => {
   const [old, next] = [keyNamed("old"), keyNamed("new")];
   const first = await stage({ config: { encryptionKeys: [old] } });
   const { dataDir } = first.gateway;
@@ -136,7 +136,6 @@ test("servers outlast their author and a rotation of keys, lend their secrets to
   expect((await first.call("PUT", `${own}/zqtickets`, PROGRAM, "acme~bob")).status).toBe(200);
   expect((await first.call("PUT", `${own}/docs`, { url: "http://127.0.0.1:9/bob" }, "acme~bob")).status).toBe(200);
   expect((await first.call("PUT", `${OF_AGENT}/docs`, { url: "http://127.0.0.1:9/bob" }, "acme~bob")).status).toBe(403);
-  expect(await first.client.ask({ type: "manage_members", action: "remove", userId: "bob" })).not.toMatchObject({ type: "error" });
   await first.gateway.close();
 
   const second = await stage({ dataDir, config: { encryptionKeys: [next, old] } });

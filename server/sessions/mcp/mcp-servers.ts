@@ -99,7 +99,7 @@ export class McpServers {
     const message = `The maximum of ${LIMITS.mcpServers} MCP servers is reached. Remove one first.`;
     await this.#options.store.change(
       tenantId,
-      putServer(caller.actor, targetOwner(target), server),
+      putServer(caller.actor, targetOwner(target), { ...server, addedBy: caller.membership.userId }),
       new GatewayError("INVALID_MESSAGE", message),
     );
     return { name, source: target.sessionId === undefined ? "agent" : "session", ...server.summary };
@@ -152,7 +152,7 @@ export class McpServers {
     const { tenantId } = caller.membership;
     const copy = (server: SealedServer) =>
       store.open(tenantId, server).then(
-        (config) => store.seal(tenantId, server.name, config),
+        async (config) => ({ ...(await store.seal(tenantId, server.name, config)), addedBy: server.addedBy }),
         // A server that cannot be decrypted stays so in the fork, whose agent reports it.
         (error: unknown) => (error instanceof SealedSecretError ? { ...server, id: randomUUID() } : Promise.reject(error)),
       );
@@ -287,8 +287,9 @@ function withoutFolder(config: McpServerConfig): McpServerConfig {
   return config.command === undefined ? config : { ...config, command: basename(config.command) };
 }
 
-function storing({ actor }: Caller, servers: readonly SealedServer[]): StoreServers {
-  return (sessionId) => servers.flatMap((server) => putServer(actor, { sessionId }, server));
+function storing({ actor, membership }: Caller, servers: readonly SealedServer[]): StoreServers {
+  const added = servers.map((server) => (server.summary.ofTenant ? server : { ...server, addedBy: server.addedBy ?? membership.userId }));
+  return (sessionId) => added.flatMap((server) => putServer(actor, { sessionId }, server));
 }
 
 /** @throws AgentError */

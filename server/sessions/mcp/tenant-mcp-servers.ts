@@ -66,7 +66,7 @@ export class TenantMcpServers {
 
   /** Adds or replaces a server. @throws GatewayError FORBIDDEN, INVALID_MESSAGE, VERSION_CONFLICT, PRECONDITION_FAILED */
   async write(
-    { membership: { tenantId }, actor }: Caller,
+    { membership: { tenantId, userId }, actor }: Caller,
     name: string,
     body: TenantMcpServerConfig,
     preconditions: Preconditions,
@@ -98,8 +98,8 @@ export class TenantMcpServers {
       const issuer = oauth?.issuer ?? (stored && keepsIssuer(stored, body) ? pinned : undefined);
       const server = await this.#seal(tenantId, name, body, issuer);
       const isSame = former && oauth && bindingOf(former) === bindingOf({ url: config.url ?? "", oauth }) && issuer === pinned;
-      const statements = [expectVersion(TENANT, name, version), ...putServer(actor, TENANT, server)];
-      await store.change(tenantId, isSame ? statements : [...statements, ...this.#disconnectAll(name)], conflict());
+      const statements = [expectVersion(TENANT, name, version), ...putServer(actor, TENANT, { ...server, addedBy: userId })];
+      await store.change(tenantId, isSame ? statements : [...statements, ...this.disconnectAll(name)], conflict());
       await this.#changed(tenantId, name);
       return { version: server.id, view: toView(server), isNew: version === null };
     });
@@ -110,7 +110,7 @@ export class TenantMcpServers {
     return retryOnConflict(async () => {
       const { version } = await this.read(tenantId, name);
       checkPreconditions(preconditions, version, "MCP server");
-      await this.#options.store.change(tenantId, [...deleteServer(actor, TENANT, name, version), ...this.#disconnectAll(name)], conflict());
+      await this.#options.store.change(tenantId, [...deleteServer(actor, TENANT, name, version), ...this.disconnectAll(name)], conflict());
       await this.#changed(tenantId, name);
     });
   }
@@ -151,7 +151,8 @@ export class TenantMcpServers {
       const server = await this.#openOAuth(tenantId, stored, used);
       if (stored && server && server.oauth.issuer !== stored.summary.oauth?.issuer) {
         const pinned = await this.#seal(tenantId, name, { ...server, credentials: toView(stored).credentials }, server.oauth.issuer);
-        await store.change(tenantId, [expectVersion(TENANT, name, stored.id), ...putServer(BY_GATEWAY, TENANT, pinned)], conflict());
+        const put = putServer(BY_GATEWAY, TENANT, { ...pinned, addedBy: stored.addedBy });
+        await store.change(tenantId, [expectVersion(TENANT, name, stored.id), ...put], conflict());
       }
       return server;
     });
@@ -182,7 +183,8 @@ export class TenantMcpServers {
     return { ...sealed, summary: { ...sealed.summary, credentials, ...(oauth && { oauth: oauthView(oauth) }) } };
   }
 
-  #disconnectAll(name: string): Statement[] {
+  /** Returns the statements that delete the connections of all members to a server. */
+  disconnectAll(name: string): Statement[] {
     return [this.#options.grants.deletion(name), this.#options.pending.deletion(name)];
   }
 

@@ -45,6 +45,10 @@ const HOLDING_EFFECTS: Partial<Record<string, (holdings: number) => string>> = {
   application: (applications) => `${counted(applications, "application loses", "applications lose")} access.`,
   integration: (services) => `${counted(services, "integration stays", "integrations stay")} connected. Replace tokens that are theirs.`,
   strangers: (services) => `${counted(services, "integration rejects", "integrations reject")} people who are no members from now on.`,
+  autoMerge: (merges) => `${counted(merges, "automatic merge is", "automatic merges are")} turned off.`,
+  mcpServer: (servers) => `${counted(servers, "MCP server is", "MCP servers are")} deleted.`,
+  hostGrant: (hosts) => `${counted(hosts, "permitted host is", "permitted hosts are")} revoked.`,
+  privateSession: (sessions) => `They lose access to ${counted(sessions, "private session")}, even if they join again.`,
   roomAgents: (rooms) => `The agents of ${counted(rooms, "room")} stop answering.`,
   landing: (landings) => `${counted(landings, "landing needs", "landings need")} the approval of somebody else.`,
 };

@@ -4023,14 +4023,14 @@ export interface Holding {
   id: string;
   /** Name for people. Absent if it has none besides its ID. */
   name?: string;
-  /** Session of a turn, terminal or landing. */
+  /** Session that it belongs to, if there is one. */
   sessionId?: SessionId;
   /** Effect of the removal of the member. Something that is `transferred` stays switched off until somebody switches it on. */
   outcome: "stopped" | "deleted" | "transferred" | "kept";
 }
 
 /** Kind of thing that acts in a member's name. */
-export type HoldingKind = string | "turn" | "terminal" | "automation" | "webhook" | "apiKey" | "invitation" | "credential" | "agentSignIn" | "mcpConnection" | "application" | "integration" | "strangers" | "roomAgents" | "landing";
+export type HoldingKind = string | "turn" | "terminal" | "automation" | "webhook" | "apiKey" | "invitation" | "credential" | "agentSignIn" | "mcpConnection" | "application" | "integration" | "strangers" | "roomAgents" | "landing" | "autoMerge" | "mcpServer" | "hostGrant" | "privateSession";
 
 /** A page of what acts in a member's name, sorted by kind. */
 export interface HoldingPage {
@@ -4046,7 +4046,7 @@ export type HostAndPort = string;
 /** Entry as in `SANDBOX_HOSTS`: `public`, a name, `*.example.com`, an address or a range, each with an optional `:port`. */
 export type HostEntry = string;
 
-/** A host that a member has permitted in sandboxes. It outlasts the membership, and is neither forked nor exported. */
+/** A host that a member has permitted in sandboxes. It ends with the membership, and is neither forked nor exported. */
 export interface HostGrant {
   /** ID of the grant. */
   id: Uuid;
@@ -4837,7 +4837,7 @@ export interface JournalData {
   };
   /** A member has permitted a host. */
   "host_grant.created": HostGrantEntry;
-  /** A member has revoked a host grant. */
+  /** A member has revoked a host grant, or the gateway has done so for a removed member. */
   "host_grant.deleted": HostGrantEntry;
   /** A commit was proposed in the session's pull request. */
   "pull_request.proposed": {
@@ -4877,7 +4877,7 @@ export interface JournalData {
     base: GitReference;
     method: MergeMethod;
   };
-  /** A member has turned off the automatic merge, or the gateway has done so for a push or a rewind. */
+  /** A member has turned off the automatic merge, or the gateway has done so for a push, a rewind or the removal of a member. */
   "pull_request.auto_merge_cancelled": {
     /** Number of the pull request within its repository. */
     number: number;
@@ -7093,7 +7093,10 @@ export interface PrivateSession {
   createdBy: UserId;
   /** Users who are invited. Absent if there are none. */
   members?: SessionMembers;
-  /** True for a private attempt that its creator cannot see, because they have lost access to the session `attemptOf`; absent otherwise. */
+  /**
+   * True for a private session whose creator sees it only if they are among `members`; absent otherwise. They were removed from the tenant,
+   * or have lost access to the session `attemptOf`.
+   */
   excludesCreator?: boolean;
   usage: SessionUsage;
 }
@@ -9045,7 +9048,10 @@ export interface Session {
    * its audience, or a part of it if the attempt was restricted separately.
    */
   attemptOf?: SessionId;
-  /** True for a private attempt that its creator cannot see, because they have lost access to the session `attemptOf`; absent otherwise. */
+  /**
+   * True for a private session whose creator sees it only if they are among `members`; absent otherwise. They were removed from the tenant,
+   * or have lost access to the session `attemptOf`.
+   */
   excludesCreator?: boolean;
   usage: SessionUsage;
   /**

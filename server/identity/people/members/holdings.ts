@@ -11,7 +11,7 @@ import { hasLeft } from "../../../sessions/runtime/turn-access.ts";
  * that is stored while the removal reads the holdings makes it read them again.
  */
 
-/** Entries of the journal that the transactions of `transactAsMember` add with a new holding. */
+/** Entries of the journal that come with a new holding, or with a change of rows that a removal rewrites. */
 const NEW_HOLDING_ENTRIES: readonly (keyof JournalData)[] = [
   "api_key.created",
   "automation.created",
@@ -20,8 +20,11 @@ const NEW_HOLDING_ENTRIES: readonly (keyof JournalData)[] = [
   "integration.connected",
   "invitation.created",
   "mcp_connection.created",
+  "mcp_server.changed",
   "personal_credential.changed",
   "personal_sign_in.created",
+  "session.access_changed",
+  "session.opened",
   "webhook.created",
 ];
 const NEW_HOLDINGS = "SELECT 1 FROM journal WHERE sequence > ? AND actor <> ? AND type IN (SELECT value FROM json_each(?))";

@@ -19,7 +19,7 @@ import type { AccessChanges } from "./access-changes.ts";
 
 declare module "../../../core/storage/change-notifications.ts" {
   interface ChangeNotifications {
-    /** An attempt has got the access that follows from its session. */
+    /** A session has got the access that follows from the session whose attempt it is, or from the removal of a member. */
     "session.access_inherited": { sessionId: string; access: AccessState; before: Readers; readers: Readers };
   }
 }
@@ -126,9 +126,8 @@ export class AttemptAccess {
     const after = { ...before, ...access };
     const isChanged = changesAccess(before, after);
     if (!isChanged && before.attemptOf !== null) return [];
-    const update = { sessionId: after.id, access, before: readersOf(before), readers: readersOf(after) };
     const statements: Statement[] = [
-      { ...setSessionFields(after.id, access), notification: { type: "session.access_inherited", ...update } },
+      storeAccess(before, access),
       ...(isChanged ? [changeEntry(actor, before, after)] : []),
       ...(await this.#options.accessChanges.statementsFor(tenantId, after)),
       ...forDeletedAttempts(after),
@@ -151,16 +150,25 @@ export class AttemptAccess {
   }
 }
 
+/** Returns the statement that changes the access of a session, also in the memory of the gateway that owns it. */
+export function storeAccess(before: SessionRecord, access: AccessState): Statement {
+  const update = { sessionId: before.id, access, before: readersOf(before), readers: readersOf({ ...before, ...access }) };
+  return { ...setSessionFields(before.id, access), notification: { type: "session.access_inherited", ...update } };
+}
+
 function forDeletedAttempts({ id, visibility }: SessionRecord): Statement[] {
   return visibility === "private" ? [hideDeletedAttempts(id), hideDeletedReviewers(id)] : [];
 }
 
-type Attempt = Pick<SessionRecord, "createdBy" | "visibility" | "members" | "hasOwnAccess">;
+type Attempt = Pick<SessionRecord, "createdBy" | "visibility" | "members" | "hasOwnAccess"> &
+  Partial<Pick<SessionRecord, "excludesCreator">>;
 
 /** Returns the access of an attempt: that of its session, or its own as far as the session permits. Pure. */
-export function inheritedAccess({ createdBy, visibility, members, hasOwnAccess }: Attempt, session: SessionRecord): AccessState {
+export function inheritedAccess(attempt: Attempt, session: SessionRecord): AccessState {
+  const { createdBy, visibility, members, hasOwnAccess } = attempt;
   const readers = readersOf(session);
-  const common = { attemptOf: session.id, hasOwnAccess, excludesCreator: !isReader(readers, createdBy) };
+  const excludesCreator = !isReader(readers, createdBy) || (hasOwnAccess && attempt.excludesCreator === true);
+  const common = { attemptOf: session.id, hasOwnAccess, excludesCreator };
   if (hasOwnAccess) return { ...common, visibility: "private", members: members.filter((userId) => isReader(readers, userId)) };
   if (readers === null) return { ...common, visibility: "tenant", members: visibility === "tenant" ? members : [] };
   // The creator of the session takes a place, so a full session has one reader too many.

@@ -8515,6 +8515,10 @@ class SyncMembersOperations:
 
         - Their turns, runs of automations and terminals are stopped, also in the sessions of others.
         - Landings that they have approved are held until somebody else approves them. A merge that was sent already can still succeed.
+        - Automatic merges that they have turned on are turned off, and hosts that they have permitted are revoked. A job does both within
+        seconds, and retries while the server of a pull request is unreachable.
+        - MCP servers that they have written last are deleted. To keep one, another member writes it again before the removal.
+        - They lose access to private sessions, also to their own, and do not regain it by joining again. Other readers keep theirs.
         - Their automations are paused and their webhooks are disabled. The successor gets both, and needs `automation:write`, `session:create`
         and `session:write`. Resumed automations act in the successor's name.
         - Their API keys, personal credentials, sign-ins of agents and "always allow" rules are deleted. So are open invitations by them, or

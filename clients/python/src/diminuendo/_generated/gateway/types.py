@@ -752,7 +752,9 @@ class Session(TypedDict):
     its audience, or a part of it if the attempt was restricted separately.
     """
     excludesCreator: NotRequired[bool]
-    """True for a private attempt that its creator cannot see, because they have lost access to the session `attemptOf`; absent otherwise."""
+    """True for a private session whose creator sees it only if they are among `members`; absent otherwise. They were removed from the tenant,
+    or have lost access to the session `attemptOf`.
+    """
     usage: SessionUsage
     cwd: NotRequired[str]
     """Absolute path of the folder on the client's machine for which the session was opened over `/acp`. Absent if it was
@@ -6996,6 +6998,10 @@ HoldingKind: TypeAlias = Union[
     Literal["strangers"],
     Literal["roomAgents"],
     Literal["landing"],
+    Literal["autoMerge"],
+    Literal["mcpServer"],
+    Literal["hostGrant"],
+    Literal["privateSession"],
 ]
 """Kind of thing that acts in a member's name."""
 
@@ -7009,7 +7015,7 @@ class Holding(TypedDict):
     name: NotRequired[str]
     """Name for people. Absent if it has none besides its ID."""
     sessionId: NotRequired[SessionId]
-    """Session of a turn, terminal or landing."""
+    """Session that it belongs to, if there is one."""
     outcome: Literal["stopped", "deleted", "transferred", "kept"]
     """Effect of the removal of the member. Something that is `transferred` stays switched off until somebody switches it on."""
 
@@ -7034,7 +7040,7 @@ HostGrantScope: TypeAlias = Literal[
 
 
 class HostGrant(TypedDict):
-    """A host that a member has permitted in sandboxes. It outlasts the membership, and is neither forked nor exported."""
+    """A host that a member has permitted in sandboxes. It ends with the membership, and is neither forked nor exported."""
 
     id: Uuid
     """ID of the grant."""
@@ -9227,7 +9233,9 @@ class PrivateSession(TypedDict):
     members: NotRequired[SessionMembers]
     """Users who are invited. Absent if there are none."""
     excludesCreator: NotRequired[bool]
-    """True for a private attempt that its creator cannot see, because they have lost access to the session `attemptOf`; absent otherwise."""
+    """True for a private session whose creator sees it only if they are among `members`; absent otherwise. They were removed from the tenant,
+    or have lost access to the session `attemptOf`.
+    """
     usage: SessionUsage
 
 

@@ -7,7 +7,7 @@ package diminuendo.model;
  * @param kind Kind of thing that acts in a member's name. See {@link HoldingKind}.
  * @param id Identifies it among those of its kind.
  * @param name Name for people. Absent if it has none besides its ID. Optional.
- * @param sessionId Session of a turn, terminal or landing. Optional.
+ * @param sessionId Session that it belongs to, if there is one. Optional.
  * @param outcome Effect of the removal of the member. Something that is {@code transferred} stays switched off until somebody switches it on. Values: {@code stopped}, {@code deleted}, {@code transferred}, {@code kept}.
  */
 public record Holding(
@@ -33,7 +33,7 @@ public record Holding(
     public Builder id(String value) { this.id = value; return this; }
     /** Name for people. Absent if it has none besides its ID. Optional. */
     public Builder name(String value) { this.name = value; return this; }
-    /** Session of a turn, terminal or landing. Optional. */
+    /** Session that it belongs to, if there is one. Optional. */
     public Builder sessionId(String value) { this.sessionId = value; return this; }
     /** Effect of the removal of the member. Something that is {@code transferred} stays switched off until somebody switches it on. Values: {@code stopped}, {@code deleted}, {@code transferred}, {@code kept}. */
     public Builder outcome(String value) { this.outcome = value; return this; }

@@ -18,6 +18,10 @@ public final class HoldingKind {
   public static final String STRANGERS = "strangers";
   public static final String ROOM_AGENTS = "roomAgents";
   public static final String LANDING = "landing";
+  public static final String AUTO_MERGE = "autoMerge";
+  public static final String MCP_SERVER = "mcpServer";
+  public static final String HOST_GRANT = "hostGrant";
+  public static final String PRIVATE_SESSION = "privateSession";
 
   private HoldingKind() {}
 }

@@ -5,7 +5,7 @@ package diminuendo.model;
 import java.time.Instant;
 
 /**
- * A host that a member has permitted in sandboxes. It outlasts the membership, and is neither forked nor exported.
+ * A host that a member has permitted in sandboxes. It ends with the membership, and is neither forked nor exported.
  * @param id ID of the grant.
  * @param host One name or address with its port, such as {@code registry.example.com:443}.
  * @param scope Extent of a host grant: one session, or all sessions of a repository. See {@link HostGrantScope}.

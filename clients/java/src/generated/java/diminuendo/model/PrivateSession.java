@@ -31,7 +31,8 @@ import java.util.List;
  * keep their order when the gateway restarts or somebody reads their changes. Archiving by a retention policy does not count either.
  * @param createdBy User who created the session.
  * @param members Users who are invited. Absent if there are none. Optional.
- * @param excludesCreator True for a private attempt that its creator cannot see, because they have lost access to the session {@code attemptOf}; absent otherwise. Optional.
+ * @param excludesCreator True for a private session whose creator sees it only if they are among {@code members}; absent otherwise. They were removed from the tenant,
+ * or have lost access to the session {@code attemptOf}. Optional.
  * @param usage Total usage of a session. Failed turns are not included; {@code GET /api/v1/billing/usage} includes them.
  */
 public record PrivateSession(
@@ -77,7 +78,10 @@ public record PrivateSession(
     public Builder createdBy(String value) { this.createdBy = value; return this; }
     /** Users who are invited. Absent if there are none. Optional. */
     public Builder members(List<String> value) { this.members = value; return this; }
-    /** True for a private attempt that its creator cannot see, because they have lost access to the session {@code attemptOf}; absent otherwise. Optional. */
+    /**
+     * True for a private session whose creator sees it only if they are among {@code members}; absent otherwise. They were removed from the tenant,
+     * or have lost access to the session {@code attemptOf}. Optional.
+     */
     public Builder excludesCreator(boolean value) { this.excludesCreator = value; return this; }
     /** Total usage of a session. Failed turns are not included; {@code GET /api/v1/billing/usage} includes them. */
     public Builder usage(SessionUsage value) { this.usage = value; return this; }

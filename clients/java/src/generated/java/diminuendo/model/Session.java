@@ -28,7 +28,8 @@ import java.util.Map;
  * @param members Users who are invited. Absent if there are none. Optional.
  * @param attemptOf Session whose comparison or review has created this one; absent for other sessions. As long as that session exists, an attempt has
  * its audience, or a part of it if the attempt was restricted separately. Optional.
- * @param excludesCreator True for a private attempt that its creator cannot see, because they have lost access to the session {@code attemptOf}; absent otherwise. Optional.
+ * @param excludesCreator True for a private session whose creator sees it only if they are among {@code members}; absent otherwise. They were removed from the tenant,
+ * or have lost access to the session {@code attemptOf}. Optional.
  * @param usage Total usage of a session. Failed turns are not included; {@code GET /api/v1/billing/usage} includes them.
  * @param cwd Absolute path of the folder on the client's machine for which the session was opened over {@code /acp}. Absent if it was
  * opened for none. Optional.
@@ -157,7 +158,10 @@ public record Session(
      * its audience, or a part of it if the attempt was restricted separately. Optional.
      */
     public Builder attemptOf(String value) { this.attemptOf = value; return this; }
-    /** True for a private attempt that its creator cannot see, because they have lost access to the session {@code attemptOf}; absent otherwise. Optional. */
+    /**
+     * True for a private session whose creator sees it only if they are among {@code members}; absent otherwise. They were removed from the tenant,
+     * or have lost access to the session {@code attemptOf}. Optional.
+     */
     public Builder excludesCreator(boolean value) { this.excludesCreator = value; return this; }
     /** Total usage of a session. Failed turns are not included; {@code GET /api/v1/billing/usage} includes them. */
     public Builder usage(SessionUsage value) { this.usage = value; return this; }
