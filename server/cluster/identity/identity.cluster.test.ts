@@ -91,7 +91,13 @@ test("people sign in across gateways that started together, and an ended session
 
   // A new password, and a code that works once.
   const password = `${PASSWORD} again`;
+  await cluster.query(
+    `INSERT INTO identity.verification (id, identifier, value, "expiresAt", "createdAt", "updatedAt")
+    SELECT 'link-' || id, 'reset-password:' || id, id, now() + interval '1 hour', now(), now() FROM identity."user" WHERE email = $1`,
+    [EMAIL],
+  );
   expect((await owner.auth("change-password", { currentPassword: PASSWORD, newPassword: password })).status).toBe(200);
+  expect(await cluster.query("SELECT FROM identity.verification WHERE id LIKE 'link-%'")).toEqual([]);
   expect(await statusesOf(both, ofDevice)).toEqual([401, 401]);
   const { totpURI, backupCodes } = (await owner.auth("two-factor/enable", { password })).body;
   const secret = new URL(totpURI).searchParams.get("secret") ?? "";

@@ -120,8 +120,8 @@ export async function mayResetByEmail(accounts: Accounts, userId: string): Promi
 }
 
 /**
- * Prepares an account for its new password. Only the token of an operator removes passkeys and codes. Call it before the token is used
- * up, so that the person can try again if the process is killed in between.
+ * Prepares an account for its new password, and invalidates its other links. Only the token of an operator removes passkeys and codes. Call
+ * it before the token is used up, so that the person can try again if the process is killed in between.
  *
  * @param beforeByEmail runs before a link in an email changes the account
  * @returns false if the token is not valid
@@ -137,8 +137,13 @@ export async function prepareReset(
   const isByOperator = token.startsWith(PREFIX);
   if (found === undefined || !(isByOperator || (await mayResetByEmail(accounts, found.id)))) return false;
   if (!isByOperator) await beforeByEmail(found.id);
-  await accounts.transact((isByOperator ? BY_OPERATOR : BY_EMAIL).map((sql) => statement(sql, found.id)));
-  return true;
+  const changes = [
+    // Of two links that are used at the same time, only the first works.
+    { ...statement("UPDATE verification SET value = value WHERE identifier = ?", identifierOf(token)), isCondition: true },
+    statement("DELETE FROM verification WHERE value = ? AND identifier <> ?", found.id, identifierOf(token)),
+    ...(isByOperator ? BY_OPERATOR : BY_EMAIL).map((sql) => statement(sql, found.id)),
+  ];
+  return accounts.transact(changes, found.id);
 }
 
 async function ownerOfAddress(accounts: Accounts, email: string): Promise<string | null> {

@@ -98,9 +98,8 @@ test("a sign-in can allow an application for 15 minutes", async () => {
 });
 
 /** Starts the library without accounts, at `NOW`. Returns a function that posts to it at a time after `NOW`, as one browser. */
-async function openAuth() {
+async function openAuth(store = new SqliteStore(":memory:")) {
   vi.useFakeTimers({ toFake: ["Date"], now: NOW });
-  const store = new SqliteStore(":memory:");
   onTestFinished(() => store.close());
   const answers: Record<string, unknown> = { "invited-address": null, "sign-in-rules": { isAllowed: true, maxAgeMs: null } };
   const gateway = stub({ ask: async (question: string) => (question in answers ? answers[question] : true), send: () => undefined });
@@ -138,6 +137,37 @@ test("a device code works for 30 minutes", async () => {
     return (await send(ms, "device/token", { ...DEVICE, device_code })).body["error"];
   };
   expect([await errorAfter(30 * MINUTE), await errorAfter(30 * MINUTE + 1)]).toEqual(["authorization_pending", "expired_token"]);
+});
+
+test("all reset links of an account end when its password changes or one of them is used", async () => {
+  const store = new SqliteStore(":memory:");
+  const send = await openAuth(store);
+  const [email, password] = ["ada@example.com", "plum-anchor-violin-47"];
+  await send(0, "invitation", INVITATION);
+  await send(0, "sign-up/email", { name: "Ada", email, password });
+  const links = async (address: string) => {
+    const { token, userId } = (await createRecovery(store, address, NOW)) ?? expect.unreachable();
+    const mailed = [crypto.randomUUID(), crypto.randomUUID()];
+    const sql = "INSERT INTO verification (id, identifier, value, expiresAt, createdAt, updatedAt) VALUES (?, ?, ?, ?, ?, ?)";
+    for (const id of mailed)
+      await store.run(sql, id, `reset-password:${id}`, userId, ...[DAY, 0, 0].map((ms) => new Date(NOW + ms).toISOString()));
+    return [token, ...mailed];
+  };
+  const use = async (token?: string) => (await send(0, "reset-password", { token, newPassword: password })).body["code"] ?? "done";
+
+  const before = await links(email);
+  const changed = await send(0, "change-password", { currentPassword: password, newPassword: `${password}!` });
+  expect(changed.body).toMatchObject({ user: { email } });
+  expect(await Promise.all(before.map(use))).toEqual(Array(3).fill("INVALID_TOKEN"));
+
+  await send(0, "sign-up/email", { name: "Bob", email: "bob@example.com", password });
+  const ofBob = await links("bob@example.com");
+  for (const used of [0, 1]) {
+    const tokens = await links(email);
+    expect(await use(tokens[used])).toBe("done");
+    expect(await Promise.all(tokens.map(use))).toEqual(Array(3).fill("INVALID_TOKEN"));
+  }
+  expect((await Promise.all(ofBob.map(use))).sort()).toEqual(["INVALID_TOKEN", "INVALID_TOKEN", "done"]);
 });
 
 test("a browser keeps the cookie of an invitation for exactly an hour", async () => {

@@ -65,6 +65,10 @@ export const DEFINITIONS = `
     RETURN NULL;
   END $$;
   CREATE OR REPLACE TRIGGER session_ended AFTER DELETE ON session FOR EACH ROW EXECUTE FUNCTION session_ended();
+  CREATE OR REPLACE FUNCTION password_replaced() ${TRIGGER_FUNCTION} AS $$
+  BEGIN DELETE FROM verification WHERE value = new."userId"; RETURN NULL; END $$;
+  CREATE OR REPLACE TRIGGER password_replaced AFTER UPDATE OF password ON account FOR EACH ROW
+    WHEN (new.password IS DISTINCT FROM old.password) EXECUTE FUNCTION password_replaced();
   ${changeTrigger("password_changed", "UPDATE OF password ON account", 'new."userId"', "new.password IS DISTINCT FROM old.password")}
   ${changeTrigger("passkey_added", "INSERT ON passkey", 'new."userId"')}
   ${changeTrigger("passkey_removed", "DELETE ON passkey", 'old."userId"')}

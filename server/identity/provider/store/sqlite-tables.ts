@@ -71,7 +71,8 @@ const changeTrigger = (kind: AccountChange, event: string, user: string) => `
 
 /**
  * Sessions end, and accounts change, in many ways, so the database notes it. When a session ends, a device that the person has allowed,
- * but that has not signed in yet, must not do so any more.
+ * but that has not signed in yet, must not do so any more. A new password ends the account's reset links, and the sign-ins with the old one
+ * that wait for a second factor.
  */
 export const TRIGGERS = `
   DROP TRIGGER IF EXISTS session_ended;
@@ -83,6 +84,10 @@ export const TRIGGERS = `
   CREATE TRIGGER signed_out AFTER DELETE ON session WHEN old.id IN (SELECT session_id FROM signed_in) BEGIN
     DELETE FROM signed_in WHERE session_id = old.id;
     ${INSERT} VALUES (CASE WHEN julianday(old.expiresAt) < julianday('now') THEN 'expired' ELSE 'signed_out' END, old.userId, old.id, NULL, 0, ${NOW});
+  END;
+  DROP TRIGGER IF EXISTS password_replaced;
+  CREATE TRIGGER password_replaced AFTER UPDATE OF password ON account WHEN new.password IS NOT old.password BEGIN
+    DELETE FROM verification WHERE value = new.userId;
   END;
   ${changeTrigger("password_changed", "UPDATE OF password ON account WHEN new.password IS NOT old.password", "new.userId")}
   ${changeTrigger("passkey_added", "INSERT ON passkey", "new.userId")}
