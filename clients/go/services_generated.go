@@ -3450,8 +3450,8 @@ func (s *BillingService) Export(ctx context.Context, params BillingExportParams,
 	return download(ctx, s.client, &call{route: "GET /api/v1/billing/ledger/export", params: params, statuses: []int{200}, options: options})
 }
 
-// Usage returns the total usage of turns, also of deleted sessions. Turns that failed are included with the tokens that their agent had
-// reported. They have no credits, unless the key proxy has counted their tokens, or the credits or the budget ran out.
+// Usage returns the total usage of turns, also of deleted sessions. Turns that failed or were stopped are included with the tokens
+// that they had used, and with their credits.
 //
 // `GET /api/v1/billing/usage`. Requires `billing:read`.
 func (s *BillingService) Usage(ctx context.Context, params BillingUsageParams, options ...CallOption) (*UsagePage, error) {

@@ -1,7 +1,9 @@
 import type { AgentPricing } from "#sdk";
 
+const TOKEN_AMOUNTS = ["inputTokens", "outputTokens", "cachedInputTokens", "cacheWriteTokens"] as const;
+
 /** The amounts of a price that people enter. */
-export const PRICE_AMOUNTS = ["inputTokens", "outputTokens", "cachedInputTokens", "cacheWriteTokens", "turn", "reserve"] as const;
+export const PRICE_AMOUNTS = [...TOKEN_AMOUNTS, "turn", "reserve"] as const;
 
 /** Name of one of these amounts. */
 export type PriceAmount = (typeof PRICE_AMOUNTS)[number];
@@ -26,11 +28,29 @@ export function isFree(price: object): boolean {
  *
  * @param entered returns the result of `enteredAmount`
  * @param stored keeps its other fields, such as the prices of models
+ * @throws Error if tokens have a price, but input or output would be free by omission
  */
 export function enteredPrice(entered: (name: PriceAmount) => string, stored?: AgentPricing): AgentPricing | undefined {
   const amounts = PRICE_AMOUNTS.map((name) => [name, entered(name)] as const).filter(([, amount]) => amount !== "");
   const [highest] = amounts.map(([, amount]) => amount).sort((left, right) => Number(right) - Number(left));
   if (highest === undefined) return undefined;
+  const has = (wanted: PriceAmount) => amounts.some(([name]) => name === wanted);
+  if (TOKEN_AMOUNTS.some(has) && !(has("inputTokens") && has("outputTokens"))) {
+    throw new Error("A price for tokens needs an amount for both input and output. Write 0 for tokens that are free.");
+  }
   const others = Object.entries(stored ?? {}).filter(([name]) => !PRICE_AMOUNTS.some((one) => one === name));
   return { ...Object.fromEntries(others), reserve: highest, ...Object.fromEntries(amounts) };
+}
+
+/**
+ * Returns the amounts of a price that somebody has chosen. It omits a default `reserve`, so that this follows the other amounts, and the
+ * zeros that the gateway stores if tokens have no price. Pure.
+ */
+export function chosenAmounts({ reserve, ...price }: AgentPricing): Partial<Record<PriceAmount, string>> {
+  const highest = Math.max(...[...TOKEN_AMOUNTS, "turn" as const].map((name) => Number(price[name] ?? 0)));
+  const hasTokenPrice = TOKEN_AMOUNTS.some((name) => Number(price[name]) > 0);
+  return {
+    ...(hasTokenPrice ? { inputTokens: "0", outputTokens: "0", ...price } : { turn: price.turn ?? "0" }),
+    ...(Number(reserve) !== highest && { reserve }),
+  };
 }

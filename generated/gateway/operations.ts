@@ -5901,8 +5901,8 @@ export interface BillingOperations<Call> {
   readonly export: (input: BillingExportInput, call: Call) => Promise<BillingExportResult>;
 
   /**
-   * Returns the total usage of turns, also of deleted sessions. Turns that failed are included with the tokens that their agent had
-   * reported. They have no credits, unless the key proxy has counted their tokens, or the credits or the budget ran out.
+   * Returns the total usage of turns, also of deleted sessions. Turns that failed or were stopped are included with the tokens
+   * that they had used, and with their credits.
    */
   readonly usage: (input: BillingUsageInput, call: Call) => Promise<BillingUsageResult>;
 

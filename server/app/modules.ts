@@ -11,6 +11,7 @@ import { agentsModule } from "../features/agents/agents-module.ts";
 import { auditModule } from "../features/audit/audit-module.ts";
 import { ConfigurationRecorder } from "../features/audit/configuration-recorder.ts";
 import { automationsModule } from "../features/automations/automations-module.ts";
+import { dailyCosts } from "../features/automations/limits/daily-costs.ts";
 import { githubResultsModule } from "../features/automations/posts/github-results-module.ts";
 import { credentialsModule } from "../features/credentials/credentials-module.ts";
 import { diskMonitorModule } from "../features/gateways/disk-monitor-module.ts";
@@ -157,8 +158,9 @@ export async function createModules(core: Core, port: number, connections: () =>
   const testRuns = testRunsModule(contextOf("test-runs"), { sessions, repositories });
   const comparisons = comparisonsModule(contextOf("comparisons"), { sessions, files, people, settings, repositories, testRuns });
   const turnCalls = turnCallsModule(contextOf("turnCalls"), { sessions, people });
-  const reviews = reviewsModule(contextOf("reviews"), { sessions, people, repositories, testRuns, turnCalls });
-  const landings = landingsModule(contextOf("landings"), { sessions, people, repositories, testRuns });
+  const automationCosts = dailyCosts(core);
+  const reviews = reviewsModule(contextOf("reviews"), { sessions, people, repositories, testRuns, turnCalls, automationCosts });
+  const landings = landingsModule(contextOf("landings"), { sessions, people, repositories, testRuns, automationCosts });
   const automations = automationsModule(contextOf("automations"), { sessions, people, settings, repositories, reviews, landings });
   const rooms = roomsModule(contextOf("rooms"), {
     sessions,

@@ -15,15 +15,17 @@ test("limits apply to the day and the month in UTC", () => {
 });
 
 test.each([
-  ["ada", [9, 2]],
-  ["bob", [9]],
-  ["kim", [9, 1]],
-  ["constructor", [9, 1]],
-])("own limits replace those for each member, but not those of the tenant: %s has %j", (userId, credits) => {
+  ["ada", [9, 1, 2]],
+  ["bob", [9, 1, 5]],
+  ["eve", [9, 3, 5]],
+  ["joe", [9, 1, 5]],
+  ["kim", [9, 1, 5]],
+  ["constructor", [9, 1, 5]],
+])("an own limit replaces only the same one for each member: %s has %j", (userId, credits) => {
   const budget = {
     tenant: { day: { hard: "9" } },
-    eachMember: { day: { hard: "1" } },
-    members: { ada: { month: { hard: "2" } }, bob: {} },
+    eachMember: { day: { hard: "1" }, month: { hard: "5" } },
+    members: { ada: { month: { hard: "2" } }, bob: {}, eve: { day: { hard: "3" } }, joe: { day: { soft: "0.5" } } },
   };
   expect(limitsFor(budget, userId, NOW).map(({ hard }) => hard)).toEqual(credits.map((amount) => amount * 1e6));
 });

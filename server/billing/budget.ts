@@ -23,9 +23,11 @@ export interface AppliedLimit {
 /** Length of `YYYY-MM-DD` and `YYYY-MM`. */
 const NAME_LENGTH: Readonly<Record<Period, number>> = { day: 10, month: 7 };
 
-/** Returns the limits for a turn that a user starts. Pure. */
+/** Returns the limits for a turn that a user starts. A member's own amount replaces only the same one for each member. Pure. */
 export function limitsFor(budget: Budget, userId: string, now: number): AppliedLimit[] {
-  return [...applied(budget.tenant, "", now), ...applied(ownLimits(budget, userId) ?? budget.eachMember, userId, now)];
+  const [{ eachMember }, own] = [budget, ownLimits(budget, userId)];
+  const ofMember = Object.fromEntries(PERIODS.map((period) => [period, { ...eachMember?.[period], ...own?.[period] }]));
+  return [...applied(budget.tenant, "", now), ...applied(ofMember, userId, now)];
 }
 
 /** Returns the limits that a budget has for one member; undefined if it does not name them. */

@@ -97,7 +97,7 @@ test("a turn reserves up to a total, once, and nothing after its end", async () 
   expect(await balance()).toBe("9");
 });
 
-test("a turn that failed or did not run costs nothing", async () => {
+test("a turn that failed without usage or did not run costs nothing", async () => {
   const { reserve, release, end, balance } = await ledgerWith("10");
   const [failed, withdrawn] = [randomUUID(), randomUUID()];
   await Promise.all([reserve(failed), reserve(withdrawn)]);
@@ -228,7 +228,7 @@ test.each([
   ["the day of the tenant", { tenant: { day: { hard: "11" } } }, 2 * HOUR, "day"],
   ["the month of the tenant", { tenant: { month: { hard: "11" } } }, 2 * HOUR, "month"],
   ["the day of each member", { eachMember: { day: { hard: "11" } } }, 2 * HOUR, "day"],
-  ["the month of one member", { eachMember: { day: { hard: "1" } }, members: { ada: { month: { hard: "11" } } } }, 2 * HOUR, "month"],
+  ["the month of one member", { eachMember: { month: { hard: "1" } }, members: { ada: { month: { hard: "11" } } } }, 2 * HOUR, "month"],
 ])("the hard limit for %s holds until its end", async (_name, budget, remaining, period) => {
   const { reserve, end, later } = await ledgerWith("100", budget);
   const turnId = randomUUID();

@@ -41,6 +41,11 @@ export function turnCost(pricing: AgentPricing, usage: TurnUsage | null): TurnCo
   return { total: limited(costs.reduce((sum, one) => sum + one, turn)), models: costs.map(limited) };
 }
 
+/** Returns whether an agent has reported any tokens or a cost. Pure. */
+export function isUsed({ inputTokens, outputTokens, cost }: TurnUsage): boolean {
+  return inputTokens > 0 || outputTokens > 0 || cost !== undefined;
+}
+
 /** Returns whether any turn of an agent can cost more than nothing. Pure. */
 export function costsCredits(pricing: AgentPricing | undefined): boolean {
   if (pricing === undefined) return false;

@@ -81,7 +81,7 @@ test("a turn uses the last credits, and then ends once", async () => {
   expect(refused).toEqual(["t INSUFFICIENT_CREDITS"]);
 });
 
-test("the last event has the cost: of the turn, or of what it used until its credits ran out", async () => {
+test("the last event has the cost: of the turn, or of what it used until it failed", async () => {
   const { charges, use, end } = chargesWith("5");
   await charges.reserve(TURN);
   charges.prompted("t", false);
@@ -89,7 +89,8 @@ test("the last event has the cost: of the turn, or of what it used until its cre
   expect(end()).not.toHaveProperty("usage.credits");
   for (const [code, credits] of [
     ["INSUFFICIENT_CREDITS", "3"],
-    ["AGENT_FAILED", undefined],
+    ["AGENT_FAILED", "3"],
+    ["SHUTTING_DOWN", "3"],
   ] as const) {
     await charges.reserve(TURN);
     charges.prompted("t", false);
@@ -129,6 +130,17 @@ test("a failed turn is charged if the key proxy has counted a part of its tokens
   charges.charged({ type: "usage.updated", turnId: "t", inputTokens: 0, outputTokens: 1000, meteredByProxy: false });
   const end = charges.charged({ type: "turn_error", turnId: "t", code: "AGENT_FAILED", message: "It exited.", retryable: false });
   expect(end).toMatchObject({ usage: { credits: "2" } });
+});
+
+test("a failed turn without tokens is free, unless its agent reports nothing and has called a tool", async () => {
+  const { charges, report } = chargesWith("100");
+  await charges.reserve(TURN);
+  report(1);
+  expect(charges.charged(FAILED)).toEqual(FAILED);
+  await charges.reserve(TURN);
+  charges.prompted("t", false);
+  charges.charged(stub({ type: "tool_call", turnId: "t" }));
+  expect(charges.charged(FAILED)).toMatchObject({ usage: { ...NO_TOKENS, credits: "5" } });
 });
 
 const NO_TOKENS = { inputTokens: 0, outputTokens: 0 };

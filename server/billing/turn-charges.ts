@@ -1,14 +1,11 @@
 import type { DurableEventBody } from "../../generated/gateway/serializers.ts";
-import type { ErrorCode, ModelUsage, TurnUsage } from "../../generated/gateway/types.ts";
+import type { ModelUsage, TurnUsage } from "../../generated/gateway/types.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
-import { fromMicros, requestCost, type TurnCost } from "./credits.ts";
+import { fromMicros, isUsed, requestCost, type TurnCost } from "./credits.ts";
 
 /** Share of the reserved credits that a turn may use before it reserves more. */
 const USABLE = 0.8;
-
-/** Codes of turns that ended because no more credits could be reserved. They are charged for what they have used. */
-const UNFUNDED = new Set<ErrorCode>(["INSUFFICIENT_CREDITS", "BUDGET_EXCEEDED"]);
 
 const NO_TOKENS: TurnUsage = { inputTokens: 0, outputTokens: 0 };
 
@@ -77,6 +74,8 @@ interface Account extends ChargedTurn {
   isAnnounced: boolean;
   /** Whether the agent has received the turn. */
   isPrompted: boolean;
+  /** Whether the agent has called a tool, which proves that its model has answered. */
+  hasCalledTool: boolean;
   /** Whether the turn ends because no more credits could be reserved. */
   isUnfunded: boolean;
   startedByAgent: boolean;
@@ -114,7 +113,7 @@ export class TurnCharges {
     const credits = await this.#options.credits();
     const reserved = await credits.reserve({ turnId, userId }, credits.step);
     const initial = { credits, usage: null, spent: 0, largest: 0, reserving: null };
-    const flags = { isAnnounced: false, isPrompted: false, isUnfunded: false, startedByAgent: false };
+    const flags = { isAnnounced: false, isPrompted: false, hasCalledTool: false, isUnfunded: false, startedByAgent: false };
     this.#accounts.set(
       turnId,
       reserved && { turnId, userId, reserved: reserved.amount, isCharged: reserved.isCharged, ...initial, ...flags },
@@ -226,12 +225,15 @@ export class TurnCharges {
         const usage = this.settled(event.turnId, event.usage);
         return account ? { ...event, usage } : event;
       }
-      case "turn_error":
+      case "turn_error": {
         this.#accounts.delete(event.turnId);
-        // A member can make a turn fail after the proxy has served it.
-        return account && account.usage !== null && (UNFUNDED.has(event.code) || account.usage.meteredByProxy !== undefined)
-          ? { ...event, usage: this.#final(account, account.usage) }
-          : event;
+        // A member can make a turn fail at will, so it is free only if there is no sign that a model has answered.
+        const usage = account?.usage ?? NO_TOKENS;
+        return account && (isUsed(usage) || account.hasCalledTool) ? { ...event, usage: this.#final(account, usage) } : event;
+      }
+      case "tool_call":
+        if (account) account.hasCalledTool = true;
+        return event;
       default:
         return event;
     }

@@ -36,16 +36,15 @@ test("without a grant, a budget ends a long turn and rejects the next one, and n
   expect(await billing("GET", "ledger")).toMatchObject({ items: [] });
 });
 
-test("the tokens of a failed turn are in every grouping of the usage, and it is free", async () => {
+test("the tokens of a failed turn are in every grouping of the usage, and are charged", async () => {
   const { agents, client, billing, begin } = await startPriced();
   await billing("POST", "grants", { amount: "20" });
   await begin(2000);
   agents.crash();
   const end = await client.next("turn_error");
-  expect(end).toMatchObject({ usage: { outputTokens: 2000 } });
-  expect(end).not.toHaveProperty("usage.credits");
+  expect(end).toMatchObject({ usage: { outputTokens: 2000, credits: "2" } });
   for (const by of ["day", "session", "user", "project", "agent", "model"]) {
-    expect(await billing("GET", `usage?by=${by}`), by).toMatchObject({ items: [{ turns: 1, outputTokens: 2000, credits: "0" }] });
+    expect(await billing("GET", `usage?by=${by}`), by).toMatchObject({ items: [{ turns: 1, outputTokens: 2000, credits: "2" }] });
   }
-  expect(await billing("GET", "balance")).toMatchObject({ available: "20", reserved: "0" });
+  expect(await billing("GET", "balance")).toMatchObject({ available: "18", reserved: "0" });
 });

@@ -153,7 +153,9 @@ testWith("prlimit")(
       const entries = await inRegistry("SELECT 1 FROM journal WHERE type = 'turn.started' AND subject = ?", `sessions/${sessionId}`);
       expect(entries).toHaveLength(started.length);
       if (sessionId !== clients[0]?.sessionId) continue;
-      const costs = log.map((event) => (event.type === "turn_complete" || event.type === "turn_stopped" ? event.usage.credits : undefined));
+      const costs = log.map((event) =>
+        event.type === "turn_complete" || event.type === "turn_stopped" || event.type === "turn_error" ? event.usage?.credits : undefined,
+      );
       const charged = costs.reduce((sum, credits) => sum + Number(credits ?? 0), 0);
       expect(charged).toBeGreaterThan(0);
       expect(await inRegistry("SELECT sum(amount) / 1e6 AS balance FROM credit_ledger")).toEqual([{ balance: GRANTED - charged }]);

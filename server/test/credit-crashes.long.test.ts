@@ -17,7 +17,7 @@ interface Entry {
   turnId?: string;
 }
 
-test("kills at any moment leave no reservation, and charge each turn that was completed exactly once", { timeout: 300_000 }, async () => {
+test("kills at any moment leave no reservation, and charge each turn that has used tokens exactly once", { timeout: 300_000 }, async () => {
   const dataDir = await temporaryFolder();
   const agentsFile = join(dataDir, "agents.json");
   const pricing = { reserve: "5", turn: "1", outputTokens: "1" };
@@ -53,7 +53,8 @@ test("kills at any moment leave no reservation, and charge each turn that was co
     const log = await fetch(`${gateway.url}/api/v1/sessions/${id}/export`);
     for (const line of (await log.text()).split("\n").filter(Boolean)) {
       const event = JSON.parse(line) as { type?: string; turnId?: string; usage?: { credits?: string } };
-      if (event.type === "turn_complete") completed.set(event.turnId ?? "", event.usage?.credits ?? "");
+      if (event.type === "turn_complete" || (event.type === "turn_error" && event.usage))
+        completed.set(event.turnId ?? "", event.usage?.credits ?? "");
     }
   }
   const spent = new Map<string, string>();

@@ -2,55 +2,56 @@ using Protocol;
 
 namespace Diminuendo;
 
+// The console shows these comments as labels, so each names all that its permission allows.
 /** Permissions that roles grant to the members of a tenant. */
 @permissions
 enum Permission {
-  /** Create and fork sessions. */
+  /** Create, fork and import sessions, test agents, store personal keys and sign-ins, and read repositories and issues at GitHub. */
   sessionCreate: "session:create",
 
-  /** Read sessions, their events and their files. */
+  /** Read sessions, their events and their files, search and export them, read the journal, repositories and agents, and delete the caller's own permission rules and personal keys. */
   sessionRead: "session:read",
 
-  /** Change sessions, run and stop turns, answer questions, and use terminals. */
+  /** Change sessions, run and stop turns, answer questions, use terminals, and commit, push, land and propose their work. */
   sessionWrite: "session:write",
 
-  /** Delete sessions. */
+  /** Delete the sessions of any user, also through a retention policy. */
   sessionDelete: "session:delete",
 
   /** Delete the sessions that the caller has created. */
   sessionDeleteOwn: "session:delete_own",
 
-  /** Archive and unarchive sessions. */
+  /** Archive and unarchive sessions, and free the disk space of idle ones. */
   sessionArchive: "session:archive",
 
   /** Send guidance to a running turn. */
   sessionSteer: "session:steer",
 
-  /** List and open the private sessions of others, and change who can see a session of another user. */
+  /** List and open the private sessions of others, change who can see their sessions, and see and free their disk space. */
   sessionManage: "session:manage",
 
   /** Permit further hosts in the sandboxes of sessions, as far as the operator allows. */
   hostGrant: "host:grant",
 
-  /** Read the tenant's members. */
+  /** Read the tenant's members and roles. */
   memberRead: "member:read",
 
-  /** Add members and change their roles. */
+  /** Add and invite members, change their roles, define and delete custom roles, and list and revoke the API keys of others. */
   memberWrite: "member:write",
 
-  /** Remove members. */
+  /** Remove members, list what they hold, and erase their data. */
   memberDelete: "member:delete",
 
-  /** Read the balance, the ledger and the usage. */
+  /** Read the balance, the ledger, the budget and everybody's usage. */
   billingRead: "billing:read",
 
   /** Read the usage of the caller's own turns. */
   billingReadOwn: "billing:read_own",
 
-  /** Grant credits. */
+  /** Set and remove the budget's limits and the prices of agents, and grant credits if the operator allows it. */
   billingWrite: "billing:write",
 
-  /** Administer the tenant. */
+  /** Set up single sign-on and directories, which decide who is a member with which role, and keep the authors of imported data. */
   tenantAdmin: "tenant:admin",
 
   /** Read projects. */
@@ -62,31 +63,31 @@ enum Permission {
   /** Delete projects. */
   projectManage: "project:manage",
 
-  /** Read automations and their runs. */
+  /** Read automations, their runs, and the caller's jobs. */
   automationRead: "automation:read",
 
-  /** Create, change and run automations. */
+  /** Create, change, run and delete the caller's own automations, decide approval steps, and cancel and retry the caller's jobs. */
   automationWrite: "automation:write",
 
-  /** Delete automations of other users. */
+  /** Pause and delete the automations of other users, cancel their runs, and read, cancel and retry their jobs. */
   automationManage: "automation:manage",
 
   /** Read skills. */
   skillRead: "skill:read",
 
-  /** Create and change skills. */
+  /** Create and change skills, and enable them for sessions and projects. */
   skillWrite: "skill:write",
 
-  /** Delete skills, and enable them for the whole tenant. */
+  /** Delete skills, and make changes to them that affect the whole tenant. */
   skillManage: "skill:manage",
 
-  /** Read and download files. */
+  /** Read and download files, and create links that download them without a sign-in. */
   fileRead: "file:read",
 
-  /** Upload files. */
+  /** Upload files, and delete and restore the caller's own. */
   fileWrite: "file:write",
 
-  /** Delete files of other users. */
+  /** Delete and restore files of other users, and list and cancel their uploads. */
   fileManage: "file:manage",
 
   /** List and join rooms, and read their events. */
@@ -95,7 +96,7 @@ enum Permission {
   /** Send events to rooms, and direct messages. */
   roomWrite: "room:write",
 
-  /** Create rooms, and change and delete the caller's own. */
+  /** Create rooms, and change, delete and invite to the caller's own. */
   roomCreate: "room:create",
 
   /** Enter all private rooms, issue and revoke room tokens, send events that are reserved for the backend, and change and delete rooms of other users. */
@@ -104,22 +105,22 @@ enum Permission {
   /** Read the names of credentials, and what uses them. */
   credentialRead: "credential:read",
 
-  /** Store, replace and delete credentials. */
+  /** Store, replace and delete credentials, add and delete agents and MCP servers, give repositories a login, and merge pull requests and land work at a server. */
   credentialManage: "credential:manage",
 
-  /** Set up and remove integrations. */
+  /** Set up and remove integrations, webhooks and repositories, set the commands that repositories run, and revoke permitted hosts. */
   integrationManage: "integration:manage",
 
-  /** Read configuration. */
+  /** Read configuration, the tenant's settings and integrations, and the caller's own API keys. */
   configRead: "config:read",
 
-  /** Write the caller's own configuration and that of sessions and projects. */
+  /** Write the caller's own configuration and that of sessions and projects, and create, rotate and revoke the caller's API keys. */
   configWrite: "config:write",
 
-  /** Write the tenant's settings. */
+  /** Write the tenant's settings, such as retention and approvers, and set the MCP servers of agents. */
   configManage: "config:manage",
 
-  /** Read the audit log. */
+  /** Read and export the audit log, and send the tenant's events to webhooks. */
   auditRead: "audit:read",
 }
 

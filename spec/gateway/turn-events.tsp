@@ -167,8 +167,8 @@ model TurnError {
   retryable: boolean;
 
   /**
-   * Usage until the failure. Absent if the agent reported none. It has `credits` or `unchargedCredits` only if the turn ended because the
-   * credits or the budget ran out, or if it has `meteredByProxy`; all other failed turns are free.
+   * Usage until the failure. It is charged like that of a completed turn. Absent if the agent has reported none, and the turn is then free.
+   * If that agent has a price and has called a tool, the turn costs `unreported` instead, unless the code is `GATEWAY_RESTARTED`.
    */
   usage?: TurnUsage;
 

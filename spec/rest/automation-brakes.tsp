@@ -21,6 +21,9 @@ model AutomationBrakes {
   /**
    * Maximum cost of the runs of a day in UTC, in credits. The run that exceeds it is stopped and fails; further runs stay `queued` until the
    * next day. Like `maxCost`, it requires agents with a price. By default there is no limit.
+   *
+   * It includes the repairs of their landings, and the automatic reviews of their turns. These count on the day on which they spend the
+   * credits, and are not part of a run's `cost`. At the limit, the landing is held and the review fails.
    */
   maxCostPerDay?: CreditAmount;
 }

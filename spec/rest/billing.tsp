@@ -17,7 +17,7 @@ scalar Day extends string;
  * Credits of a tenant.
  *
  * Turns from before the first grant are never charged, even if they are still running or queued. A turn that cannot reserve more credits
- * ends, and is charged for what it has used. The short request that names a session is free.
+ * ends. However a turn ends, it is charged for what it has used. The short request that names a session is free.
  *
  * A model agent reserves what each request may cost. It counts the input at 4 bytes a token, at the price of a cache write if that is
  * higher, and an answer of `outputTokens`, or else of 4,000 tokens. If the balance covers only the input, one turn may use the last
@@ -235,10 +235,10 @@ model Budget {
   /** Limits for the tenant as a whole. */
   tenant?: SpendingLimits;
 
-  /** Default limits for members without individual ones. */
+  /** Default limits of each member. */
   eachMember?: SpendingLimits;
 
-  /** Limits for certain members, by user ID. At most `memberLimits`. */
+  /** Limits for certain members, by user ID. Each amount replaces only the same amount of `eachMember`. At most `memberLimits`. */
   members?: Record<SpendingLimits>;
 
   /**
@@ -261,7 +261,7 @@ model Budget {
  * free. A model has one price for each kind of token, so the gateway adds no surcharges for a tier, a region, a long context, audio, a
  * longer-lived cache or the provider's tools.
  *
- * A member's own limits replace all of those in `eachMember`. A turn that an agent starts by itself counts for the member who sent the last
+ * A turn that an agent starts by itself counts for the member who sent the last
  * prompt. A soft limit notifies the owners, or the member whose limit it is, once in each period. With `rejectUncovered`, tests of agents
  * and the demonstrations still run. An automation's agent that has finished when its run exceeds a cost limit keeps its result.
  */
@@ -317,8 +317,8 @@ interface Billing {
   export(...LedgerFilter): Stream<"text/csv"> | Problem;
 
   /**
-   * Returns the total usage of turns, also of deleted sessions. Turns that failed are included with the tokens that their agent had
-   * reported. They have no credits, unless the key proxy has counted their tokens, or the credits or the budget ran out.
+   * Returns the total usage of turns, also of deleted sessions. Turns that failed or were stopped are included with the tokens
+   * that they had used, and with their credits.
    */
   @summary("Returns the total usage of turns")
   @get

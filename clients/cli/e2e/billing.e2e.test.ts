@@ -60,9 +60,9 @@ test("a price is set and removed, and agents without one are rejected", async ()
   const priced = await run("billing", "price", "echo", "--input-price", "0.3", "--output-price", "1.5", "--json");
   expect(JSON.parse(priced.output).prices).toMatchObject({ echo: { reserve: "1.5", inputTokens: "0.3", outputTokens: "1.5" } });
   expect((await run("billing", "budget")).output).toMatch(/^echo +0\.3 in, 1\.5 out$/m);
-  expect((await run("billing", "price", "echo", "--input-price", "0")).errors).toContain(": free. Before: 0.3 in, 1.5 out.");
+  expect((await run("billing", "price", "echo", "--input-price", "0.5")).errors).toContain(": 0.5 in, 1.5 out. Before: 0.3 in, 1.5 out.");
   expect((await run("billing", "price", "echo", "--input-price", "0,3")).errors).toContain('--input-price: "0,3" is not an amount.');
-  expect((await run("billing", "price", "ecko", "--input-price", "1")).errors).toContain('There is no agent "ecko".');
+  expect((await run("billing", "price", "ecko", "--turn-price", "1")).errors).toContain('There is no agent "ecko".');
   expect(JSON.parse((await run("billing", "price", "echo", "--json")).output)).not.toHaveProperty("prices");
   expect((await run("billing", "uncovered", "reject")).errors).toContain("are rejected");
 });

@@ -1,5 +1,5 @@
 import type { AgentPricing } from "#sdk";
-import { enteredAmount, enteredPrice, type PriceAmount } from "../../shared/price-amounts.ts";
+import { chosenAmounts, enteredAmount, enteredPrice, type PriceAmount } from "../../shared/price-amounts.ts";
 import type { Options } from "../arguments.ts";
 
 /** Options that set the price of an agent. */
@@ -23,7 +23,15 @@ const OPTION_OF: Readonly<Record<PriceAmount, PriceOption>> = {
   reserve: "reserve",
 };
 
-/** Returns the price that the options describe. See `enteredPrice`. */
-export function priceOfOptions(options: { [Name in PriceOption]?: string | undefined }, stored?: AgentPricing): AgentPricing | undefined {
-  return enteredPrice((name) => enteredAmount(`--${OPTION_OF[name]}`, options[OPTION_OF[name]]), stored);
+type PriceValues = { readonly [Name in PriceOption]?: string | undefined };
+
+/** Whether any option names an amount. Pure. */
+export function namesPrice(options: PriceValues): boolean {
+  return Object.values(OPTION_OF).some((option) => options[option] !== undefined);
+}
+
+/** Returns the stored price with the amounts that the options name. An empty value removes an amount. See `enteredPrice`. */
+export function priceOfOptions(options: PriceValues, stored: AgentPricing | undefined): AgentPricing | undefined {
+  const kept = stored === undefined ? {} : chosenAmounts(stored);
+  return enteredPrice((name) => enteredAmount(`--${OPTION_OF[name]}`, options[OPTION_OF[name]] ?? kept[name]), stored);
 }

@@ -46,6 +46,7 @@ test("an owner sees the usage, grants credits and sets a budget", async () => {
   await page.getByRole("button", { name: "Save the budget" }).click();
   await page.getByText('Price of echo, in credits, 1,000 input tokens: "0,3" is not an amount.').waitFor();
   await price.fill("0.3");
+  await page.getByRole("group", { name: "Price of echo" }).getByLabel("1,000 output tokens").fill("0");
   await page.getByRole("button", { name: "Save the budget" }).click();
   await page.getByText("The budget is saved.").waitFor();
   const { body } = await billing.readBudget();

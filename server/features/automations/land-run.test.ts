@@ -1,16 +1,19 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, test, vi } from "vitest";
-import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { ScriptedAgents, type ScriptedTurn } from "../../agents/testing/scripted-agents.ts";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { PATIENT } from "../../repositories/comparisons/testing/test-comparisons.ts";
 import { landingClient } from "../../repositories/landings/testing/test-landings.ts";
 import { Checkpoints } from "../../sessions/git/checkpoints.ts";
 import { GitError } from "../../sessions/git/git.ts";
+import { isUnattended } from "../../sessions/session-kinds.ts";
 import { AccessTenant } from "../../test/fixtures/access-tenant.ts";
 import { createRepository } from "../../test/fixtures/git-repository.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+
+vi.mock("../../sessions/session-kinds.ts", { spy: true });
 
 const HOOKED = { name: "Tidy", prompt: "Go", triggers: [{ type: "webhook", scheme: "none" }] };
 const INTO_FOLDER = { land: { way: "folder" } };
@@ -19,6 +22,7 @@ const AT_SERVER = { land: { way: "remote" } };
 /** Starts a gateway with a project whose tests fail if its notes say "broken". */
 async function openProject(settings: object = { testCommand: "! git grep broken notes.txt" }) {
   const agents = new ScriptedAgents();
+  agents.catalogue.pricing = () => ({ reserve: "1", outputTokens: "1" });
   const config = { repositoryRoots: [{ tenantId: null, path: tmpdir() }] };
   const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue, config });
   const [tenant, location] = [await AccessTenant.on(gateway), await createRepository({ "notes.txt": "old" })];
@@ -37,9 +41,9 @@ async function openProject(settings: object = { testCommand: "! git grep broken 
       await expect.poll(read, PATIENT).toHaveProperty("endedAt");
       return read();
     };
-    return { path, sessionId, end };
+    return { path, sessionId, turn, end };
   }
-  return { tenant, agents, location, begin, landings: landingClient(gateway, "acme~bob") };
+  return { tenant, agents, location, repositoryId, begin, landings: landingClient(gateway, "acme~bob") };
 }
 
 test("the work of a run lands, although its agent cannot push", async () => {
@@ -69,6 +73,54 @@ test("a repair follows the policy, and only the hold notifies, until it ends", a
   await expect.poll(inbox, PATIENT).toMatchObject([open, closed]);
   await landings.stop(sessionId);
   await expect.poll(inbox, PATIENT).toMatchObject([closed, closed]);
+});
+
+/** Reports that a turn has cost so many credits. */
+function spend({ output }: ScriptedTurn, credits: number): void {
+  output.emit({ type: "usage.updated", inputTokens: 0, outputTokens: credits * 1000 });
+}
+
+test("repairs count towards the daily cost, once, and end at its limit", async () => {
+  const { tenant, agents, begin, landings } = await openProject();
+  const { path, sessionId, turn, end } = await begin("broken");
+  await tenant.ok("bob", `PATCH ${path}`, { maxCostPerDay: "5" });
+  spend(turn, 2);
+  await end();
+  const repair = await agents.next();
+  for (const credits of [1, 2, 4]) spend(repair, credits);
+  await repair.cancelled;
+  const held = { state: "held", reason: "limit", message: expect.stringContaining("daily cost limit"), usage: { unchargedCredits: "4" } };
+  expect(await landings.until(sessionId)).toMatchObject(held);
+  await landings.approve(sessionId);
+  await expect.poll(() => landings.latest(sessionId), PATIENT).toMatchObject({ ...held, repairs: 2 });
+  await tenant.ok("bob", `PATCH ${path}`, { maxCostPerDay: "6" });
+  const { id } = await tenant.ok("bob", `POST ${path}/run`);
+  await expect.poll(() => tenant.ok("bob", `GET automation-runs/${id}`), PATIENT).toMatchObject({ heldBy: "dailyLimit" });
+  await tenant.ok("bob", `PATCH ${path}`, { maxCostPerDay: "6.1" });
+  await agents.next();
+});
+
+test("an automatic review counts towards the daily cost, and a run ends if that uses up the day meanwhile", async () => {
+  // The reviewer of an unattended session needs a sandbox, which a scripted agent cannot have.
+  const unattended = vi.mocked(isUnattended).mockReturnValue(false);
+  onTestFinished(() => void unattended.mockReset());
+  const { tenant, agents, begin, repositoryId } = await openProject();
+  await tenant.ok("ada", `PATCH repositories/${repositoryId}`, { autoReview: { agentType: "scripted", maxRounds: 0 } });
+  const { path, sessionId, turn, end } = await begin("new", {});
+  await tenant.ok("bob", `PATCH ${path}`, { maxCostPerDay: "5" });
+  spend(turn, 1);
+  await end();
+  const review = await agents.next();
+  const { id } = await tenant.ok("bob", `POST ${path}/run`);
+  const second = await agents.next();
+  spend(review, 4.5);
+  await review.cancelled;
+  const failed = { state: "failed", message: expect.stringContaining("daily cost limit") };
+  await expect.poll(() => tenant.ok("bob", `GET sessions/${sessionId}/reviews`), PATIENT).toMatchObject({ items: [failed] });
+  spend(second, 1);
+  await second.cancelled;
+  const stopped = { status: "failed", cost: "1", error: { code: "BUDGET_EXCEEDED" } };
+  await expect.poll(() => tenant.ok("bob", `GET automation-runs/${id}`), PATIENT).toMatchObject(stopped);
 });
 
 test.each(["before", "after"])("a landing is a holding, and an owner is notified if its approver is removed %s the hold", async (when) => {

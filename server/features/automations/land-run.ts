@@ -44,7 +44,7 @@ export function landRuns({ parts, service }: ReturnType<typeof landingsModule>, 
     const { permissions } = effectivePolicy(run.definition, run.input);
     // The validator has filled in the defaults.
     const request = { ...omitUndefined({ maxCost: run.definition.maxCost }), ...land, permissions } as LandingRequest;
-    await service.start(call, request, () => [expectRuns(1, runId, "running"), ...ending]);
+    await service.start(call, request, () => [expectRuns(1, runId, "running"), ...ending], automation.id);
     return true;
   }
   return parts.sessions.owners.define("automation.land", (session, request) => {

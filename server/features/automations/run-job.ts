@@ -13,6 +13,7 @@ import type { StoredAutomation, StoredRun } from "./automation.ts";
 import { pauseAutomation, setOwnSession } from "./automation-store.ts";
 import type { LandRun } from "./land-run.ts";
 import { type AdmissionOptions, admitRun } from "./limits/admit-run.ts";
+import { watchDailyCost } from "./limits/daily-costs.ts";
 import { blameDailyLimit, dayOf } from "./limits/daily-limits.ts";
 import { type FinishOptions, finishRun } from "./limits/finish-run.ts";
 import { countCost, holdDuringPause } from "./limits/limit-store.ts";
@@ -64,10 +65,11 @@ export function runJob(options: RunJobOptions): JobDefinition<RunInput> {
       const { steps } = run.definition;
       const agents = new RunAgents(options);
       const onWaiting = (cost: string) => countCost(runId, dayOf(now()), cost);
+      const checkDay = watchDailyCost(options, tenantId, automation, run);
       const end =
         steps === undefined
           ? work({ ...options, agents }, run, automation, owner, signal)
-          : new WorkflowRun({ ...options, agents }, { run, steps, automation, owner, onWaiting, signal }).end();
+          : new WorkflowRun({ ...options, agents }, { run, steps, automation, owner, onWaiting, checkDay, signal }).end();
       // Agents outlast a gateway that shuts down.
       const outcome = await end.finally(() => (signal.reason instanceof LaterError ? undefined : agents.close(tenantId, runId)));
       const ended = blameDailyLimit(outcome, automation.definition, run.definition.maxCost);
@@ -105,8 +107,11 @@ async function work(
   if (text === "") return { status: "failed", cost: null, answer: null, error: EMPTY_PROMPT };
   // The automation may have been changed since the run was added.
   const isOwn = session === "own" && fitsOwnSession(run, automation.definition);
-  const timeout = new AbortController();
-  const cancelTimeout = watchDeadline(options, owner.tenantId, run, run.startedAt, (error) => timeout.abort(error));
+  const limit = new AbortController();
+  const checkDay = watchDailyCost(options, owner.tenantId, automation, run);
+  /** Counts if the turn has no end, for example because its session was deleted. */
+  let spent: string | null = null;
+  const cancelTimeout = watchDeadline(options, owner.tenantId, run, run.startedAt, (error) => limit.abort(error));
   try {
     const turn: AgentTurn = {
       owner,
@@ -119,18 +124,22 @@ async function work(
       assignment: assignRunTurn(run.id),
       correlationId: run.id,
       maxCost: maxCost ?? null,
-      signal: AbortSignal.any([signal, timeout.signal]),
+      onSpent(credits) {
+        spent = credits;
+        checkDay(credits, limit);
+      },
+      signal: AbortSignal.any([signal, limit.signal]),
     };
     const { outcome, text: answer, cost, error } = await (review ? reviewPullRequest(options, run, review, turn) : agents.run(turn));
     if (outcome === "completed") return { status: "succeeded", cost, answer };
-    if (timeout.signal.aborted) return { status: "failed", cost, answer: null, error: timeout.signal.reason as RunError };
+    if (limit.signal.aborted) return { status: "failed", cost, answer: null, error: limit.signal.reason as RunError };
     return error === null ? { status: "cancelled", cost, answer: null } : { status: "failed", cost, answer: answer || null, error };
   } catch (error) {
-    if (timeout.signal.aborted) return { status: "failed", cost: null, answer: null, error: timeout.signal.reason as RunError };
+    if (limit.signal.aborted) return { status: "failed", cost: spent, answer: null, error: limit.signal.reason as RunError };
     if (!(error instanceof GatewayError)) throw error;
     const again = now() + Math.max(TRY_AGAIN_MS, error.data.retryAfterMs ?? 0);
     if (ERROR_CODES[error.code].retryable && again < deadline) throw new LaterError(again, error.message);
-    return { status: "failed", cost: null, answer: null, error: { code: error.code, message: error.message } };
+    return { status: "failed", cost: spent, answer: null, error: { code: error.code, message: error.message } };
   } finally {
     cancelTimeout();
   }

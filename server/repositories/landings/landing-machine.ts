@@ -27,6 +27,7 @@ export type LandingEvent = { readonly notes?: readonly Note[] } & (
   | { readonly type: "needs_repair"; readonly repair: Repair }
   | { readonly type: "repair_paused"; readonly message: string | undefined }
   | { readonly type: "spent"; readonly usage: TurnUsage | undefined }
+  | { readonly type: "counted"; readonly cost: number }
   | { readonly type: "repaired"; readonly work: Work; readonly tree: string }
   | { readonly type: "pushed"; readonly work: Work; readonly url: string }
   | { readonly type: "checks_restarted"; readonly names: readonly string[] }
@@ -58,6 +59,7 @@ const PHASES: Partial<Record<LandingEvent["type"], readonly Phase[]>> = {
   needs_repair: ["test", "watch"],
   repair_paused: ["repair"],
   spent: ["repair", "stopped"],
+  counted: ["repair", "stopped"],
   repaired: ["repair"],
   pushed: ["push"],
   checks_restarted: ["watch"],
@@ -137,6 +139,9 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
     case "spent":
       landing.usage = event.usage;
       if (landing.repair !== undefined) landing.repair.hasRun = true;
+      break;
+    case "counted":
+      landing.countedCost = Math.max(landing.countedCost ?? 0, event.cost);
       break;
     case "repaired":
       endRepair(landing, event.work, event.tree);

@@ -2,6 +2,7 @@ import { requirePermission } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Requester } from "../../sessions/api/background/member-call.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
+import type { AutomationCosts } from "../jobs/automation-costs.ts";
 import type { JobParts } from "../jobs/job-parts.ts";
 import type { repositoriesModule } from "../repositories-module.ts";
 import type { TestRuns } from "../test-runs/test-runs-module.ts";
@@ -13,6 +14,7 @@ type DeliveryServices = ReturnType<typeof repositoriesModule>["delivery"];
 /** Services that the endpoints and jobs of landings share. */
 export interface LandingParts extends JobParts, TestRuns, DeliveryServices {
   readonly store: LandingStore;
+  readonly automationCosts: AutomationCosts;
 }
 
 /** Whether a landing needs `credential:manage`. Pure. */

@@ -31,7 +31,7 @@ export interface StepInput extends Pick<StoredLanding, "sessionId" | "step"> {
 export interface Cause {
   readonly actor: Actor;
   /** Returns further statements of the transaction. */
-  readonly also?: (changed: StoredLanding) => readonly Statement[];
+  readonly also?: (changed: StoredLanding, before: StoredLanding | null) => readonly Statement[];
 }
 
 /** Does one phase on the owner of the session. */
@@ -147,7 +147,7 @@ function consequences(before: StoredLanding | null, after: StoredLanding, { acto
   const { id: landingId, sessionId, step, phase } = after;
   const [queue, landing, isNewStep] = [queueOf(after), statusOf(after), step !== before?.step];
   const job = { type: phase === "test" ? TEST_JOB : STEP_JOB, dedupeKey: `${landingId}.${step}` };
-  const statements = [...(also?.(after) ?? []), ...(isNewStep ? entriesOf(before, after, actor) : [])];
+  const statements = [...(also?.(after, before) ?? []), ...(isNewStep ? entriesOf(before, after, actor) : [])];
   if (!isDeepStrictEqual(landing, before && statusOf(before))) {
     statements.push(...addJob({ type: ANNOUNCE_JOB, input: { sessionId, landing }, lane: `landings/${sessionId}` }));
   }

@@ -1,6 +1,7 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import type { People } from "../../identity/people/people-module.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
+import type { AutomationCosts } from "../jobs/automation-costs.ts";
 import type { repositoriesModule } from "../repositories-module.ts";
 import type { TestRuns } from "../test-runs/test-runs-module.ts";
 import { admitJob, announceJob, stepJob, testJob } from "./landing-jobs.ts";
@@ -15,12 +16,22 @@ interface Needs {
   readonly people: People;
   readonly repositories: ReturnType<typeof repositoriesModule>;
   readonly testRuns: TestRuns;
+  readonly automationCosts: AutomationCosts;
 }
 
 /** Serves landings, which get approved work into its base, and the test runs by which people decide to approve. */
-export function landingsModule(context: ModuleContext, { sessions, people, repositories, testRuns }: Needs) {
+export function landingsModule(context: ModuleContext, { sessions, people, repositories, testRuns, automationCosts }: Needs) {
   const [{ members, apiKeys }, store] = [people, new LandingStore(context)];
-  const parts: LandingParts = { ...context, ...repositories.delivery, sessions, members, apiKeys, store, runner: testRuns.runner };
+  const parts: LandingParts = {
+    ...context,
+    ...repositories.delivery,
+    sessions,
+    members,
+    apiKeys,
+    store,
+    automationCosts,
+    runner: testRuns.runner,
+  };
   const [service, sessionTests] = [new Landings(parts), new SessionTests(parts)];
   return {
     service,

@@ -38,7 +38,7 @@ export class Landings {
     this.#parts = parts;
   }
 
-  start(call: SessionCall, request: LandingRequest, also?: Cause["also"]): Promise<StoredLanding> {
+  start(call: SessionCall, request: LandingRequest, also?: Cause["also"], automationId?: string): Promise<StoredLanding> {
     const { store, now } = this.#parts;
     const { session, membership, actor } = call;
     const { tree, way: _way, ...chosen } = request;
@@ -55,6 +55,7 @@ export class Landings {
       const [base, options] = [open?.base ?? source?.ref ?? "", { ...texts, ...chosen }];
       const terms = { id: randomUUID(), repositoryId: source?.repositoryId ?? "", way, base, options };
       const landing = beginLanding({ ...terms, sessionId, approval: await this.#approvalOf(call, terms, tree) }, now());
+      if (automationId !== undefined) landing.automationId = automationId;
       await store.insert(membership.tenantId, landing, { actor, ...(also && { also }) });
       return landing;
     });

@@ -127,6 +127,10 @@ export interface StoredLanding extends Pick<Landing, "id" | "sessionId" | "repos
   usage?: TurnUsage | undefined;
   /** Millionths of a credit that were spent before the last approval. */
   earlierCost: number;
+  /** Automation whose run has started the landing. The repairs count towards its daily cost. */
+  automationId?: string;
+  /** Millionths of a credit that have been added to that cost. */
+  countedCost?: number;
   steps: readonly LandingStep[];
   updatedAt: number;
 }

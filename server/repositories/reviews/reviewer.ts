@@ -64,9 +64,11 @@ export async function askReviewer(parts: ReviewParts, reviewer: SessionRuntime, 
   const { store } = parts;
   const review = await store.read(key);
   if (review?.step !== key.step) return;
+  const { automationId } = review.allowance;
   const runTurn: RunTurn = async (number, text, usage) =>
     runJobTurn(parts, {
       ...{ usage, signal, permissions: review.permissions, maxCost: review.allowance.cost },
+      countToday: automationId === undefined ? undefined : (cost) => countToday(parts, key, automationId, cost),
       call: await memberCall(parts, reviewer, review.requester, key.reviewId),
       requester: review.requester,
       id: `${review.id}.${key.step}.${number}`,
@@ -81,6 +83,18 @@ export async function askReviewer(parts: ReviewParts, reviewer: SessionRuntime, 
     spend(changed, costOf(usage));
     apply(changed);
   });
+}
+
+/** See `JobTurn.countToday`. It also counts after the review has been stopped. */
+async function countToday({ store, automationCosts }: ReviewParts, key: StepKey, automationId: string, cost: number): Promise<number> {
+  const { tenantId, reviewId, step } = key;
+  let added = 0;
+  const count = (review: StoredReview) => {
+    added = cost - (review.countedCosts?.[step] ?? 0);
+    if (added > 0) review.countedCosts = { ...review.countedCosts, [step]: cost };
+  };
+  await store.change({ tenantId, reviewId }, count, () => [automationCosts.add(automationId, added)]);
+  return automationCosts.left(tenantId, automationId);
 }
 
 /** Runs the turn in which the reviewer repairs the tests that could not run. */

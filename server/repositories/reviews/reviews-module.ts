@@ -2,6 +2,7 @@ import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import type { People } from "../../identity/people/people-module.ts";
 import { CheckpointHistory } from "../../sessions/changes/checkpoint-history.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
+import type { AutomationCosts } from "../jobs/automation-costs.ts";
 import type { repositoriesModule } from "../repositories-module.ts";
 import type { TestRuns } from "../test-runs/test-runs-module.ts";
 import { announceJob, askJob, fixJob, reviewerArchiver, testJob } from "./review-jobs.ts";
@@ -15,11 +16,12 @@ interface Needs {
   readonly people: People;
   readonly repositories: ReturnType<typeof repositoriesModule>;
   readonly testRuns: TestRuns;
+  readonly automationCosts: AutomationCosts;
   readonly turnCalls: Pick<ReviewParts, "checker">;
 }
 
 /** Serves reviews: a second agent makes claims about the work of a session, and the gateway tests them. */
-export function reviewsModule(context: ModuleContext, { sessions, people, repositories, testRuns, turnCalls }: Needs) {
+export function reviewsModule(context: ModuleContext, { sessions, people, repositories, testRuns, turnCalls, automationCosts }: Needs) {
   const parts: ReviewParts = {
     ...context,
     sessions,
@@ -32,6 +34,7 @@ export function reviewsModule(context: ModuleContext, { sessions, people, reposi
     agents: sessions.operations.agents,
     runner: testRuns.runner,
     checker: turnCalls.checker,
+    automationCosts,
   };
   const service = new Reviews(parts);
   const archive = reviewerArchiver(parts);

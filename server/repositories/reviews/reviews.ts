@@ -23,6 +23,7 @@ import { isUnattended } from "../../sessions/session-kinds.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import type { OutputChecker } from "../../sessions/structured-output/output-checker.ts";
 import { diffExcerpt } from "../drafts/diff-excerpt.ts";
+import type { AutomationCosts } from "../jobs/automation-costs.ts";
 import type { JobParts } from "../jobs/job-parts.ts";
 import { checkCredits } from "../jobs/turn-credits.ts";
 import type { RepositoryStore } from "../remotes/repository-store.ts";
@@ -35,6 +36,7 @@ import { type Allowance, forgetRewound, interrupt, isRewound, presentReview, typ
 /** Services that the endpoints and jobs of reviews share. */
 export interface ReviewParts extends JobParts, TestRuns, Pick<ModuleContext, "config"> {
   readonly store: ReviewStore;
+  readonly automationCosts: AutomationCosts;
   readonly checkpoints: CheckpointHistory;
   readonly diffs: Pick<Diffs, "ofBranch" | "personalFiles">;
   readonly repositories: Pick<RepositoryStore, "read" | "all">;

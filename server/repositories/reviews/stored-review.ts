@@ -46,6 +46,8 @@ export interface Allowance {
   rounds: number;
   /** In millionths of a credit; absent if there is no limit. */
   cost?: number;
+  /** Automation whose run has caused the review. The reviewer's turns count towards its daily cost. */
+  readonly automationId?: string;
 }
 
 export interface StoredReview
@@ -81,6 +83,8 @@ export interface StoredReview
   findings: StoredFinding[];
   message?: string | undefined;
   usage?: TurnUsage | undefined;
+  /** Millionths of a credit that have been added to the daily cost of an automation, by step. */
+  countedCosts?: Record<number, number>;
   readonly createdAt: number;
   readonly updatedAt: number;
   readonly version: number;

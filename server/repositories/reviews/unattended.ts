@@ -6,6 +6,7 @@ import { type JobDefinition, LaterError } from "../../core/jobs/job.ts";
 import type { ReaderDefinition } from "../../core/jobs/journal-readers.ts";
 import { subscriberLookup } from "../../core/jobs/routine-entries.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import { isJobTurn } from "../../sessions/api/background/job-turn.ts";
 import { memberCall } from "../../sessions/api/background/member-call.ts";
 import { isRegistered } from "../../sessions/clone-source.ts";
@@ -90,11 +91,10 @@ async function startAutomatically(
   if (origin === undefined || isJobTurn(origin.clientTurnId)) return "done";
   if (await store.hasRunning(tenantId, record.id)) return "later";
   const { agentType, maxRounds, maxCost } = settings;
+  const automationId = origin.clientTurnId ? await parts.automationCosts.causeOf(tenantId, record.id, origin.clientTurnId) : undefined;
+  const limits = omitUndefined({ cost: maxCost === undefined ? undefined : toMicros(maxCost), automationId });
   // Nobody would answer the author of an unattended session, or deliver its fix.
-  const allowance =
-    "allowance" in input
-      ? input.allowance
-      : { rounds: isUnattended(record) ? 0 : maxRounds, ...(maxCost !== undefined && { cost: toMicros(maxCost) }) };
+  const allowance = "allowance" in input ? input.allowance : { rounds: isUnattended(record) ? 0 : maxRounds, ...limits };
   if ((allowance.cost ?? 1) <= 0) return "done";
   if ("turnId" in input) {
     const [last] = await store.list(tenantId, record.id, undefined, 1);

@@ -13,7 +13,7 @@ export interface OpenTurn {
   readonly work: OpenWork;
   /** Open questions and permission requests, oldest first. */
   readonly requests: readonly OpenRequest[];
-  /** Has its price if the key proxy has counted tokens, which are charged however the turn ends. Absent if none was reported. */
+  /** Has its price, which is charged however the turn ends. Absent if none was reported. */
   readonly usage?: TurnUsage;
 }
 
@@ -31,8 +31,8 @@ export function usageIn(usage: TurnUsage): TurnUsage {
 
 /** Returns the `usage` of an open turn. */
 export function chargedUsageIn(event: LogBody<UsageUpdated>): TurnUsage {
-  const { meteredByProxy, creditsSpent: credits, unchargedCredits } = event;
-  return { ...usageIn(event), ...(meteredByProxy === undefined ? {} : omitUndefined({ credits, unchargedCredits })) };
+  const { creditsSpent: credits, unchargedCredits } = event;
+  return { ...usageIn(event), ...omitUndefined({ credits, unchargedCredits }) };
 }
 
 /** Returns the turn that is open after an event, given the one that was open before; null if none is. */

@@ -15,6 +15,7 @@ import type { LogBody } from "../../../generated/runtime/handler-types.ts";
 import type { AgentEvent } from "../../agents/runtime/agent-runtime.ts";
 import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
 import type { RequestAnswer, TurnFailure, TurnOutcome } from "../../agents/runtime/turn-outcome.ts";
+import { isUsed } from "../../billing/credits.ts";
 import { truncate } from "../../core/security/error-message.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
@@ -343,14 +344,13 @@ export class StepBuilder {
 
 /** Returns the final event of a failed turn, with its usage if it has used anything. */
 export function turnError(turnId: string, { code, message, pause }: TurnFailure, usage: TurnUsage = NO_USAGE): DurableEventBody {
-  const isUsed = usage.inputTokens > 0 || usage.outputTokens > 0 || usage.cost !== undefined;
   return {
     type: "turn_error",
     turnId,
     code,
     message: truncate(message, LIMITS.errorMessageLength),
     retryable: ERROR_CODES[code].retryable,
-    ...(isUsed ? { usage } : {}),
+    ...(isUsed(usage) ? { usage } : {}),
     ...(pause === undefined ? {} : { pause }),
   };
 }

@@ -9,7 +9,7 @@ import { CommandError } from "../../errors.ts";
 import { EXIT } from "../../exit-codes.ts";
 import { agentList } from "../../format/agent-list.ts";
 import { settingsTable } from "../../format/settings-table.ts";
-import { PRICE_OPTIONS, priceOfOptions } from "../../options/price-options.ts";
+import { namesPrice, PRICE_OPTIONS, priceOfOptions } from "../../options/price-options.ts";
 import { readSecret } from "../../options/secrets.ts";
 import { listing, print } from "../../output.ts";
 import { harmless, oneLine } from "../../style.ts";
@@ -33,7 +33,7 @@ export const COMMANDS = [
     name: "agents add",
     about: "add a language model or a known agent program to the tenant, or replace it",
     details:
-      "With --key, the key is asked for or read from standard input, and stored as that credential. Budgets cover only agents with a price; setting one requires billing:write.",
+      "With --key, the key is asked for or read from standard input, and stored as that credential. Budgets cover only agents with a price; setting one requires billing:read and billing:write, and keeps the amounts that no option names.",
     example: "diminuendo agents add sonnet --api anthropic --model claude-sonnet-5-5 --key ANTHROPIC_API_KEY",
     arguments: [{ name: "AGENT" }],
     options: {
@@ -48,7 +48,7 @@ export const COMMANDS = [
     async run({ args: [agentType], options, rest }) {
       const { api, model, endpoint: url, program: programId, key: name, "worker-labels": labels } = options;
       const workerLabels = labels === undefined ? undefined : parseLabels(labels);
-      const pricing = priceOfOptions(options);
+      const pricing = namesPrice(options) ? priceOfOptions(options, (await rest.billing.readBudget()).body.prices?.[agentType]) : undefined;
       const key = name === undefined ? undefined : await readSecret("Key (not shown): ");
       const secret = name === undefined ? {} : programId === undefined ? { apiKey: name, key } : { keys: { [name]: key } };
       // The gateway checks the values.

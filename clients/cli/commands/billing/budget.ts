@@ -5,7 +5,7 @@ import { command } from "../../command.ts";
 import { UsageError } from "../../errors.ts";
 import { formatPrice } from "../../format/agent-list.ts";
 import { memberNames, type NameOf } from "../../format/member-names.ts";
-import { PRICE_OPTIONS, priceOfOptions } from "../../options/price-options.ts";
+import { namesPrice, PRICE_OPTIONS, priceOfOptions } from "../../options/price-options.ts";
 import type { Result } from "../../output.ts";
 
 export const COMMANDS = [
@@ -34,7 +34,7 @@ export const COMMANDS = [
     ],
     options: {
       member: { value: "USER", about: "limit of this member (default: that of the whole tenant)" },
-      "each-member": { about: "default limit for members without an individual one" },
+      "each-member": { about: "default limit, which only the same limit of a member replaces" },
       soft: { about: "set the soft limit" },
     },
     async run({ args: [period, credits], options, rest }) {
@@ -57,7 +57,8 @@ export const COMMANDS = [
     name: "billing price",
     about: "set the price of an agent in credits, so that budgets cover it",
     example: "diminuendo billing price assistant --input-price 0.3 --output-price 1.5",
-    details: "Replaces all amounts of the price. Without any, removes it. A price of the operator cannot be changed.",
+    details:
+      "Amounts that no option names stay as they are, and an empty value removes one. A first price for tokens needs both input and output. Without any option, removes the price. A price of the operator cannot be changed.",
     arguments: [{ name: "AGENT" }],
     options: PRICE_OPTIONS,
     run: ({ args: [agentType], options, rest }) =>
@@ -65,7 +66,7 @@ export const COMMANDS = [
         rest,
         (budget) => {
           const { [agentType]: stored, ...others } = budget.prices ?? {};
-          const price = priceOfOptions(options, stored);
+          const price = namesPrice(options) ? priceOfOptions(options, stored) : undefined;
           if (price === undefined && stored === undefined) throw new UsageError(`The tenant has set no price for ${agentType}. Give one.`);
           return { ...budget, prices: price === undefined ? others : { ...others, [agentType]: price } };
         },
@@ -118,7 +119,7 @@ function budgetRows({ tenant, eachMember, members = {} }: Budget, nameOf: NameOf
   return [row("the tenant", tenant), row("each member", eachMember), ...own];
 }
 
-/** Sets the limits of a member. Removes the entry with its last limit, as an empty one would exempt them from the limits for each member. */
+/** Sets the limits of a member. Removes the entry with its last limit. */
 function withMember(members: Budget["members"] = {}, userId: string, limits: SpendingLimits): Record<string, SpendingLimits> {
   const { [userId]: _before, ...others } = members;
   const hasLimit = [limits.day, limits.month].some((limit) => (limit?.hard ?? limit?.soft) !== undefined);

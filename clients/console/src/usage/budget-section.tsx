@@ -82,7 +82,7 @@ export function BudgetSection({ isCharged }: { isCharged: boolean }): JSX.Elemen
       <h2>Budget</h2>
       <p class="soft">
         Turns that would exceed a limit are rejected until the next day or month (UTC). A warning level only notifies. Only agents with a
-        price count. Empty fields set no limit.
+        price count. Empty fields set no limit. Where the field of one member is empty, that of <em>Each member</em> applies.
       </p>
       {!isCharged && <p class="soft">Limits apply although turns are not charged.</p>}
       {hasLimits && uncoveredAgents.length > 0 && (

@@ -7147,8 +7147,8 @@ export class BillingRest {
   }
 
   /**
-   * Returns the total usage of turns, also of deleted sessions. Turns that failed are included with the tokens that their agent had
-   * reported. They have no credits, unless the key proxy has counted their tokens, or the credits or the budget ran out.
+   * Returns the total usage of turns, also of deleted sessions. Turns that failed or were stopped are included with the tokens
+   * that they had used, and with their credits.
    *
    * Requires `billing:read`. `GET /api/v1/billing/usage`.
    */

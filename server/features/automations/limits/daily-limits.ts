@@ -1,3 +1,4 @@
+import type { RunError } from "../../../../generated/gateway/types.ts";
 import { DAY_MS } from "../../../core/util/durations.ts";
 import { fromScaled, toScaled } from "../../../core/util/money.ts";
 import type { Definition } from "../automation.ts";
@@ -7,7 +8,7 @@ import type { RunEnd } from "../run-store.ts";
 export interface DailyUse {
   /** Number of runs that have started. */
   readonly runs: number;
-  /** Cost of the runs that have ended or wait for a decision, in millionths of a credit. */
+  /** Cost of the runs that have ended or wait for a decision, and of repairs and reviews, in millionths of a credit. */
   readonly cost: number;
   /** Number of other runs that work now. */
   readonly running: number;
@@ -59,6 +60,13 @@ export function costLimit({ maxCost, maxCostPerDay }: Limits, { cost }: DailyUse
 export function blameDailyLimit(end: RunEnd, { maxCost, maxCostPerDay }: Limits, applied: string | undefined): RunEnd {
   if (end.status !== "failed" || end.error.code !== "BUDGET_EXCEEDED" || maxCostPerDay === undefined) return end;
   if (applied === undefined || applied === maxCost || millionths(end.cost ?? "0") <= millionths(applied)) return end;
-  const message = `The run was stopped because the automation exceeded its daily limit of ${maxCostPerDay} credits.`;
-  return { ...end, error: { ...end.error, message } };
+  return { ...end, error: dailyLimitError(maxCostPerDay) };
+}
+
+/** Returns the error of a run that has exceeded what was left of a daily limit. Pure. */
+export function dailyLimitError(maxCostPerDay: string): RunError {
+  return {
+    code: "BUDGET_EXCEEDED",
+    message: `The run was stopped because the automation exceeded its daily limit of ${maxCostPerDay} credits.`,
+  };
 }

@@ -20,6 +20,8 @@ const COUNT_RUN = `
 const COUNT_COST = `
   INSERT INTO automation_days AS counted (automation_id, day, runs, cost)
   SELECT automation_id, ?, 0, ? - counted_cost FROM automation_runs WHERE id = ? AND counted_cost < ? ${ADD_TO_DAY}`;
+const ADD_COST = `
+  INSERT INTO automation_days AS counted (automation_id, day, runs, cost) SELECT id, ?, 0, ? FROM automations WHERE id = ? ${ADD_TO_DAY}`;
 /** A run that was cancelled has ended before its cost was known. */
 const MARK_COUNTED = `
   UPDATE automation_runs SET counted_cost = ?, cost = CASE WHEN ended_at IS NOT NULL THEN ? END WHERE id = ? AND counted_cost < ?`;
@@ -35,7 +37,7 @@ export class LimitStore {
   }
 
   /** Returns what the automation of a run has used on a day. */
-  async dailyUse(tenantId: string, { id, automationId }: StoredRun, day: number): Promise<DailyUse> {
+  async dailyUse(tenantId: string, { id, automationId }: Named, day: number): Promise<DailyUse> {
     const [use] = await this.#storage.query<DailyUse>({ kind: "registry", tenantId }, DAILY_USE, [automationId, id, automationId, day]);
     return use ?? { runs: 0, cost: 0, running: 0 };
   }
@@ -67,6 +69,11 @@ export function countCost(id: string, day: number, credits: string): Statement[]
     { sql: COUNT_COST, params: [day, total, id, total] },
     { sql: MARK_COUNTED, params: [total, credits, id, total] },
   ];
+}
+
+/** Returns the statement that adds the cost of a repair or review to a day. @param cost in millionths of a credit */
+export function addCost(automationId: string, day: number, cost: number): Statement {
+  return { sql: ADD_COST, params: [day, cost, automationId] };
 }
 
 /** Returns the statement that counts a failed run. It fails unless `before` runs have failed in a row. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Automation, InboxPage } from "../../../../generated/gateway/types.ts";
-import { scriptedSettings } from "../../../agents/testing/scripted-agents.ts";
+import { ScriptedAgents, scriptedSettings } from "../../../agents/testing/scripted-agents.ts";
 import { DAY_MS } from "../../../core/util/durations.ts";
 import { AUTOMATIONS, AutomatedGateway, RUNS } from "../testing/automated-gateway.ts";
 import { isReserved } from "./daily-limits.ts";
@@ -204,4 +204,21 @@ test("the agent stays for a person who has joined the session, or has queued a t
     await expect.poll(statusOf(acme, sessionId)).toBe(joins ? "ready" : "running");
   }
   expect(acme.agents.started).toBe(2);
+});
+
+test("what a run has spent before a restart counts towards its limit", async () => {
+  const start = async (options: Parameters<typeof AutomatedGateway.start>[0]) => {
+    const agents = new ScriptedAgents();
+    agents.catalogue.pricing = () => ({ reserve: "1", outputTokens: "1" });
+    return { agents, acme: await AutomatedGateway.start({ ...options, catalogue: agents.catalogue }) };
+  };
+  const usage = { type: "usage.updated", inputTokens: 0, outputTokens: 2000 } as const;
+  const first = await start({ isPrivate: true });
+  const { id } = await first.acme.create({ maxCost: "3" });
+  await first.acme.run(id);
+  (await first.agents.next()).output.emit(usage);
+  await first.acme.gateway.close();
+  const { agents, acme } = await start({ dataDir: first.acme.gateway.dataDir });
+  (await agents.next()).output.emit(usage);
+  await expect.poll(() => acme.runs(id)).toMatchObject([{ status: "failed", cost: "4", error: { code: "BUDGET_EXCEEDED" } }]);
 });

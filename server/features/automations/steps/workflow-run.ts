@@ -37,6 +37,8 @@ export interface Workflow {
   readonly owner: Member;
   /** Returns statements to store when nothing but decisions is missing, for the credits that the run has cost so far. */
   readonly onWaiting: (cost: string) => Statement[];
+  /** Takes the credits that the run has cost so far, and aborts `limit` if they exceed what is left of the day. */
+  readonly checkDay: (cost: string, limit: AbortController) => void;
   /** Stops the agents. A `LaterError` as the reason interrupts the run instead; the agents are not affected. */
   readonly signal: AbortSignal;
 }
@@ -157,7 +159,9 @@ export class WorkflowRun {
     const signal = AbortSignal.any([this.#workflow.signal, this.#limit.signal, this.#interruption.signal]);
     const end = await this.#tryUntilEnd(step, steps[step.place] as AgentStep, stored, signal);
     this.#spend(step.place, end.cost);
-    await this.#transact([endStep(run.id, step.place, end, this.#options.now())]);
+    const spent = this.#spent.get(step.place);
+    const cost = spent === undefined ? null : fromScaled(spent, PLACES);
+    await this.#transact([endStep(run.id, step.place, { ...end, cost }, this.#options.now())]);
   }
 
   async #tryUntilEnd(step: StoredStep, definition: AgentStep, stored: readonly StoredStep[], signal: AbortSignal): Promise<StepEnd> {
@@ -210,11 +214,13 @@ export class WorkflowRun {
     });
   }
 
-  /** Records what a step has cost so far, and stops the run if all of them exceed its limit. A step that fails is free. */
+  /** Records what a step has cost so far, and stops the run if all of them exceed its limit. Null keeps the last report. */
   #spend(place: number, credits: string | null): void {
-    if (credits === null) this.#spent.delete(place);
-    else this.#spent.set(place, toScaled(credits, PLACES));
-    const { maxCost } = this.#workflow.run.definition;
+    if (credits === null) return;
+    this.#spent.set(place, toScaled(credits, PLACES));
+    const { run, checkDay } = this.#workflow;
+    checkDay(fromScaled(this.#total(), PLACES), this.#limit);
+    const { maxCost } = run.definition;
     if (maxCost === undefined || this.#total() <= toScaled(maxCost, PLACES)) return;
     this.#limit.abort({ code: "BUDGET_EXCEEDED", message: `The run exceeded its limit of ${maxCost} credits.` } satisfies RunError);
   }

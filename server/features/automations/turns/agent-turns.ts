@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import type { SourceReference } from "../../../../generated/gateway/types.ts";
+import { fromMicros, toMicros } from "../../../billing/credits.ts";
 import { LaterError } from "../../../core/jobs/job.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { requirePermission } from "../../../core/request/authorize.ts";
@@ -53,7 +54,8 @@ export class AgentTurns {
   }
 
   /**
-   * Runs a turn. Resolves when it has ended. A turn that a restart of the gateway has interrupted is repeated.
+   * Runs a turn. Resolves when it has ended. A turn that a restart of the gateway has interrupted is repeated, and
+   * the cost includes all starts.
    *
    * @throws GatewayError if the turn cannot be started
    * @throws LaterError see `AgentTurn.signal`
@@ -65,10 +67,15 @@ export class AgentTurns {
     const sessionId = known ?? (await this.#create(turn));
     // A new session has the settings already.
     const terms = turn.terms && { terms: known === null ? { ...turn.terms, settings: {} } : turn.terms };
+    let earlierCost = 0;
+    const withEarlier = (credits: string) => fromMicros(earlierCost + toMicros(credits));
+    const onSpent = turn.onSpent && { onSpent: (credits: string) => turn.onSpent?.(withEarlier(credits)) };
     for (let attempt = 1; ; attempt++) {
       const clientTurnId = attempt === 1 ? turn.clientTurnId : `${turn.clientTurnId}.${attempt}`;
-      const result = await this.#runOnce(sessionId, { ...turn, ...terms, clientTurnId });
-      if (!needsRestart(result, attempt)) return result;
+      const result = await this.#runOnce(sessionId, { ...turn, ...terms, ...onSpent, clientTurnId, earlierCost });
+      const cost = result.cost === null && earlierCost === 0 ? null : withEarlier(result.cost ?? "0");
+      if (!needsRestart(result, attempt)) return { ...result, cost };
+      earlierCost = toMicros(cost ?? "0");
     }
   }
 
@@ -146,7 +153,19 @@ export class RemoteTurns {
 
   /** Like `runLocalTurn`. @throws Unreachable, OwnedElsewhereError */
   async run(peer: Peer, sessionId: string, turn: LocalTurn): Promise<AgentTurnResult> {
-    const { owner, prompt, clientTurnId, correlationId, assignment, terms, maxCost, isPrivate = false, onSpent, signal } = turn;
+    const {
+      owner,
+      prompt,
+      clientTurnId,
+      correlationId,
+      assignment,
+      terms,
+      maxCost,
+      earlierCost = 0,
+      isPrivate = false,
+      onSpent,
+      signal,
+    } = turn;
     const { tenantId, userId } = owner;
     const spentId = onSpent === undefined ? null : randomUUID();
     const request = {
@@ -157,6 +176,7 @@ export class RemoteTurns {
       clientTurnId,
       correlationId,
       maxCost,
+      earlierCost,
       isPrivate,
       spentId,
       ...(assignment && { assignment }),

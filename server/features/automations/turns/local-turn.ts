@@ -46,6 +46,8 @@ export interface LocalTurn {
   readonly correlationId: string;
   /** Maximum cost in credits; null if there is no limit. */
   readonly maxCost: string | null;
+  /** Part of `maxCost` that starts before a restart have used, in millionths of a credit. */
+  readonly earlierCost?: number;
   /** Whether the session is meant to be private. Otherwise the tenant reads the answer, so a private session gives none. */
   readonly isPrivate?: boolean;
   /** Receives the credits that the turn has cost so far. */
@@ -57,7 +59,7 @@ export interface LocalTurn {
 /** Runs a turn in a session that this gateway owns, and waits for its end. Throws like `AgentTurns.run`. */
 export async function runLocalTurn(options: LocalTurnOptions, session: SessionRuntime, turn: LocalTurn): Promise<AgentTurnResult> {
   const { storage } = options;
-  const { owner: membership, correlationId, clientTurnId, terms, assignment, signal, maxCost, onSpent } = turn;
+  const { owner: membership, correlationId, clientTurnId, terms, assignment, signal, maxCost, earlierCost = 0, onSpent } = turn;
   const sessionId = session.record.id;
   const call = Call.forMember<SessionRuntime, Subscriber>({ membership, session, correlationId, logger: () => options.logger });
   const later = new AbortController();
@@ -77,7 +79,7 @@ export async function runLocalTurn(options: LocalTurnOptions, session: SessionRu
     },
     policy: terms?.requests,
     currentCall: () => requireWriter(options.members, session, membership.userId).then(() => call),
-    maxCost: maxCost === null ? Number.POSITIVE_INFINITY : toMicros(maxCost),
+    maxCost: maxCost === null ? Number.POSITIVE_INFINITY : toMicros(maxCost) - earlierCost,
     stop: signal,
     interrupted: later.signal,
     onSpent,

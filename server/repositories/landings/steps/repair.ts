@@ -1,10 +1,11 @@
 import { withoutFileMentions } from "../../../agents/runtime/file-mentions.ts";
-import { type JobTurnResult, runJobTurn } from "../../../sessions/api/background/job-turn.ts";
+import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
+import { DAILY_LIMIT_REACHED, type JobTurnResult, runJobTurn } from "../../../sessions/api/background/job-turn.ts";
 import { costOf } from "../../../sessions/api/background/turn-outcome.ts";
 import { isAncestor, treeOf } from "../../../sessions/git/store-queries.ts";
 import { abbreviatedPaths } from "../../git-commands.ts";
 import { costLimit, type LandingEvent } from "../landing-machine.ts";
-import { candidateOf, subjectWith } from "../stored-landing.ts";
+import { candidateOf, type StoredLanding, subjectWith } from "../stored-landing.ts";
 import { expectUnchanged, Hold, type Step } from "./step.ts";
 
 const RULES =
@@ -20,7 +21,7 @@ export async function repair(step: Step): Promise<LandingEvent | null> {
   if (!(await parts.store.isAt(key))) return null;
   if (state !== "completed") {
     const lacksCredits = end?.type === "turn_error" && ["INSUFFICIENT_CREDITS", "BUDGET_EXCEEDED"].includes(end.code);
-    const reason = lacksCredits || costOf(usage) >= costLimit(landing) ? "limit" : "repair_failed";
+    const reason = lacksCredits || error === DAILY_LIMIT_REACHED || costOf(usage) >= costLimit(landing) ? "limit" : "repair_failed";
     throw new Hold(reason, `The repair did not complete. ${error ?? "Its turn was stopped."}`);
   }
   await parts.pullRequests.markSent(key.tenantId, session, landing.repair?.feedbackIds ?? []);
@@ -40,7 +41,7 @@ export async function repair(step: Step): Promise<LandingEvent | null> {
 
 async function runTurn(step: Step): Promise<JobTurnResult> {
   const { parts, key, landing, session, signal } = step;
-  const call = await step.call();
+  const [{ automationId }, call] = [landing, await step.call()];
   const waitReason = (isAsking: boolean) => {
     if (isAsking) return "The agent waits for an answer in its session.";
     return session.state.pause === null ? undefined : "The repair waits until the agent's usage limit is reset.";
@@ -58,10 +59,21 @@ async function runTurn(step: Step): Promise<JobTurnResult> {
     permissions: landing.options.permissions,
     usage: landing.repair?.usageBefore,
     maxCost: costLimit(landing),
+    countToday: automationId === undefined ? undefined : (cost) => countToday(step, automationId, cost),
     isStopped: async () => !(await parts.store.isAt(key)),
     onWaiting: (isAsking) => parts.store.apply(key, { type: "repair_paused", message: waitReason(isAsking) }),
     signal,
   }).finally(() => session.runningRequests++);
+}
+
+/** See `JobTurn.countToday`. It also counts after the landing has been stopped. */
+async function countToday({ parts, key: { tenantId, landingId } }: Step, automationId: string, cost: number): Promise<number> {
+  const { store, automationCosts } = parts;
+  const also = (_after: StoredLanding, before: StoredLanding | null) => [
+    automationCosts.add(automationId, cost - (before?.countedCost ?? 0)),
+  ];
+  if (cost > 0) await store.apply({ tenantId, landingId }, { type: "counted", cost }, { actor: BY_GATEWAY, also });
+  return automationCosts.left(tenantId, automationId);
 }
 
 /** Returns the prompt for the part of the update that the agent has to do, if there is one. */

@@ -1,4 +1,5 @@
 import type { NewTurn, TurnUsage } from "../../../../generated/gateway/types.ts";
+import { toMicros } from "../../../billing/credits.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import { WITHHELD_REASON, withholdsAccounts } from "../../credential-scope.ts";
 import { readTurnDuration, upToDateQuery, type WorkEnd } from "../../history/history.ts";
@@ -9,6 +10,9 @@ import { type AgentTurnResult, addUsage, costOf, needsRestart, turnOutcome } fro
 import { findTurn, runSupervised, type SupervisorParts } from "./turn-supervisor.ts";
 
 const CLIENT_TURN_ID = /^[0-9a-f-]{36}(\.\d+){2,}$/;
+
+/** Error of a turn for which `countToday` has left no credits. */
+export const DAILY_LIMIT_REACHED = "The daily cost limit of the automation is reached.";
 
 /** See `runSupervised`. */
 interface Ends {
@@ -36,6 +40,11 @@ export interface JobTurn {
   readonly usage?: TurnUsage | undefined;
   /** Millionths of a credit beyond which the turn is stopped, and fails. `usage` counts. */
   readonly maxCost?: number | undefined;
+  /**
+   * Counts the cost so far, including that of `usage`, towards a daily limit that other work shares. Called before, during and after the
+   * turn, so it has to be idempotent. Returns what is left of the limit. Amounts are millionths of a credit.
+   */
+  readonly countToday?: ((cost: number) => Promise<number>) | undefined;
   readonly isStopped: () => Promise<boolean>;
   /** Stores whether the agent waits for a person. */
   readonly onWaiting?: (isWaiting: boolean) => Promise<unknown>;
@@ -63,13 +72,15 @@ export async function runJobTurn(parts: JobTurnParts, turn: JobTurn): Promise<Jo
   let [usage, durationMs] = [turn.usage, 0];
   for (let start = 1; ; start++) {
     const allowance = maxCost - costOf(usage);
-    const { end, ends } = allowance > 0 ? await runOnce(parts, turn, start, allowance) : NOT_RUN;
+    const { end, ends } = allowance > 0 ? await runOnce(parts, turn, start, allowance, costOf(usage)) : NOT_RUN;
     if (end !== null) {
       for (const part of ends) durationMs += await readTurnDuration(await upToDateQuery(parts.storage, end.sessionId), part);
       if (end.usage !== undefined) usage = usage === undefined ? end.usage : addUsage(usage, end.usage);
     }
     const { outcome: state, error } = end === null ? ({ outcome: "stopped", error: null } as const) : turnOutcome(end);
     const totals = { end, durationMs, ...(usage && { usage }) };
+    const isDayOver = await isUsedUp(turn, costOf(usage));
+    if (state === "stopped" && isDayOver) return { ...totals, state: "failed", error: DAILY_LIMIT_REACHED };
     if (state === "stopped" && costOf(usage) >= maxCost) return { ...totals, state: "failed", error: "The cost limit is reached." };
     if (needsRestart({ error }, start)) continue;
     const mayLackAccount = error?.code === "AGENT_UNAVAILABLE" && withholdsAccounts(turn.call.session.record);
@@ -81,12 +92,18 @@ export async function runJobTurn(parts: JobTurnParts, turn: JobTurn): Promise<Jo
   }
 }
 
-async function runOnce(parts: JobTurnParts, turn: JobTurn, start: number, maxCost: number): Promise<Ends> {
+async function isUsedUp({ countToday }: JobTurn, cost: number): Promise<boolean> {
+  return countToday !== undefined && (await countToday(cost)) <= 0;
+}
+
+/** @param earlier cost before this start, in millionths of a credit */
+async function runOnce(parts: JobTurnParts, turn: JobTurn, start: number, maxCost: number, earlier: number): Promise<Ends> {
   const { storage, sessions } = parts;
   const { call, permissions, isStopped, signal: interrupted } = turn;
   const { session } = call;
   const clientTurnId = `${turn.id}.${start}`;
-  if ((await isStopped()) && (await findTurn(storage, session, clientTurnId)) === undefined) return NOT_RUN;
+  const isUnwanted = (await isStopped()) || (await isUsedUp(turn, earlier));
+  if (isUnwanted && (await findTurn(storage, session, clientTurnId)) === undefined) return NOT_RUN;
   const policy = { permissions, questions: permissions === "ask" ? "ask" : "dismiss" } as const;
   const prompt = () => turn.prompt(start > 1);
   const warn = (error: unknown) => call.logger.warn({ sessionId: session.record.id, error }, "following the turn of a job failed");
@@ -94,6 +111,9 @@ async function runOnce(parts: JobTurnParts, turn: JobTurn, start: number, maxCos
     void turn.onWaiting?.([...session.state.requests.values()].some((request) => answerByPolicy(request, policy) === null)).catch(warn);
   const onUnanswered = () => void (session.state.requests.size > 0 && turn.onWaiting?.(true).catch(warn));
   const currentCall = () => memberCall(parts, session, turn.requester, turn.id);
+  const overspent = new AbortController();
+  const onSpent = (credits: string) =>
+    void turn.countToday?.(earlier + toMicros(credits)).then((left) => left < 0 && overspent.abort(), warn);
   const supervised = { clientTurnId, prompt, policy, currentCall, maxCost, isStopped, interrupted, onChange, onUnanswered };
-  return runSupervised({ ...sessions, storage }, call, supervised);
+  return runSupervised({ ...sessions, storage }, call, { ...supervised, onSpent, stop: overspent.signal });
 }

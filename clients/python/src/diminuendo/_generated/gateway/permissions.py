@@ -2,45 +2,45 @@
 
 """Roles and their permissions.
 
-- `session:create`: Create and fork sessions.
-- `session:read`: Read sessions, their events and their files.
-- `session:write`: Change sessions, run and stop turns, answer questions, and use terminals.
-- `session:delete`: Delete sessions.
+- `session:create`: Create, fork and import sessions, test agents, store personal keys and sign-ins, and read repositories and issues at GitHub.
+- `session:read`: Read sessions, their events and their files, search and export them, read the journal, repositories and agents, and delete the caller's own permission rules and personal keys.
+- `session:write`: Change sessions, run and stop turns, answer questions, use terminals, and commit, push, land and propose their work.
+- `session:delete`: Delete the sessions of any user, also through a retention policy.
 - `session:delete_own`: Delete the sessions that the caller has created.
-- `session:archive`: Archive and unarchive sessions.
+- `session:archive`: Archive and unarchive sessions, and free the disk space of idle ones.
 - `session:steer`: Send guidance to a running turn.
-- `session:manage`: List and open the private sessions of others, and change who can see a session of another user.
+- `session:manage`: List and open the private sessions of others, change who can see their sessions, and see and free their disk space.
 - `host:grant`: Permit further hosts in the sandboxes of sessions, as far as the operator allows.
-- `member:read`: Read the tenant's members.
-- `member:write`: Add members and change their roles.
-- `member:delete`: Remove members.
-- `billing:read`: Read the balance, the ledger and the usage.
+- `member:read`: Read the tenant's members and roles.
+- `member:write`: Add and invite members, change their roles, define and delete custom roles, and list and revoke the API keys of others.
+- `member:delete`: Remove members, list what they hold, and erase their data.
+- `billing:read`: Read the balance, the ledger, the budget and everybody's usage.
 - `billing:read_own`: Read the usage of the caller's own turns.
-- `billing:write`: Grant credits.
-- `tenant:admin`: Administer the tenant.
+- `billing:write`: Set and remove the budget's limits and the prices of agents, and grant credits if the operator allows it.
+- `tenant:admin`: Set up single sign-on and directories, which decide who is a member with which role, and keep the authors of imported data.
 - `project:read`: Read projects.
 - `project:write`: Create and change projects.
 - `project:manage`: Delete projects.
-- `automation:read`: Read automations and their runs.
-- `automation:write`: Create, change and run automations.
-- `automation:manage`: Delete automations of other users.
+- `automation:read`: Read automations, their runs, and the caller's jobs.
+- `automation:write`: Create, change, run and delete the caller's own automations, decide approval steps, and cancel and retry the caller's jobs.
+- `automation:manage`: Pause and delete the automations of other users, cancel their runs, and read, cancel and retry their jobs.
 - `skill:read`: Read skills.
-- `skill:write`: Create and change skills.
-- `skill:manage`: Delete skills, and enable them for the whole tenant.
-- `file:read`: Read and download files.
-- `file:write`: Upload files.
-- `file:manage`: Delete files of other users.
+- `skill:write`: Create and change skills, and enable them for sessions and projects.
+- `skill:manage`: Delete skills, and make changes to them that affect the whole tenant.
+- `file:read`: Read and download files, and create links that download them without a sign-in.
+- `file:write`: Upload files, and delete and restore the caller's own.
+- `file:manage`: Delete and restore files of other users, and list and cancel their uploads.
 - `room:read`: List and join rooms, and read their events.
 - `room:write`: Send events to rooms, and direct messages.
-- `room:create`: Create rooms, and change and delete the caller's own.
+- `room:create`: Create rooms, and change, delete and invite to the caller's own.
 - `room:manage`: Enter all private rooms, issue and revoke room tokens, send events that are reserved for the backend, and change and delete rooms of other users.
 - `credential:read`: Read the names of credentials, and what uses them.
-- `credential:manage`: Store, replace and delete credentials.
-- `integration:manage`: Set up and remove integrations.
-- `config:read`: Read configuration.
-- `config:write`: Write the caller's own configuration and that of sessions and projects.
-- `config:manage`: Write the tenant's settings.
-- `audit:read`: Read the audit log.
+- `credential:manage`: Store, replace and delete credentials, add and delete agents and MCP servers, give repositories a login, and merge pull requests and land work at a server.
+- `integration:manage`: Set up and remove integrations, webhooks and repositories, set the commands that repositories run, and revoke permitted hosts.
+- `config:read`: Read configuration, the tenant's settings and integrations, and the caller's own API keys.
+- `config:write`: Write the caller's own configuration and that of sessions and projects, and create, rotate and revoke the caller's API keys.
+- `config:manage`: Write the tenant's settings, such as retention and approvers, and set the MCP servers of agents.
+- `audit:read`: Read and export the audit log, and send the tenant's events to webhooks.
 """
 
 from collections.abc import Mapping

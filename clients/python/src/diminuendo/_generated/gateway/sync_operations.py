@@ -13451,8 +13451,8 @@ class SyncBillingOperations:
         from_: Optional[Day] = None,
         to: Optional[Day] = None,
     ) -> UsagePage:
-        """Returns the total usage of turns, also of deleted sessions. Turns that failed are included with the tokens that their agent had
-        reported. They have no credits, unless the key proxy has counted their tokens, or the credits or the budget ran out.
+        """Returns the total usage of turns, also of deleted sessions. Turns that failed or were stopped are included with the tokens
+        that they had used, and with their credits.
 
         `GET /api/v1/billing/usage`. Requires `billing:read`.
 
@@ -13647,8 +13647,8 @@ class SyncBillingOperations:
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - tenant: Limits for the tenant as a whole.
-        - each_member: Default limits for members without individual ones.
-        - members: Limits for certain members, by user ID. At most `memberLimits`.
+        - each_member: Default limits of each member.
+        - members: Limits for certain members, by user ID. Each amount replaces only the same amount of `eachMember`. At most `memberLimits`.
         - prices: Prices that the tenant sets, by agent type, for agents to which the operator has given none. Amounts are not negative, and have at most
           9 digits before the point and 6 after it. A request without this field keeps the stored prices; `{}` removes them.
         - reject_uncovered: Whether the turns of uncovered agents fail with `BUDGET_EXCEEDED` for members to whom any limit applies. False if it is absent, also in
@@ -13779,6 +13779,9 @@ class SyncAutomationsOperations:
         - max_runs_per_day: Maximum number of runs that start on a day in UTC. By default there is no limit.
         - max_cost_per_day: Maximum cost of the runs of a day in UTC, in credits. The run that exceeds it is stopped and fails; further runs stay `queued` until the
           next day. Like `maxCost`, it requires agents with a price. By default there is no limit.
+
+          It includes the repairs of their landings, and the automatic reviews of their turns. These count on the day on which they spend the
+          credits, and are not part of a run's `cost`. At the limit, the landing is held and the review fails.
         - github: Results that the gateway posts at GitHub. By default none.
         - retention: Retention of the sessions of its runs, unless a person has continued or changed them. That of the tenant applies in any case.
           Requires new sessions for each run, and the permissions to archive or delete them.

@@ -1425,8 +1425,8 @@ class TurnError(TypedDict):
     retryable: bool
     """True if the same turn may succeed when it is run again."""
     usage: NotRequired[TurnUsage]
-    """Usage until the failure. Absent if the agent reported none. It has `credits` or `unchargedCredits` only if the turn ended because the
-    credits or the budget ran out, or if it has `meteredByProxy`; all other failed turns are free.
+    """Usage until the failure. It is charged like that of a completed turn. Absent if the agent has reported none, and the turn is then free.
+    If that agent has a price and has called a tool, the turn costs `unreported` instead, unless the code is `GATEWAY_RESTARTED`.
     """
     pause: NotRequired[SessionPause]
     """Present if a usage limit has ended the turn, or if the session holds its queue because of the failure."""
@@ -4211,7 +4211,8 @@ ReviewerName: TypeAlias = str
 
 
 class AutomationLanding(TypedDict):
-    """Choices for the landings of an automation. Repairs use `permissions` of its policy, and by default the cost limit of the run.
+    """Choices for the landings of an automation. Repairs use `permissions` of its policy, and by default the cost limit of the run. They
+    count towards `maxCostPerDay`.
 
     A merge at a server requires `credential:manage`. The gateway checks that when the automation is saved, started, resumed or imported, and
     checks the creator's permissions again when the landing starts and merges. An imported automation that lands is paused. Repairs also use
@@ -4751,6 +4752,9 @@ class Automation(TypedDict):
     maxCostPerDay: NotRequired[CreditAmount]
     """Maximum cost of the runs of a day in UTC, in credits. The run that exceeds it is stopped and fails; further runs stay `queued` until the
     next day. Like `maxCost`, it requires agents with a price. By default there is no limit.
+
+    It includes the repairs of their landings, and the automatic reviews of their turns. These count on the day on which they spend the
+    credits, and are not part of a run's `cost`. At the limit, the landing is held and the review fails.
     """
     overlap: OverlapPolicy
     catchUp: CatchUpPolicy
@@ -4978,9 +4982,9 @@ class Budget(TypedDict):
     tenant: NotRequired[SpendingLimits]
     """Limits for the tenant as a whole."""
     eachMember: NotRequired[SpendingLimits]
-    """Default limits for members without individual ones."""
+    """Default limits of each member."""
     members: NotRequired[dict[str, SpendingLimits]]
-    """Limits for certain members, by user ID. At most `memberLimits`."""
+    """Limits for certain members, by user ID. Each amount replaces only the same amount of `eachMember`. At most `memberLimits`."""
     prices: NotRequired[dict[str, AgentPricing]]
     """Prices that the tenant sets, by agent type, for agents to which the operator has given none. Amounts are not negative, and have at most
     9 digits before the point and 6 after it. A request without this field keeps the stored prices; `{}` removes them.
@@ -5724,7 +5728,7 @@ class CreditBalance(TypedDict):
     """Credits of a tenant.
 
     Turns from before the first grant are never charged, even if they are still running or queued. A turn that cannot reserve more credits
-    ends, and is charged for what it has used. The short request that names a session is free.
+    ends. However a turn ends, it is charged for what it has used. The short request that names a session is free.
 
     A model agent reserves what each request may cost. It counts the input at 4 bytes a token, at the price of a cache write if that is
     higher, and an answer of `outputTokens`, or else of 4,000 tokens. If the balance covers only the input, one turn may use the last
@@ -8142,6 +8146,9 @@ class NewAutomation(TypedDict):
     maxCostPerDay: NotRequired[CreditAmount]
     """Maximum cost of the runs of a day in UTC, in credits. The run that exceeds it is stopped and fails; further runs stay `queued` until the
     next day. Like `maxCost`, it requires agents with a price. By default there is no limit.
+
+    It includes the repairs of their landings, and the automatic reviews of their turns. These count on the day on which they spend the
+    credits, and are not part of a run's `cost`. At the limit, the landing is held and the review fails.
     """
     catchUp: NotRequired[CatchUpPolicy]
     timeoutMinutes: NotRequired[TimeoutMinutes]
@@ -11354,7 +11361,7 @@ class TenantBudget(TypedDict):
     free. A model has one price for each kind of token, so the gateway adds no surcharges for a tier, a region, a long context, audio, a
     longer-lived cache or the provider's tools.
 
-    A member's own limits replace all of those in `eachMember`. A turn that an agent starts by itself counts for the member who sent the last
+    A turn that an agent starts by itself counts for the member who sent the last
     prompt. A soft limit notifies the owners, or the member whose limit it is, once in each period. With `rejectUncovered`, tests of agents
     and the demonstrations still run. An automation's agent that has finished when its run exceeds a cost limit keeps its result.
     """
@@ -11362,9 +11369,9 @@ class TenantBudget(TypedDict):
     tenant: NotRequired[SpendingLimits]
     """Limits for the tenant as a whole."""
     eachMember: NotRequired[SpendingLimits]
-    """Default limits for members without individual ones."""
+    """Default limits of each member."""
     members: NotRequired[dict[str, SpendingLimits]]
-    """Limits for certain members, by user ID. At most `memberLimits`."""
+    """Limits for certain members, by user ID. Each amount replaces only the same amount of `eachMember`. At most `memberLimits`."""
     prices: NotRequired[dict[str, AgentPricing]]
     """Prices that the tenant sets, by agent type, for agents to which the operator has given none. Amounts are not negative, and have at most
     9 digits before the point and 6 after it. A request without this field keeps the stored prices; `{}` removes them.

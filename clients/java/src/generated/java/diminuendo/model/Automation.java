@@ -39,7 +39,9 @@ import java.util.List;
  * @param maxFailures Number of failed runs in a row that pause the automation. By default {@code automationFailures}. Optional.
  * @param maxRunsPerDay Maximum number of runs that start on a day in UTC. By default there is no limit. Optional.
  * @param maxCostPerDay Maximum cost of the runs of a day in UTC, in credits. The run that exceeds it is stopped and fails; further runs stay {@code queued} until the
- * next day. Like {@code maxCost}, it requires agents with a price. By default there is no limit. Optional.
+ * next day. Like {@code maxCost}, it requires agents with a price. By default there is no limit.
+ * <p>It includes the repairs of their landings, and the automatic reviews of their turns. These count on the day on which they spend the
+ * credits, and are not part of a run's {@code cost}. At the limit, the landing is held and the review fails. Optional.
  * @param overlap Rule for a run that is due while an earlier one has not ended: skip it, start it afterwards, or start it at once. If 100 runs have not
  * ended, a webhook fails with {@code RATE_LIMITED}, so that its sender can repeat it, and any other run is skipped. See {@link OverlapPolicy}.
  * @param catchUp Rule for runs that were missed by more than a minute because the gateway was not running: start none, the newest one, or up to ten, the
@@ -163,7 +165,9 @@ public record Automation(
     public Builder maxRunsPerDay(long value) { this.maxRunsPerDay = value; return this; }
     /**
      * Maximum cost of the runs of a day in UTC, in credits. The run that exceeds it is stopped and fails; further runs stay {@code queued} until the
-     * next day. Like {@code maxCost}, it requires agents with a price. By default there is no limit. Optional.
+     * next day. Like {@code maxCost}, it requires agents with a price. By default there is no limit.
+     * <p>It includes the repairs of their landings, and the automatic reviews of their turns. These count on the day on which they spend the
+     * credits, and are not part of a run's {@code cost}. At the limit, the landing is held and the review fails. Optional.
      */
     public Builder maxCostPerDay(String value) { this.maxCostPerDay = value; return this; }
     /**

@@ -5,7 +5,7 @@ package diminuendo.model;
 /**
  * Credits of a tenant.
  * <p>Turns from before the first grant are never charged, even if they are still running or queued. A turn that cannot reserve more credits
- * ends, and is charged for what it has used. The short request that names a session is free.
+ * ends. However a turn ends, it is charged for what it has used. The short request that names a session is free.
  * <p>A model agent reserves what each request may cost. It counts the input at 4 bytes a token, at the price of a cache write if that is
  * higher, and an answer of {@code outputTokens}, or else of 4,000 tokens. If the balance covers only the input, one turn may use the last
  * credits. The balance can thus become negative by the cost of one request, or by more if answers are longer than what was reserved. Set

@@ -14,8 +14,8 @@ import java.util.List;
  * @param code Machine-readable error code. See {@link ErrorCode}.
  * @param message Human-readable error message. Never contains a stack trace, a server path or a secret.
  * @param retryable True if the same turn may succeed when it is run again.
- * @param usage Usage until the failure. Absent if the agent reported none. It has {@code credits} or {@code unchargedCredits} only if the turn ended because the
- * credits or the budget ran out, or if it has {@code meteredByProxy}; all other failed turns are free. Optional.
+ * @param usage Usage until the failure. It is charged like that of a completed turn. Absent if the agent has reported none, and the turn is then free.
+ * If that agent has a price and has called a tool, the turn costs {@code unreported} instead, unless the code is {@code GATEWAY_RESTARTED}. Optional.
  * @param pause Present if a usage limit has ended the turn, or if the session holds its queue because of the failure. Optional.
  * @param background Present if the background work of an earlier prompt is still pending. The failure does not end that work, and another turn follows, as
  * after a {@code turn_complete} with this field. Optional.
@@ -70,8 +70,8 @@ public record TurnError(
     /** True if the same turn may succeed when it is run again. */
     public Builder retryable(boolean value) { this.retryable = value; return this; }
     /**
-     * Usage until the failure. Absent if the agent reported none. It has {@code credits} or {@code unchargedCredits} only if the turn ended because the
-     * credits or the budget ran out, or if it has {@code meteredByProxy}; all other failed turns are free. Optional.
+     * Usage until the failure. It is charged like that of a completed turn. Absent if the agent has reported none, and the turn is then free.
+     * If that agent has a price and has called a tool, the turn costs {@code unreported} instead, unless the code is {@code GATEWAY_RESTARTED}. Optional.
      */
     public Builder usage(TurnUsage value) { this.usage = value; return this; }
     /** Present if a usage limit has ended the turn, or if the session holds its queue because of the failure. Optional. */
