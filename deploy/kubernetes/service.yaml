@@ -1,4 +1,4 @@
-# Point your ingress at this service. It needs WebSockets, and no sticky sessions.
+# Point your ingress at this service. It needs WebSockets, and no sticky sessions. Do not route /metrics, which needs no token.
 apiVersion: v1
 kind: Service
 metadata:

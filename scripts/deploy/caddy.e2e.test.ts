@@ -35,7 +35,7 @@ async function startCaddy(variables: { PUBLIC_URL: string; GATEWAY_ADDRESS: stri
 }
 
 testWith("caddy")(
-  "Caddy passes sign-in, WebSockets, event streams and uploads over TLS, and no forwarding header of a client",
+  "Caddy passes sign-in, WebSockets, event streams and uploads over TLS, but neither metrics nor a forwarding header of a client",
   async () => {
     const url = `https://localhost:${await freePort()}`;
     const gateway = await IdentityGateway.start({ PUBLIC_URL: url });
@@ -44,6 +44,11 @@ testWith("caddy")(
     expect(await doctor()).toMatchObject({ status: "warning", message: expect.stringContaining("ECONNREFUSED") });
     await startCaddy({ PUBLIC_URL: url, GATEWAY_ADDRESS: `127.0.0.1:${port}` });
     expect(await doctor()).toMatchObject({ status: "ok", message: `The gateway can be reached at ${url}.` });
+
+    expect((await fetch(`${gateway.url}/metrics`)).status).toBe(200);
+    for (const path of ["/metrics", "/metrics?a=1", "/%6detrics", "/metrics/", "//metrics", "/metrics;a"]) {
+      expect([path, (await fetch(url + path)).status]).toEqual([path, 404]);
+    }
 
     // A person claims an address in 10.0.0.0/8.
     const owner = new Person(url);

@@ -46,7 +46,7 @@ test("a package becomes a service behind Caddy, and a repetition keeps the opera
   expect(statSync(path(ENVIRONMENT)).mode & 0o777).toBe(0o600);
   expect(read(UNIT)).toContain(`\nExecStart=${process.execPath} --no-parallel-scavenge ${INSTALLATION}/clients/cli/diminuendo.js start\n`);
   expect(read(UNIT)).toContain(`\nExecReload=${process.execPath} ${INSTALLATION}/clients/cli/diminuendo.js restart\n`);
-  expect(read(SITE)).toContain(`\n${PUBLIC_URL} {\n\treverse_proxy 127.0.0.1:8080 {`);
+  expect(read(SITE).replace(/\t#.*\n/, "")).toContain(`\n${PUBLIC_URL} {\n\trespond /metrics 404\n\treverse_proxy 127.0.0.1:8080 {`);
   // Commands run with the same settings as the service.
   const properties = state.commands.find((line) => line.endsWith("doctor"))?.match(/(?<=--property=)\S+/g) ?? expect.fail();
   for (const property of properties) expect(read(UNIT)).toContain(`\n${property}`);
