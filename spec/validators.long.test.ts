@@ -65,7 +65,6 @@ const GATEWAY_DEFAULTS: [string, string, unknown][] = [
   ["NewLanding", "permissions", "ask"],
   ["NewLanding", "stopBeforeMerge", false],
   ["NewLanding", "allowNoChecks", false],
-  ["NewCommit", "omitPersonal", false],
   ["NewDraft", "plain", false],
   ["NewBranchUpdate", "action", "start"],
   ["NewDiscard", "ignoreWhitespace", false],

@@ -189,13 +189,16 @@ model NewCommit {
   /** Tree of the working files that was reviewed: `to` of the changes. */
   tree: GitObjectId;
 
-  /** Files with uncommitted changes to commit. By default all but an agent's local settings. A renamed file needs both of its paths. */
+  /** Files with uncommitted changes to commit. By default all but the `personal` ones. A renamed file needs both of its paths. */
   @minItems(1)
   @maxItems(10000)
   paths?: WorkspacePath[];
 
-  /** If true, all `personal` files stay uncommitted. Fails with `INVALID_MESSAGE` together with `paths`. */
-  omitPersonal?: boolean = false;
+  /**
+   * Whether a commit without `paths` leaves all `personal` files uncommitted, as it does by default. If false, it leaves out only an agent's
+   * local settings. True fails with `INVALID_MESSAGE` together with `paths`.
+   */
+  omitPersonal?: boolean;
 
   ...SkippedSteps;
 }

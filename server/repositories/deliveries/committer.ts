@@ -37,7 +37,7 @@ export class Committer {
 
   /** Call it between turns. Appends `commit.created`. @throws GatewayError CONFLICT, INVALID_STATE; GitError */
   async commit(request: NewCommit, author: Author, call: SessionCall, conventions: SessionConventions | null): Promise<CommitReceipt> {
-    const { message, tree, paths, omitPersonal, skipHooks } = request;
+    const { message, tree, paths, omitPersonal = true, skipHooks } = request;
     const { checkpoints, sandboxes } = this.#parts.git;
     const { session } = call;
     const { tenantId, userId } = call.membership;

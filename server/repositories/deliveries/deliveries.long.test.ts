@@ -90,12 +90,12 @@ test("personal files are marked and stay out of commits until chosen, and the re
   );
   expect(page).toMatchObject({ committedPersonal: ["swept"], unpushed: { count: 1, commits: [{ subject: "Trial" }], paths: ["trial"] } });
   const commit = (fields: object) => call<CommitReceipt>("POST", "/commits", { message: "Work", tree, ...fields });
-  expect((await commit({ omitPersonal: true })).omitted?.sort()).toEqual(["CLAUDE.local.md", "a", "b", "moved"]);
+  expect((await commit({})).omitted?.sort()).toEqual(["CLAUDE.local.md", "a", "b", "moved"]);
   expect(await commit({ omitPersonal: true })).toMatchObject({ code: "INVALID_STATE", detail: expect.stringContaining("personal files") });
   await work("git commit-tree -p HEAD~ -m Other HEAD^{tree} > .git/MERGE_HEAD; git add a");
   expect((await commit({ omitPersonal: true })).omitted).toContain("a");
   expect(await work("git diff --name-only HEAD^2 HEAD")).toBe("");
-  expect(await commit({})).toMatchObject({ omitted: ["CLAUDE.local.md"] });
+  expect(await commit({ omitPersonal: false })).toMatchObject({ omitted: ["CLAUDE.local.md"] });
   expect(await changes()).toMatchObject({ onlyPersonalUncommitted: true, committedPersonal: ["swept"] });
   expect((await reviewed("echo later >> a")).items.map(({ personal }) => personal)).toEqual(["settings", undefined]);
 });
