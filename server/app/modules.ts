@@ -20,6 +20,7 @@ import { transfersModule } from "../features/import-export/transfers-module.ts";
 import { conversationsModule } from "../features/integrations/conversations-module.ts";
 import { integrationsModule } from "../features/integrations/integrations-module.ts";
 import { notificationsModule } from "../features/notifications/notifications-module.ts";
+import { deviceWorkModule } from "../features/pairing/device-work-module.ts";
 import { pairingModule } from "../features/pairing/pairing-module.ts";
 import { retentionModule } from "../features/retention/retention-module.ts";
 import { roomsModule } from "../features/rooms/rooms-module.ts";
@@ -212,6 +213,13 @@ export async function createModules(core: Core, port: number, connections: () =>
     turnCalls,
     webhooks: webhooksModule(contextOf("webhooks")),
     pairing,
+    deviceWork: deviceWorkModule(contextOf("deviceWork"), {
+      parts,
+      people,
+      pairing,
+      automations,
+      operations: (): AllOperations => handlers.operations,
+    }),
     reviews,
     landings,
     rooms,
@@ -250,7 +258,10 @@ export async function createModules(core: Core, port: number, connections: () =>
       (await import("./commands/operator/cluster-host.ts")).answerOperator(cluster, core.platform, request),
     );
   }
-  const handlers = { operations: operations as AllOperations, messages: messages as AllMessages };
+  const handlers: { operations: AllOperations; messages: AllMessages } = {
+    operations: operations as AllOperations,
+    messages: messages as AllMessages,
+  };
   return { ...modules, ...handlers, all, editorProjects, clusterSessions, contextOf };
 }
 

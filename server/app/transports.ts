@@ -53,6 +53,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
   const { configuration, configStore } = modules.settings;
   const { rooms } = modules.rooms;
   const { denials } = modules.audit;
+  const { note: noteDeviceWork } = modules.deviceWork;
   const { devMode, ownerOnly, allowedOrigins } = config;
   const server = { name: "diminuendo", version };
   const lifecycle = new Lifecycle();
@@ -91,7 +92,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
   const acpSockets = new AcpWebSocketBinding({ gateway: () => acp.get(), guard, heartbeat });
   const connection = new ConnectionService({ authenticator, admission, broadcaster, events: storage.sessionEvents, devMode, now });
   const handlers = { ...modules.messages, connection };
-  const messages = { handlers, sessions: directory, tracing, logger, metrics, denials };
+  const messages = { handlers, sessions: directory, tracing, logger, metrics, denials, noteDeviceWork };
   const defaults = devMode ? null : DEFAULT_LIMITS;
   const limits = new RequestLimits(config, new TenantLimits(configStore, now), now, core.gateways, defaults);
   const mcp = new McpOperations({ version: core.version, pipeline: () => relay?.requests ?? pipeline, limits, metrics });
@@ -107,6 +108,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     idempotency: new Idempotency(storage, core.gateways, now, logger),
     slowRequests,
     denials,
+    noteDeviceWork,
     layout: storage.layout,
   });
   const previews = new PreviewServer({ ...modules.previews, logger });

@@ -43,6 +43,8 @@ export interface AcceptedTurn {
   readonly clientTurnId?: string;
   readonly text: string;
   readonly userId: string;
+  /** Set if the user has sent it from a paired device. */
+  readonly pairedDeviceId?: string;
   /** Set if the gateway has written the text on behalf of the user. */
   readonly writtenBy?: "gateway";
   readonly attachments?: readonly (InlineAttachment | StoredAttachment)[];

@@ -65,6 +65,17 @@ export class Automations {
     return [...new Set([...withSessions, ...(await this.stores.automations.tenantsWithStalled())])];
   }
 
+  /** Pauses an automation and cancels its runs. Does nothing if it was deleted. @param problem the reason that its creator sees */
+  async halt(tenantId: string, automationId: string, problem: string, actor: Actor): Promise<void> {
+    const { automations, runs, storage } = this.stores;
+    const automation = await automations.read(tenantId, automationId);
+    if (automation === null) return;
+    const registry = { kind: "registry", tenantId } as const;
+    await storage.transact(registry, pauseAutomation(automation, problem, this.#now(), actor));
+    const cancelled = (await runs.open(tenantId, { automationId })).flatMap((run) => cancelRun(run, this.#now(), actor));
+    if (cancelled.length > 0) await storage.transact(registry, cancelled);
+  }
+
   async holdingsOf(tenantId: string, userId: string): Promise<Holding[]> {
     const own = await this.stores.automations.ofUser(tenantId, userId);
     return own.map(({ id, name }) => ({ kind: "automation", id, name, outcome: "transferred" }));

@@ -15,9 +15,18 @@ import { SerialQueue } from "../../core/util/queues.ts";
 export const LINK_PATH = "/pair/";
 const MAX_LINKS = 100;
 
+/** Something that a device has started or directed, and that its revocation stops. */
+export interface DeviceWork {
+  readonly kind: "terminal" | "turn" | "automation" | "run" | "landing" | "review" | "comparison" | "merge";
+  readonly id: string;
+  readonly sessionId?: string | undefined;
+}
+
 interface PairingState {
   /** Devices by the hashes of their cookies. */
   readonly devices: Readonly<Record<string, PairedDevice>>;
+  /** Work by the ID of its device. A revoked device has an entry until its work is stopped. */
+  readonly work: Readonly<Record<string, readonly DeviceWork[]>>;
   /** Port for tunnels; absent until the first attempt to pair. */
   readonly port?: number;
   /** Port to which the gateway's route in Tailscale leads. */
@@ -26,13 +35,13 @@ interface PairingState {
 
 /** Stores the paired devices in a file that backups omit, so that no restore admits a revoked device again. */
 export class PairedDevices {
-  /** Called with the ID of each device that is revoked. */
-  readonly onRevoked = new Set<(id: string) => void>();
+  /** Called with the ID of each device that is revoked. The revocation waits for them. */
+  readonly onRevoked = new Set<(id: string) => void | Promise<void>>();
   readonly #context: ModuleContext;
   /** Unused links by the hashes of their tokens. */
   readonly #links = new BoundedMap<string, { origin: string; expiresAt: number }>(MAX_LINKS);
   readonly #writes = new SerialQueue();
-  #state: PairingState = { devices: {} };
+  #state: PairingState = { devices: {}, work: {} };
 
   constructor(context: ModuleContext) {
     this.#context = context;
@@ -59,6 +68,10 @@ export class PairedDevices {
       await syncPath(layout.root);
       this.#state = state;
     });
+  }
+
+  has(id: string): boolean {
+    return this.all.some((device) => device.id === id);
   }
 
   withSecret(secret: string): PairedDevice | undefined {
@@ -91,16 +104,15 @@ export class PairedDevices {
 
   /** @throws GatewayError NOT_FOUND */
   async revoke(id: string, actor: Actor): Promise<void> {
-    await this.update(({ devices }) => {
+    await this.update(({ devices, work }) => {
       const hash = found(
         Object.keys(devices).find((key) => devices[key]?.id === id),
         "paired device",
       );
       const { [hash]: _, ...others } = devices;
-      return { devices: others };
+      return { devices: others, work: { [id]: [], ...work } };
     });
-    for (const listener of this.onRevoked) listener(id);
-    await this.#record(actor, "deleted", id);
+    await Promise.all([...[...this.onRevoked].map((listener) => listener(id)), this.#record(actor, "deleted", id)]);
   }
 
   async #record(actor: Actor, event: "link_created" | "created" | "deleted", id: string): Promise<void> {

@@ -194,6 +194,47 @@ testWith("Linux")("revoking closes the connections and ends the push messages of
   expect(await list()).toHaveLength(1);
 });
 
+testWith("Linux")("revoking stops the turns, terminals, landings and automations of that device only", async () => {
+  const agents = new ScriptedAgents();
+  agents.catalogue.add(landingAgents({ outlivesGateway: false }));
+  const config = { repositoryRoots: [{ tenantId: null, path: tmpdir() }] };
+  const { gateway, pair, send, revokeFirst } = await start({ catalogue: agents.catalogue, config });
+  const [lost, kept] = [await pair(), await pair()];
+  const read = async (path: string) => (await gateway.request("GET", `/api/v1/${path}`)).json();
+  const postAs = async (cookie: string, path: string, body: object) => {
+    const response = await send("POST", `/api/v1/${path}`, { cookie }, body);
+    expect(response).toMatch(/^2/);
+    return JSON.parse(response.slice(4));
+  };
+  const session = `sessions/${await (await gateway.connect()).createSession("scripted")}`;
+  const startWork = async (cookie: string) => ({
+    turn: await postAs(cookie, `${session}/turns`, { text: "Work", whenBusy: "queue" }),
+    terminal: await postAs(cookie, `${session}/processes`, { command: "sleep 60" }),
+    automation: await postAs(cookie, "automations", { name: "Daily", prompt: "Work", triggers: [{ type: "webhook", scheme: "none" }] }),
+  });
+  const [stopped, running] = [await startWork(lost), await startWork(kept)];
+  await postAs(lost, `${session}/turns`, { text: "More", whenBusy: "queue" });
+  await agents.next();
+  const { post, work } = landingClient(gateway);
+  const repository = await post("/repositories", { kind: "folder", location: await createRepository({ a: "" }), testCommand: "sleep 60" });
+  const changed = `sessions/${await work(repository.id, "echo more > a")}`;
+  const landing = await postAs(lost, `${changed}/landings`, { tree: ((await read(`${changed}/changes`)) as { to: string }).to });
+
+  expect(await revokeFirst()).toBe(204);
+  expect(await read(`${session}/processes`)).toMatchObject({ items: [{ id: running.terminal.id }] });
+  expect(await read(`automations/${stopped.automation.id}`)).toMatchObject({
+    state: "paused",
+    problem: expect.stringContaining("revoked"),
+  });
+  expect(await read(`automations/${running.automation.id}`)).toMatchObject({ state: "active" });
+  await expect.poll(() => read(`${changed}/landings/${landing.id}`)).toMatchObject({ state: "stopped" });
+  await agents.next();
+  expect(await read(`${session}/queue`)).toEqual({ items: [] });
+  expect(await read("activity")).toMatchObject({
+    items: expect.arrayContaining([expect.objectContaining({ activeTurn: expect.objectContaining({ turnId: running.turn.turnId }) })]),
+  });
+});
+
 testWith("Linux")("devices, revocations and the port survive a restart, and Tailscale follows a changed port", async () => {
   const { gateway, url, route, bin, create, pair, send, revokeFirst } = await start();
   const { host, port } = new URL(url);

@@ -272,7 +272,7 @@ export class PullRequests {
   /** Runs a turn with feedback, and records that the agent has it. @param ids by default all that is new */
   async sendFeedback(ids: readonly string[] | undefined, call: SessionCall): Promise<TurnReceipt> {
     const { session, membership } = call;
-    const [{ record }, { tenantId, userId }] = [session, membership];
+    const [{ record }, { tenantId, userId, pairedDeviceId }] = [session, membership];
     if (record.archived) throw sessionArchived();
     await session.scope.admit(call);
     reportStep("Reading the feedback");
@@ -284,7 +284,7 @@ export class PullRequests {
       await store();
       const prompt = feedbackPrompt(current.number, selected(feedback, ids));
       const message = { type: "run_turn", sessionId: record.id, text: prompt.text, writtenBy: "gateway", whenBusy: "queue" } as const;
-      const { turnId, queued, position, begin } = await session.accept(message, userId, null, {});
+      const { turnId, queued, position, begin } = await session.accept(message, userId, null, { pairedDeviceId });
       begin();
       const earlier = [...feedback.threads, ...feedback.checks].filter(
         ({ id, status }) => status === "sent" || current.feedback?.sent.includes(id),

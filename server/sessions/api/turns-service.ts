@@ -33,8 +33,9 @@ export class TurnsService implements TurnsHandlers<SessionCall> {
     const { sessionId } = message;
     if (call.session.record.archived) throw sessionArchived(sessionId);
     await call.session.scope.admit(call);
-    const { tenantId, userId } = call.membership;
-    const { turnId, duplicate, queued, position, pause, begin } = await call.session.accept(message, userId, call.connection, terms);
+    const { tenantId, userId, pairedDeviceId } = call.membership;
+    const accepting = call.session.accept(message, userId, call.connection, { ...terms, pairedDeviceId });
+    const { turnId, duplicate, queued, position, pause, begin } = await accepting;
     call.afterReply(begin);
     call.session.naming.exclude(call.connection?.clientId);
     // The turn begins after the reply. A reply that waited for the name would let the next turn overtake this one.

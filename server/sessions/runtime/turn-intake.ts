@@ -51,6 +51,7 @@ export interface AcceptTerms {
    */
   readonly mayStart?: boolean;
   readonly frontEnd?: FrontEndTurn;
+  readonly pairedDeviceId?: string | undefined;
   /** A change of the session that must not happen without the turn. It runs once the credits are reserved, and not for a duplicate. */
   readonly prepare?: (() => Promise<void>) | undefined;
 }
@@ -208,7 +209,7 @@ export class TurnIntake {
   #turnOf(
     { text, clientTurnId, whenBusy, whenLimited, writtenBy }: RunTurnReceived,
     userId: string,
-    { turnId = randomUUID(), frontEnd }: AcceptTerms,
+    { turnId = randomUUID(), frontEnd, pairedDeviceId }: AcceptTerms,
   ): AcceptedTurn {
     const position = Math.max(this.#lastPosition + 1, this.#options.services.now());
     this.#lastPosition = position;
@@ -220,6 +221,7 @@ export class TurnIntake {
       position: interrupts ? position - INTERRUPT_OFFSET : position,
       ...(clientTurnId === undefined ? {} : { clientTurnId }),
       ...(writtenBy && { writtenBy }),
+      ...(pairedDeviceId && { pairedDeviceId }),
       ...(interrupts ? { interrupts } : {}),
       ...(whenLimited === "fail" ? { skipsPause: true } : {}),
       ...(frontEnd === undefined ? {} : { frontEnd }),

@@ -139,7 +139,7 @@ function continuation(
   now: number,
 ): AcceptedTurn {
   const { turnId, text, attachments, shown, writtenBy, resumption: earlier } = turn;
-  const { clientTurnId } = terms;
+  const { clientTurnId, pairedDeviceId } = terms;
   const userId = userOfTurn(terms);
   const prompt = { ...(text === "" ? CONTINUE : { text }), ...omitUndefined({ attachments, shown, writtenBy }) };
   const task = earlier?.task ?? { ...prompt, ...omitUndefined({ clientTurnId }) };
@@ -159,6 +159,7 @@ function continuation(
     ...(isRepeated ? prompt : CONTINUE),
     ...(hasId && { clientTurnId: derivedId }),
     userId,
+    ...omitUndefined({ pairedDeviceId }),
     position: 0,
     resumption,
   };

@@ -70,7 +70,7 @@ interface WithdrawnTurn extends AcceptedTurn {
 }
 
 /** The terms of a prompt that also hold for the turns in which its agent continues by itself. */
-export type WorkOrigin = Pick<AcceptedTurn, "userId" | "chargedTo" | "clientTurnId" | "skipsPause">;
+export type WorkOrigin = Pick<AcceptedTurn, "userId" | "chargedTo" | "clientTurnId" | "skipsPause" | "pairedDeviceId">;
 
 /** Returns the terms of the running turn: its own, or those of the prompt whose work the agent continues in it. */
 export function termsOf(turn: AcceptedTurn, origin: WorkOrigin | null): WorkOrigin {

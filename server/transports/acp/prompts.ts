@@ -102,7 +102,7 @@ export class Prompts {
         },
         member.userId,
         null,
-        { mayStart: true },
+        { mayStart: true, pairedDeviceId: member.pairedDeviceId },
       );
       prompt.turnId = turnId;
       onOwnTurn(turnId);

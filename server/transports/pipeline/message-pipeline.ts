@@ -12,6 +12,7 @@ import { toGatewayError } from "../../core/request/report-error.ts";
 import { OwnedElsewhereError } from "../../core/util/gateways.ts";
 import { SMALL_JSON } from "../../core/util/sliced-json.ts";
 import type { Denials } from "../../features/audit/denials.ts";
+import type { NoteDeviceWork } from "../../features/pairing/device-work-module.ts";
 import { unlessDeleted } from "../../sessions/errors.ts";
 import type { Subscriber } from "../../sessions/log/broadcaster.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
@@ -54,6 +55,7 @@ export interface MessagePipelineOptions<Connection> extends Pick<ModuleContext, 
   metrics: Metrics | null;
   /** Records messages that were rejected for lack of a permission. */
   denials: Pick<Denials, "add">;
+  noteDeviceWork: NoteDeviceWork;
   /** Absent if the gateway is alone. */
   router?: MessageRouter<Connection> | undefined;
 }
@@ -124,6 +126,7 @@ export class MessagePipeline<Connection extends MessageConnection> {
       if (session !== null) session.runningRequests++;
       try {
         const reply = (await row.handle(this.#options.handlers, message, call)) as { ref?: string };
+        if (membership?.pairedDeviceId !== undefined) await this.#options.noteDeviceWork(membership, row.type, message, reply);
         if (message.ref !== undefined) reply.ref = message.ref;
         const sending = connection.reply(row.serializeReply(reply as never));
         if (sending !== undefined) await sending;

@@ -17,6 +17,7 @@ import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { bearerOf } from "../../core/util/http-headers.ts";
 import type { Denials } from "../../features/audit/denials.ts";
 import { checkDeviceLimits } from "../../features/pairing/device-limits.ts";
+import type { NoteDeviceWork } from "../../features/pairing/device-work-module.ts";
 import { SKILL_FORM } from "../../features/skills/file-rules.ts";
 import { type ReceivedForm, receiveForm } from "../../files/uploads/form-receiver.ts";
 import type { Authenticated } from "../../identity/people/access/open-access.ts";
@@ -86,6 +87,7 @@ export interface OperationPipelineOptions extends Pick<ModuleContext, "gate"> {
   slowRequests: SlowRequests;
   /** Records requests that were rejected for lack of a permission. */
   denials: Pick<Denials, "add">;
+  noteDeviceWork: NoteDeviceWork;
   layout: Layout;
 }
 
@@ -237,7 +239,11 @@ export class OperationPipeline {
     try {
       const handle = () => row.handle(this.#options.operations, input, call);
       // Requests without a caller change no configuration.
-      return await (row.authenticated ? currentActor.run(call.actor, handle) : handle());
+      if (!row.authenticated) return await handle();
+      const result = await currentActor.run(call.actor, handle);
+      if (call.membership.pairedDeviceId !== undefined)
+        await this.#options.noteDeviceWork(call.membership, row.operation, input, result.body);
+      return result;
     } catch (error) {
       throw withRequestLocations(row, error);
     }
