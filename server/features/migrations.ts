@@ -13,6 +13,7 @@ import { PERMISSION_RULE_TABLE } from "../repositories/permission-rules/permissi
 import { SESSION_PUSHES_TABLE } from "../repositories/remotes/session-pushes-migration.ts";
 import {
   BRANCH_PATTERN_COLUMN,
+  PROJECT_COLUMN,
   REPOSITORY_SETUP_COLUMNS,
   REPOSITORY_TABLES,
   TRUST_COLUMNS,
@@ -60,6 +61,7 @@ export const MIGRATIONS = orderMigrations([
   PERMISSION_RULE_TABLE,
   LANDING_TABLES,
   PERSONAL_CREDENTIAL_TABLES,
+  PROJECT_COLUMN,
   QUOTA_TABLES,
   REPOSITORY_SETUP_COLUMNS,
   REPOSITORY_TABLES,

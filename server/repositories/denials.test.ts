@@ -28,7 +28,8 @@ test("moving a repository needs credential:manage if it keeps its credential", a
   const operations = new RepositoriesOperations(
     stub({
       registration: { locationOf: async (_tenantId: string, { location }: typeof stored) => location },
-      store: { read: async () => stored, all: async () => [], update: pass },
+      store: { read: async () => stored, all: async () => [], update: pass, sightAt: pass },
+      remotes: { of: () => ({}) },
       credentials: { find: async () => "token" },
     }),
   );

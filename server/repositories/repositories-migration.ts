@@ -64,3 +64,11 @@ export const TRUST_COLUMNS = {
   ALTER TABLE sessions ADD COLUMN authorship TEXT;
 `,
 } as const;
+
+/** Column for the project to which the consent for a repository belongs, as JSON. An existing one gets the project that is there. */
+export const PROJECT_COLUMN = {
+  database: "registry",
+  version: 34,
+  part: 2,
+  sql: "ALTER TABLE repositories ADD COLUMN project TEXT;",
+} as const;

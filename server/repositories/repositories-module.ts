@@ -63,14 +63,14 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     },
     onMoved: async (tenantId, sessionId, move) => pullRequests.followPush(tenantId, await directory.find(tenantId, sessionId), move),
   };
-  const remoteParts = createRemoteParts(context, parts, github, credentials, pushes);
+  const hostGrants = new HostGrantStore(context);
+  const remoteParts = createRemoteParts(context, parts, github, credentials, pushes, hostGrants);
   const { store, folders, remotes, names, gitAccess, mirrors, removal } = remoteParts;
   const basics = { ...context, ...parts, ...git, ...remoteParts, layout: storage.layout, devMode, github, credentials };
   const bases = baseRemotes(remotes, mirrors, devMode ? unpushedCommits : null);
   const changes = createChanges(context, git, bases);
   const conventions = new GitConventions(basics);
   const registration = new Registration(folders, networks);
-  const hostGrants = new HostGrantStore(context);
   const hosts = new CodeHosts({ ...basics, networks });
   const trust = new RepositoryTrust(basics);
   const services = { ...basics, trust, diffs: changes.diffs, conventions, registration, hostGrants, hosts };

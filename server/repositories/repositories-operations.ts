@@ -28,6 +28,7 @@ import type { HostGrantStore } from "./network-grants/host-grant-store.ts";
 import { withAccount } from "./pull-requests/host-access/gh-accounts.ts";
 import { ownLoginFor } from "./pull-requests/host-access/own-login.ts";
 import { checkSettings, isAt, newSettings, presentCloneSettings, type Registration, storedCloneSettings } from "./registration.ts";
+import { type CheckedRepositories, withConsentFor } from "./remotes/checked-repositories.ts";
 import { branchesOf } from "./remotes/mirror-git.ts";
 import type { MirrorRemoval } from "./remotes/mirror-removal.ts";
 import type { MirrorStatus, Mirrors } from "./remotes/mirrors.ts";
@@ -35,10 +36,10 @@ import { WAIT_MS } from "./remotes/mirrors.ts";
 import type { Remote } from "./remotes/remote.ts";
 import { committedPaths, workingPaths } from "./remotes/remote-paths.ts";
 import type { Credentials, Remotes } from "./remotes/remotes.ts";
-import { type RepositoryFields, type RepositoryStore, withReview, withVersions } from "./remotes/repository-store.ts";
+import { type RepositoryFields, withReview, withVersions } from "./remotes/repository-store.ts";
 
 export interface RepositoriesOptions extends Pick<ModuleContext, "now"> {
-  readonly store: RepositoryStore;
+  readonly store: CheckedRepositories;
   readonly registration: Registration;
   readonly remotes: Remotes;
   readonly mirrors: Mirrors;
@@ -62,7 +63,10 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
   async list(request: rest.RepositoriesListInput, { membership: { tenantId } }: Call) {
     const { store, remotes } = this.#options;
     const page = await pageNewestFirst(request, (before, limit) => store.list(tenantId, before, limit));
-    return listed(page, async (repository) => toView(repository, await this.#statusOf(remotes.of(tenantId, repository))));
+    return listed(page, async (stored) => {
+      const repository = (stored.kind === "folder" && (await store.read(tenantId, stored.id))) || stored;
+      return toView(repository, await this.#statusOf(remotes.of(tenantId, repository)));
+    });
   }
 
   async create({ body }: rest.RepositoriesCreateInput, call: Call) {
@@ -83,6 +87,8 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
       }
       await store.insert(tenantId, repository, call.actor, call.storeResponse(answer));
     });
+    // The first read binds the consent to the project that is there.
+    await store.read(tenantId, repository.id);
     this.#mirrorInBackground(remotes.of(tenantId, repository));
     return answer;
   }
@@ -95,7 +101,7 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
     const { store, registration, remotes, mirrors } = this.#options;
     const { tenantId } = call.membership;
     return retryOnConflict(async () => {
-      const old = await this.#find(repositoryId, call);
+      const old = found(await store.read(tenantId, repositoryId, true), "repository");
       checkPreconditions(preconditions, old.version, "repository");
       rejectFixedFields(body, old, { kind: "Remove the repository, and register it again." });
       const { name = old.name, location: given = old.location, credential = old.credential, autoReview = old.autoReview } = body;
@@ -104,14 +110,17 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
       // A credential that the repository keeps counts as named, because the new location receives it.
       await this.#check(old.kind, isMoved ? { ...body, credential } : body, call);
       if (body.autoReview) await this.#checkAutoReview(tenantId, body.autoReview);
-      const kept = isMoved ? null : old.ownLogin;
-      const wanted = { kind: old.kind, location, isTrusted: body.isTrusted ?? old.isTrusted };
-      const ownLogin = await this.#ownLogin({ ...wanted, ownLogin: kept }, body, call);
-      const reviews = { reviewedSetups: withReview(old, body.reviewedSetup), acceptedVersions: withVersions(old, body) };
-      const settings = { name, location, credential, ownLogin, autoReview, ...storedCloneSettings({ ...old, ...body }), ...reviews };
-      const repository = { ...old, ...settings, version: old.version + 1 };
-      if (isMoved) expectUnregistered(repository, await store.all(tenantId));
-      await store.update(tenantId, old, settings, call.actor);
+      if (isMoved) expectUnregistered({ ...old, location }, await store.all(tenantId));
+      const sighting = isMoved ? await store.sightAt(remotes.of(tenantId, { ...old, location, credential }), old, mirrors) : null;
+      const kept = sighting === null ? old : withConsentFor({ ...old, ownLogin: null }, sighting);
+      const wanted = { ...kept, ...kept.project, location, isTrusted: body.isTrusted ?? kept.isTrusted };
+      const ownLogin = await this.#ownLogin(wanted, body, call);
+      const reviews = { reviewedSetups: withReview(kept, body.reviewedSetup), acceptedVersions: withVersions(kept, body) };
+      const settings = { name, location, credential, ownLogin, autoReview, ...storedCloneSettings({ ...kept, ...body }), ...reviews };
+      const repository = { ...kept, ...settings, version: old.version + 1 };
+      await (sighting === null
+        ? store.update(tenantId, old, settings, call.actor)
+        : store.change(tenantId, old, settings, sighting, call.actor));
       if (repository.isTrusted !== old.isTrusted || !isDeepStrictEqual(repository.acceptedVersions, old.acceptedVersions)) {
         await this.#options.outdateAgents({ tenantId, agentTypes: [], repositoryId });
       }

@@ -19,7 +19,13 @@ import { PLATFORM_TABLES } from "./tables/platform.ts";
 import { QUOTA_TABLES } from "./tables/quota.ts";
 import { REGISTRY_TABLES } from "./tables/registries.ts";
 import { REGISTRY_TRIGGERS } from "./tables/registry-triggers.ts";
-import { BRANCH_PATTERN_COLUMN, REPOSITORY_SETUP_COLUMNS, TRUST_COLUMNS, WORKER_LABELS_COLUMN } from "./tables/repository-setup.ts";
+import {
+  BRANCH_PATTERN_COLUMN,
+  PROJECT_COLUMN,
+  REPOSITORY_SETUP_COLUMNS,
+  TRUST_COLUMNS,
+  WORKER_LABELS_COLUMN,
+} from "./tables/repository-setup.ts";
 import { ROOM_TABLES, VISITOR_USE_COLUMN } from "./tables/rooms.ts";
 import { SEARCH_TABLES } from "./tables/search.ts";
 import { SESSION_FILE_TABLES } from "./tables/session-files.ts";
@@ -56,7 +62,7 @@ export const MIGRATIONS: readonly string[] = [
     "\n",
   ),
   [TRUST_COLUMNS, STATUS_TABLES, LANDING_TABLES].join("\n"),
-  IMPORT_TIME_COLUMN,
+  [IMPORT_TIME_COLUMN, PROJECT_COLUMN].join("\n"),
 ];
 
 /** SQL for the key of the advisory lock that gateways take while they migrate. Each schema has its own. */

@@ -19,6 +19,7 @@ export interface Folder {
   readonly location: string;
   readonly isOwn?: boolean;
   readonly isTrusted?: boolean;
+  readonly hasPredecessor?: boolean;
   readonly ownLogin?: OwnLogin | null;
 }
 
@@ -26,13 +27,16 @@ export interface Folder {
 const ANY_AGENT: AgentConfig = { runtime: "acp", command: "" };
 
 /** Returns whether an agent may use the settings in the own branches of a repository. */
-export async function consentFor({ location, isOwn, isTrusted = true }: Folder, entry: AgentConfig | undefined): Promise<Consent> {
+export async function consentFor(
+  { location, isOwn, isTrusted = true, hasPredecessor }: Folder,
+  entry: AgentConfig | undefined,
+): Promise<Consent> {
   const recorded = isOwn && entry !== undefined ? await recordedTrust(entry, location) : [];
   if (recorded.includes(false)) return "denied";
-  return isTrusted || recorded.includes(true) ? "given" : "missing";
+  return isTrusted || (!hasPredecessor && recorded.includes(true)) ? "given" : "missing";
 }
 
 /** Whether git may use the settings and hooks in the `.git` of a folder. The trust that any agent has recorded counts. */
-export async function hasConsent({ location, isOwn, isTrusted = true }: Folder): Promise<boolean> {
-  return isTrusted || (isOwn === true && (await recordedTrust(ANY_AGENT, location)).includes(true));
+export async function hasConsent({ location, isOwn, isTrusted = true, hasPredecessor }: Folder): Promise<boolean> {
+  return isTrusted || (isOwn === true && !hasPredecessor && (await recordedTrust(ANY_AGENT, location)).includes(true));
 }

@@ -47,11 +47,16 @@ export function decidingPaths(folder: string): string[] {
   return DECIDING.map((path) => join(folder, ".git", path));
 }
 
+/** Returns a text that changes with `decidingPaths`; null while a change could still go unnoticed. */
+export async function stampOfFolder(folder: string): Promise<string | null> {
+  const found = await Promise.all(decidingPaths(folder).map((path) => stat(path).catch(() => null)));
+  return found.every((stats) => stats === null || isSettled(stats)) ? found.map((stats) => stats && stampOf(stats)).join() : null;
+}
+
 /** Returns the git directory of a folder and the common one. @throws GatewayError INVALID_STATE if the repository is unsuitable */
 async function gitFoldersOf(folder: string): Promise<[gitDir: string, commonDir: string]> {
   const usual = join(folder, ".git");
-  const found = await Promise.all(decidingPaths(folder).map((path) => stat(path).catch(() => null)));
-  const stamp = found.every((stats) => stats === null || isSettled(stats)) ? found.map((stats) => stats && stampOf(stats)).join() : null;
+  const stamp = await stampOfFolder(folder);
   if (suitable.use(folder) === stamp) return [usual, usual];
   const git = Git.outside(folder);
   // In a bare repository, git prints the other facts and then fails for the last one.

@@ -4,27 +4,28 @@ import type { SessionParts } from "../../sessions/session-parts.ts";
 import { FolderAccess } from "../folders/folder-access.ts";
 import type { GithubIntegration } from "../hosts/github/github-integration.ts";
 import { BranchNames } from "./branch-names.ts";
+import { CheckedRepositories, type CheckedRepositoriesOptions } from "./checked-repositories.ts";
 import { GitAccess, type GitAccessOptions } from "./git-access.ts";
 import { MirrorRemoval } from "./mirror-removal.ts";
 import { Mirrors } from "./mirrors.ts";
 import { GitProxy } from "./proxy/git-proxy.ts";
 import { Remotes, type RemotesOptions } from "./remotes.ts";
-import { RepositoryStore } from "./repository-store.ts";
 import { SessionBranches } from "./session-branches.ts";
 import { FailedPushes, recordPush } from "./session-pushes.ts";
 
 /** Creates the services that find, reach and mirror remotes. */
 export function createRemoteParts(
   { storage, gateways, config, logger, now }: ModuleContext,
-  { directory, git }: SessionParts,
+  { directory, git, outdateAgents }: SessionParts,
   github: GithubIntegration,
   credentials: RemotesOptions["credentials"],
   pushes: Pick<GitAccessOptions, "push" | "onPush" | "onMoved">,
+  hostGrants: CheckedRepositoriesOptions["hostGrants"],
 ) {
   const { layout } = storage;
   const { devMode, repositoryRoots, dataDir } = config;
-  const store = new RepositoryStore(storage);
   const folders = new FolderAccess({ devMode, repositoryRoots, dataFolders: [dataDir, layout.files], isCluster: gateways.isCluster });
+  const store = new CheckedRepositories({ storage, folders, hostGrants, outdateAgents });
   const remotes = new Remotes({ layout, store, folders, github, credentials, devMode });
   const branches = new SessionBranches(
     layout,

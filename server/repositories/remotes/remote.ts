@@ -17,6 +17,8 @@ export interface Remote {
   readonly isOwn?: boolean;
   /** See `Repository.isTrusted`. Use `hasConsent`, which also counts the trust that agents have recorded. */
   readonly isTrusted?: boolean;
+  /** See `Project`. */
+  readonly hasPredecessor?: boolean;
   /** URLs that a registered repository had before it moved. Only the remote of a session has them. */
   readonly formerLocations?: readonly string[];
   /** Absolute path of its mirror, which may not exist yet. The mirror has the remote's `refs/heads` and `refs/tags`, and its HEAD. */

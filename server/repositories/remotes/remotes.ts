@@ -74,7 +74,10 @@ export class Remotes {
   }
 
   /** Returns the remote of a repository, without checking its folder. */
-  of(tenantId: string, { id, name, kind, location, credential, ownLogin, setupCommand, copyFiles, isTrusted }: RepositoryFields): Remote {
+  of(
+    tenantId: string,
+    { id, name, kind, location, credential, ownLogin, setupCommand, copyFiles, isTrusted, project }: RepositoryFields,
+  ): Remote {
     const mirror = this.#options.layout.mirror(tenantId, id);
     const own = kind === "folder" && this.#options.devMode && { isOwn: true };
     return {
@@ -85,6 +88,7 @@ export class Remotes {
       location,
       ...own,
       isTrusted,
+      ...(project?.hasPredecessor && { hasPredecessor: true }),
       mirror,
       credential,
       ownLogin,

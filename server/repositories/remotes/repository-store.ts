@@ -8,6 +8,14 @@ import type { OwnLogin } from "../folders/consent.ts";
 import { deleteRulesIn } from "../permission-rules/permission-rules.ts";
 import type { Remote } from "./remote.ts";
 
+/** The project at the location of a repository, to which its consent belongs. */
+export interface Project {
+  /** Commits by which it is recognized. Without any, a text that identifies the git directory of its folder. */
+  readonly marks: readonly string[];
+  /** Set if another project was there before, to which the trust that agents have recorded for the path may belong. */
+  readonly hasPredecessor?: true;
+}
+
 /** Fields of a repository that people can change. */
 export interface RepositorySettings {
   readonly name: string;
@@ -34,6 +42,8 @@ export interface RepositorySettings {
 
 export interface RepositoryFields extends RepositorySettings, Pick<Remote, "kind"> {
   readonly id: string;
+  /** Null or absent until it is examined. */
+  readonly project?: Project | null;
   readonly createdBy: string;
   /** Unix milliseconds. */
   readonly createdAt: number;
@@ -64,7 +74,7 @@ const SETTINGS: Columns<RepositorySettings> = {
   acceptedVersions: json("accepted_versions"),
 };
 
-const FIELDS: Columns<RepositoryFields> = {
+const FIELDS: Columns<Omit<RepositoryFields, "project">> = {
   ...SETTINGS,
   id: "id",
   kind: "kind",
@@ -73,7 +83,7 @@ const FIELDS: Columns<RepositoryFields> = {
   version: "version",
 };
 
-const COLUMNS: Columns<StoredRepository> = { ...FIELDS, number: "number" };
+const COLUMNS: Columns<StoredRepository> = { ...FIELDS, project: json("project"), number: "number" };
 
 /** Number of reviews that are remembered, so that a session on an older branch does not report its file. */
 const MAX_REVIEWS = 20;
@@ -124,15 +134,29 @@ export class RepositoryStore {
     await this.#change(tenantId, statement, actor, repositoryEntry("repository.created", null, repository), then);
   }
 
-  /** @throws StorageError `condition` if the repository has changed since it was read, or if another one has the location */
-  async update(tenantId: string, repository: RepositoryFields, settings: RepositorySettings, actor: Actor): Promise<void> {
+  /**
+   * @param then further statements of the transaction
+   * @throws StorageError `condition` if the repository has changed since it was read, or if another one has the location
+   */
+  async update(
+    tenantId: string,
+    repository: RepositoryFields,
+    settings: RepositorySettings,
+    actor: Actor,
+    then: readonly Statement[] = [],
+  ): Promise<void> {
     const { assignments, values } = toSql(SETTINGS, settings);
     const statement = {
       sql: `UPDATE repositories SET ${assignments}, version = version + 1 WHERE id = ? AND version = ?
         AND NOT EXISTS (SELECT 1 FROM repositories AS other WHERE other.location = ? AND other.id <> ?)`,
       params: [...values, repository.id, repository.version, settings.location, repository.id],
     };
-    await this.#change(tenantId, statement, actor, repositoryEntry("repository.changed", repository, { ...repository, ...settings }));
+    await this.#change(tenantId, statement, actor, repositoryEntry("repository.changed", repository, { ...repository, ...settings }), then);
+  }
+
+  /** Stores the project of a repository, unless that has changed since it was read. The version stays. */
+  async setProject(tenantId: string, { id, version }: RepositoryFields, project: Project): Promise<void> {
+    await this.#storage.transact({ kind: "registry", tenantId }, [setProject({ id, version }, project)]);
   }
 
   /** @throws StorageError `condition` if the repository has changed since it was read */
@@ -149,6 +173,11 @@ export class RepositoryStore {
   async #query(tenantId: string, sql: string, params: SqlValue[]): Promise<StoredRepository[]> {
     return fromRows(COLUMNS, await this.#storage.query({ kind: "registry", tenantId }, sql, params));
   }
+}
+
+/** Returns the statement that stores the project of a repository in one of its versions. */
+export function setProject({ id, version }: Pick<RepositoryFields, "id" | "version">, project: Project): Statement {
+  return { sql: "UPDATE repositories SET project = ? WHERE id = ? AND version = ?", params: [JSON.stringify(project), id, version] };
 }
 
 function repositoryEntry(

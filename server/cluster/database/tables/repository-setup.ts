@@ -21,3 +21,8 @@ export const TRUST_COLUMNS = inByteOrder(`
   ${tenantView("repositories")}
   ALTER TABLE registry_sessions ADD authorship text;
   ${tenantView("sessions")}`);
+
+/** Column for the project to which the consent for a repository belongs. */
+export const PROJECT_COLUMN = inByteOrder(`
+  ALTER TABLE registry_repositories ADD project text;
+  ${tenantView("repositories")}`);
