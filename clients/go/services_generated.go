@@ -3890,7 +3890,13 @@ func (s *PairedDevicesService) ListAll(ctx context.Context, params PairedDevices
 	return items[*PairedDevice](ctx, s.client, &call{route: "GET /api/v1/paired-devices", params: params, statuses: []int{200}, options: options})
 }
 
-// Delete revokes a paired device. Closes its connections, and ends its push messages.
+// Delete revokes a paired device. Closes its connections, ends its push messages, and stops what it has started:
+//
+//   - the turns that it has sent, steered or edited, also queued ones
+//   - the terminals that it has opened or typed into
+//   - its landings, reviews, comparisons, automatic merges and runs of automations
+//
+// The automations that it has created, changed or resumed are paused, and their runs are cancelled.
 //
 // `DELETE /api/v1/paired-devices/{pairedDeviceId}`.
 func (s *PairedDevicesService) Delete(ctx context.Context, pairedDeviceID string, options ...CallOption) error {

@@ -109,7 +109,13 @@ export class StartedTarget implements Target {
     if (this.#options.gateway === null) throw new MissingPrerequisite("Requires a gateway: use --start.");
     const store: Record<string, string> =
       this.#options.concordance === null ? {} : { CONCORDANCE_URL: (await cluster.get()).urls.join(","), CONCORDANCE_API_KEY: KEYS.full };
-    const own = { DEV_MODE: "false", CREDIT_GRANTS: "tenant", AUTH_URL: this.#issuer.url, AGENTS_FILE: agentsIn(this.#folder) };
+    const own = {
+      DEV_MODE: "false",
+      CREDIT_GRANTS: "tenant",
+      AUTH_URL: this.#issuer.url,
+      AUTH_AUDIENCE: "*",
+      AGENTS_FILE: agentsIn(this.#folder),
+    };
     const REPOSITORY_ROOTS = `*=${repositoriesIn(this.#folder)}`;
     return GatewayServer.start(this.#options.gateway, { ...this.#options.env, ...own, REPOSITORY_ROOTS, ...store, ...env });
   }

@@ -12332,9 +12332,6 @@ let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.omitPersonal === undefined){
-data.omitPersonal = false;
-}
 let missing0;
 if(((data.message === undefined) && (missing0 = "message")) || ((data.tree === undefined) && (missing0 = "tree"))){
 validate_whole_NewCommit.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
@@ -12442,12 +12439,17 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.omitPersonal !== undefined){
 const _errs11 = errors;
 if(typeof data.omitPersonal !== "boolean"){
 validate_whole_NewCommit.errors = [{instancePath:instancePath+"/omitPersonal",schemaPath:"#/properties/omitPersonal/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs11 === errors;
+}
+else {
+var valid0 = true;
+}
 if(valid0){
 if(data.skipHooks !== undefined){
 const _errs13 = errors;

@@ -1210,7 +1210,7 @@ export interface SessionCommitsCreateInput {
    * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
    */
   prefer?: string;
-  body: WithDefaults<NewCommit, "omitPersonal">;
+  body: NewCommit;
 }
 
 export type SessionCommitsCreateResult = { status: 200; body: CommitReceipt };
@@ -6131,7 +6131,14 @@ export interface PairedDevicesOperations<Call> {
   /** Lists the paired devices, oldest first. */
   readonly list: (input: PairedDevicesListInput, call: Call) => Promise<PairedDevicesListResult>;
 
-  /** Revokes a paired device. Closes its connections, and ends its push messages. */
+  /**
+   * Revokes a paired device. Closes its connections, ends its push messages, and stops what it has started:
+   * - the turns that it has sent, steered or edited, also queued ones
+   * - the terminals that it has opened or typed into
+   * - its landings, reviews, comparisons, automatic merges and runs of automations
+   *
+   * The automations that it has created, changed or resumed are paused, and their runs are cancelled.
+   */
   readonly delete: (input: PairedDevicesDeleteInput, call: Call) => Promise<PairedDevicesDeleteResult>;
 }
 

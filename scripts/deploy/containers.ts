@@ -82,7 +82,7 @@ export async function expectMoveToWorkers({ shared, move, front, worker }: Deplo
   onTestFinished(() => postgres.stop());
   await postgres.query("CREATE DATABASE diminuendo");
   const token = await issuer.token({ user: "ada", tenant: "main" });
-  const variables = { AUTH_URL: issuer.url, TAKEOVER_TIME: "600000", DRAIN_DELAY: "0", LOG_LEVEL: "warn" };
+  const variables = { AUTH_URL: issuer.url, AUTH_AUDIENCE: "*", TAKEOVER_TIME: "600000", DRAIN_DELAY: "0", LOG_LEVEL: "warn" };
   const start = await prepareImage(folder, variables);
 
   const gateway = await whenReady(start(shared));

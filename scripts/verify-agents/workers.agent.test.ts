@@ -42,6 +42,7 @@ async function startCluster(model: ScriptedModel, issuer: Issuer): Promise<Local
   const env = {
     NODE_ENV: "production",
     AUTH_URL: issuer.url,
+    AUTH_AUDIENCE: "*",
     AGENTS_FILE: join(cluster.folder, "agents.json"),
     ANTHROPIC_API_KEY: API_KEY,
     SANDBOX: "required",

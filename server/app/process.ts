@@ -68,7 +68,7 @@ export async function main({ config, listener }: Bootstrap, onBuilt?: () => Prom
   for (const path of missing) logger.warn({ path }, "a database is missing or outdated");
   const files = cluster?.storage.files.keys;
   const identity = await identityFor(config, cluster ?? ALONE, files, logger);
-  const verifier = identity ?? (await verifierFor(config, cluster ?? ALONE, files, logger));
+  const verifier = identity ?? (await orExit(() => verifierFor(config, cluster ?? ALONE, files, logger)));
   const app = await startApp({
     config,
     listener,
@@ -113,7 +113,7 @@ async function identityFor(
   if (builtinIdentity === null) return null;
   const { BuiltinIdentity } = await import("../identity/builtin/builtin-identity.ts");
   const { filesDir = dataDir, databaseUrl = null } = cluster ?? {};
-  return BuiltinIdentity.open({ config: builtinIdentity, filesDir, files, databaseUrl, gateways, logger, now: Date.now });
+  return new BuiltinIdentity({ config: builtinIdentity, filesDir, files, databaseUrl, gateways, logger, now: Date.now });
 }
 
 async function verifierFor(config: Config, gateways: Gateways, files: SmallFiles | undefined, logger: Logger): Promise<TokenVerifier> {

@@ -51,7 +51,10 @@ class Stage {
 
   static async set(victims: number): Promise<Stage> {
     const [issuer, dataDir] = [await TestIssuer.start(), await temporaryFolder()];
-    const gateway = await GatewayProcess.start({ dataDir, env: { DEV_MODE: "false", AUTH_URL: issuer.url, HOST: "127.0.0.1" } });
+    const gateway = await GatewayProcess.start({
+      dataDir,
+      env: { DEV_MODE: "false", AUTH_URL: issuer.url, AUTH_AUDIENCE: "*", HOST: "127.0.0.1" },
+    });
     const tenant = async (tenantId: string): Promise<Tenant> => {
       const token = await issuer.token({ tenant_id: tenantId });
       const client = await TestClient.connect(gateway.url, token);

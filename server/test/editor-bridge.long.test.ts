@@ -39,7 +39,7 @@ async function bridged(url: string, args: readonly string[], options: OfficialCl
 /** A gateway that asks for tokens, and who makes them. */
 async function guarded(): Promise<{ gateway: GatewayProcess; issuer: TestIssuer }> {
   const issuer = await TestIssuer.start();
-  const env = { DEV_MODE: "false", AUTH_URL: issuer.url, HOST: "127.0.0.1" };
+  const env = { DEV_MODE: "false", AUTH_URL: issuer.url, AUTH_AUDIENCE: "*", HOST: "127.0.0.1" };
   return { gateway: await GatewayProcess.start({ dataDir: await temporaryFolder(), env }), issuer };
 }
 

@@ -373,7 +373,7 @@ test("an issuer of tokens that is not there is said so, and whoever was let in b
   const issuer = await TestIssuer.start();
   const gateway = await GatewayProcess.start({
     dataDir: await temporaryFolder(),
-    env: { DEV_MODE: "false", AUTH_URL: issuer.url, HOST: "127.0.0.1" },
+    env: { DEV_MODE: "false", AUTH_URL: issuer.url, AUTH_AUDIENCE: "*", HOST: "127.0.0.1" },
   });
   issuer.answer = { status: 503, body: "" };
   const response = await fetch(`${gateway.url}/ready`);

@@ -24,7 +24,7 @@ test("a purge that is killed in each of its steps ends the agents, and leaves no
   const issuer = await TestIssuer.start();
   const tokenOf = (tenantId: string, sub: string) => issuer.token({ tenant_id: tenantId, sub });
   const [olga, ada, gil] = [await tokenOf("staff", "olga"), await tokenOf("acme", "ada"), await tokenOf("globex", "gil")];
-  const access = { DEV_MODE: "false", AUTH_URL: issuer.url, OPERATORS: "olga" };
+  const access = { DEV_MODE: "false", AUTH_URL: issuer.url, AUTH_AUDIENCE: "*", OPERATORS: "olga" };
   const killer = { KILL_SEED: String(sample.seed), KILL_AFTER: JSON.stringify(KILL_AFTER), NODE_OPTIONS: `--import=${KILLER}` };
   const env = { ...access, AGENTS_FILE: agents, LOG_LEVEL: "error", ...killer };
   const gateway = await GatewayProcess.start({ dataDir, env });

@@ -87,6 +87,7 @@ test("a page of an origin that is not allowed is rejected by a gateway that is n
   const gateway = await GatewayProcess.start({
     DEV_MODE: "false",
     AUTH_URL: "http://127.0.0.1:9",
+    AUTH_AUDIENCE: "*",
     HOST: "127.0.0.1",
     ALLOWED_ORIGINS: "https://app.example.com",
   });

@@ -14,7 +14,7 @@ const keys = JSON.stringify({ keys: [{ ...(await exportJWK(publicKey)), kid: "k"
 const provider = createServer((_request, response) => response.setHeader("content-type", "application/json").end(keys));
 await once(provider.listen(0, "127.0.0.1"), "listening");
 const issuer = `http://127.0.0.1:${(provider.address() as AddressInfo).port}`;
-const sharedGateway = shareGateway({ DEV_MODE: "false", AUTH_URL: issuer, HOST: "127.0.0.1" });
+const sharedGateway = shareGateway({ DEV_MODE: "false", AUTH_URL: issuer, AUTH_AUDIENCE: "*", HOST: "127.0.0.1" });
 
 afterAll(() => {
   provider.closeAllConnections();

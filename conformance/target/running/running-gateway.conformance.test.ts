@@ -103,7 +103,12 @@ describe("a gateway with authentication and the test agents", async () => {
   const [issuer, folder] = await Promise.all([Issuer.start(), TemporaryFolder.make("agents")]);
   const agents = join(folder.path, "agents.json");
   await writeFile(agents, (await suite("agents")).output);
-  const gateway = await GatewayServer.start(OWN_GATEWAY, { DEV_MODE: "false", AUTH_URL: issuer.url, AGENTS_FILE: agents });
+  const gateway = await GatewayServer.start(OWN_GATEWAY, {
+    DEV_MODE: "false",
+    AUTH_URL: issuer.url,
+    AUTH_AUDIENCE: "*",
+    AGENTS_FILE: agents,
+  });
   const { url } = gateway.process;
   const [ada, ben] = await Promise.all([issuer.token({ user: "ada", tenant: "acme" }), issuer.token({ user: "ben", tenant: "globex" })]);
   afterAll(async () => void (await Promise.all([gateway.end(), issuer.end(), folder.remove()])));

@@ -2,11 +2,14 @@ import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import { withoutSlash } from "../util/text.ts";
 import { type Env, httpUrl, list, type Variables, valueOrDefault } from "./variables.ts";
 
+export const MISSING_AUDIENCE =
+  "AUTH_AUDIENCE: is missing. Set it to the audience of the tokens for the gateway, or to * to accept all tokens of the issuer.";
+
 /** Configuration of an issuer's tokens. */
 export interface IssuerConfig {
   /** URL of the issuer's key set; null to use discovery. */
   jwksUrl: string | null;
-  /** Accepted audiences; `*` for any; null for the audience of the first accepted token. */
+  /** Accepted audiences; `*` for any; null for those that an earlier release has stored. */
   authAudience: readonly string[] | "*" | null;
   /** Name of the claim with the tenant ID. */
   authTenantClaim: string;
@@ -116,10 +119,7 @@ function readNamedIssuers(env: Variables, entries: readonly string[], first: str
     const own: string[] = [];
     const variables = Object.fromEntries(ISSUER_VARIABLES.map((variable) => [variable, (env as Env)[`${variable}_${suffix}`]]));
     const issuer = readIssuer(variables, own, `the issuer ${authUrl}`);
-    if (issuer.authAudience === null)
-      own.push(
-        "AUTH_AUDIENCE: is missing. Set it to the audience of the tokens for the gateway, or to * to accept all tokens of the issuer.",
-      );
+    if (issuer.authAudience === null) own.push(MISSING_AUDIENCE);
     problems.push(...own.map((problem) => problem.replace(new RegExp(`\\b(${ISSUER_VARIABLES.join("|")})\\b`, "g"), `$1_${suffix}`)));
     return [{ name, authUrl, ...issuer }];
   });

@@ -139,7 +139,7 @@ const EXTERNAL_PROVIDER = {
   JWKS_URL: { about: "address of the issuer's keys, if they are at neither place" },
   AUTH_AUDIENCE: {
     about:
-      "accepted `aud` values, separated by commas; `*` accepts any. Without it, the gateway stores the audience of the first accepted token and requires it from then on. The MCP endpoint also accepts [tokens for its own URL](../operate/sign-in.md#mcp-clients)",
+      "accepted `aud` values, separated by commas; `*` accepts any. Required with `AUTH_URL`, unless an earlier release has stored an audience. The MCP endpoint also accepts [tokens for its own URL](../operate/sign-in.md#mcp-clients)",
   },
   AUTH_TENANT_CLAIM: { default: "tenant_id", about: "claim that holds the tenant" },
   AUTH_EMAIL_CLAIM: { default: "email", about: "claim that holds the email address" },

@@ -11,10 +11,6 @@ export interface Claims extends Partial<SignIn> {
   tenantId: string;
   /** Unix milliseconds; null if the token does not expire. */
   expiresAt: number | null;
-  /** Audiences of the token, if they are checked. */
-  audiences?: readonly string[];
-  /** Name of the issuer; undefined for the first one. */
-  issuer?: string;
   /** Present in the token of an application, which is valid only at the MCP endpoint, and only with these permissions. */
   scopes?: readonly Permission[];
 }

@@ -5,7 +5,7 @@ import type { Claims } from "../../core/request/membership.ts";
 import { identityFolder } from "../../core/storage/data-folder/layout.ts";
 import type { Gateways } from "../../core/util/gateways.ts";
 import type { SmallFiles } from "../../core/util/small-files.ts";
-import { AudienceGuard, audienceFile } from "../people/auth/audience-guard.ts";
+import { AudienceGuard } from "../people/auth/audience-guard.ts";
 import type { TokenVerifier } from "../people/auth/authenticator.ts";
 import { IssuerKeys } from "../people/auth/issuer-keys.ts";
 import { JwtVerifier } from "../people/auth/jwt-verifier.ts";
@@ -50,7 +50,7 @@ export class BuiltinIdentity implements TokenVerifier {
   /** End of the last `erase`, as they must not overlap. */
   #erasing: Promise<void> = Promise.resolve();
 
-  private constructor(options: BuiltinIdentityOptions, audience: AudienceGuard) {
+  constructor(options: BuiltinIdentityOptions) {
     const { config, now } = options;
     const issuer = `${config.publicUrl}${AUTH_PATH}`;
     const process = () => this.#process;
@@ -68,7 +68,7 @@ export class BuiltinIdentity implements TokenVerifier {
     this.#verifier = new JwtVerifier({
       issuer,
       keys,
-      audience,
+      audience: new AudienceGuard([AUDIENCE]),
       resource: mcpResource(config.publicUrl),
       claimNames: { tenant: "tenant_id", email: "email" },
       tenant: null,
@@ -76,14 +76,6 @@ export class BuiltinIdentity implements TokenVerifier {
       gateways: options.gateways,
       now,
     });
-  }
-
-  static async open(options: BuiltinIdentityOptions): Promise<BuiltinIdentity> {
-    const { config, filesDir, logger } = options;
-    const issuer = `${config.publicUrl}${AUTH_PATH}`;
-    const file = audienceFile(filesDir);
-    const clock = () => performance.now();
-    return new BuiltinIdentity(options, await AudienceGuard.open({ configured: [AUDIENCE], issuer, file, logger, clock }));
   }
 
   get publicUrl(): string {

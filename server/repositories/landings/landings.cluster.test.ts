@@ -21,7 +21,15 @@ test.each(["SIGTERM", "SIGKILL"] as const)("a landing moves to a new worker afte
   const env = { INTEGRATION_NETWORKS: "127.0.0.1", HOST: "127.0.0.1", SANDBOX: "off" };
   const front = await cluster.start({ withTokens: true, catalogue: new AgentCatalogue(agents), env: { ...env, GATEWAY_ROLE: "front" } });
   // Workers verify no tokens, so any URL serves as their issuer.
-  const ofWorker = { ...env, GATEWAY_ROLE: "worker", DEV_MODE: "false", AUTH_URL: server.url, AGENTS_FILE, DRAIN_TIME: "1000" };
+  const ofWorker = {
+    ...env,
+    GATEWAY_ROLE: "worker",
+    DEV_MODE: "false",
+    AUTH_URL: server.url,
+    AUTH_AUDIENCE: "*",
+    AGENTS_FILE,
+    DRAIN_TIME: "1000",
+  };
   let worker = await cluster.spawn(ofWorker);
   const api = landingClient(front, "acme~ada");
   const repository = await api.post("/repositories", { kind: "git", location, testCommand: `${gates.at("test")}; ${TEST_COMMAND}` });

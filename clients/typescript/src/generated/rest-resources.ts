@@ -7652,7 +7652,12 @@ export class PairedDevicesRest {
   }
 
   /**
-   * Revokes a paired device. Closes its connections, and ends its push messages.
+   * Revokes a paired device. Closes its connections, ends its push messages, and stops what it has started:
+   * - the turns that it has sent, steered or edited, also queued ones
+   * - the terminals that it has opened or typed into
+   * - its landings, reviews, comparisons, automatic merges and runs of automations
+   *
+   * The automations that it has created, changed or resumed are paused, and their runs are cancelled.
    *
    * `DELETE /api/v1/paired-devices/{pairedDeviceId}`.
    */

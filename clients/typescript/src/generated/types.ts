@@ -6143,9 +6143,12 @@ export interface NewCommit {
   message: string;
   /** Tree of the working files that was reviewed: `to` of the changes. */
   tree: GitObjectId;
-  /** Files with uncommitted changes to commit. By default all but an agent's local settings. A renamed file needs both of its paths. */
+  /** Files with uncommitted changes to commit. By default all but the `personal` ones. A renamed file needs both of its paths. */
   paths?: WorkspacePath[];
-  /** If true, all `personal` files stay uncommitted. Fails with `INVALID_MESSAGE` together with `paths`. */
+  /**
+   * Whether a commit without `paths` leaves all `personal` files uncommitted, as it does by default. If false, it leaves out only an agent's
+   * local settings. True fails with `INVALID_MESSAGE` together with `paths`.
+   */
   omitPersonal?: boolean;
   /** If true, no hook runs. */
   skipHooks?: boolean;
@@ -7763,6 +7766,10 @@ export interface Repository {
    * False until somebody agrees that agents and git use the repository's own hooks, MCP servers and similar settings. Meanwhile only an
    * agent uses them in which the gateway's user has trusted the folder. Absent means true.
    *
+   * Consent belongs to the project, which is recognized by its first commits. If the folder has another project, this becomes false, and the
+   * trust that agents have recorded stops counting. The repository also loses its commands, `copyFiles`, `ownLogin`, `acceptedVersions`,
+   * permission rules and permitted hosts.
+   *
    * An agent in which the user has marked the folder as untrusted never uses them. OpenCode records no trust.
    *
    * Until then, git uses the user's global settings and hooks, but only the harmless settings of a folder's own `.git/config`. This has the
@@ -7861,6 +7868,9 @@ export interface RepositoryPatch {
   /**
    * New path or URL, which is checked like that of a new repository of the same kind. Existing sessions then fetch from it, and push and
    * deliver to it. If the repository keeps a credential, the caller also needs `credential:manage`.
+   *
+   * If it has another project, or cannot be fetched within 5 seconds, the repository loses its consent as described for `isTrusted`. The
+   * other fields of the request still apply.
    *
    * In existing clones, the last 20 former URLs lead to the new location too. The gateway keeps following a pull request if it has the same
    * number there.

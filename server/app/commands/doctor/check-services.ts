@@ -1,6 +1,8 @@
 import { ConcordanceClient } from "#concordance-client";
+import { MISSING_AUDIENCE } from "../../../core/config/authentication.ts";
 import type { Config } from "../../../core/config/environment.ts";
 import type { Finding } from "../../../core/observability/finding.ts";
+import { storedAudiences } from "../../../identity/people/auth/audience-guard.ts";
 import { IssuerKeys } from "../../../identity/people/auth/issuer-keys.ts";
 
 /** Time limit of the configuration store, in ms. */
@@ -50,4 +52,14 @@ async function checkIssuer({ authUrl, jwksUrl }: { authUrl: string; jwksUrl: str
     const remedy = "Correct AUTH_URL or JWKS_URL. docs/operate/sign-in.md has the values of common providers.";
     return { check: "sign-in", status: "failed", message: (error as Error).message, remedy };
   }
+}
+
+type AudienceConfig = Pick<Config, "devMode" | "authUrl" | "authAudience" | "dataDir" | "cluster">;
+
+/** Checks that an external issuer has an audience. */
+export async function checkAudience({ devMode, authUrl, authAudience, dataDir, cluster }: AudienceConfig): Promise<Finding[]> {
+  if (devMode || authUrl === null || authAudience !== null) return [];
+  if ((await storedAudiences(cluster?.filesDir ?? dataDir, authUrl).catch(() => null)) !== null) return [];
+  // A cluster may have stored one in its database.
+  return [{ check: "sign-in", status: cluster === null ? "failed" : "warning", message: MISSING_AUDIENCE }];
 }

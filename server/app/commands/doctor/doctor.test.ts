@@ -12,7 +12,7 @@ import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
 import { checkAgents as check } from "./check-agents.ts";
 import { checkDisk, spaceFinding } from "./check-disk.ts";
 import { checkPort } from "./check-port.ts";
-import { checkIssuers, checkStore } from "./check-services.ts";
+import { checkAudience, checkIssuers, checkStore } from "./check-services.ts";
 import { checkSizes } from "./check-sizes.ts";
 
 const MIB = 1024 * 1024;
@@ -115,6 +115,14 @@ test("a store or an issuer that cannot be reached is named", async () => {
     builtinIdentity: null,
   });
   expect(issuer).toMatchObject([{ status: "failed", message: expect.stringContaining(address) }]);
+});
+
+test("an external issuer needs an audience, either configured or stored", async () => {
+  const config = { devMode: false, authUrl: "https://id.example", authAudience: null, dataDir: await temporaryFolder(), cluster: null };
+  expect(await checkAudience(config)).toMatchObject([{ status: "failed", message: expect.stringContaining("AUTH_AUDIENCE") }]);
+  expect(await checkAudience({ ...config, authAudience: "*" })).toEqual([]);
+  await writeFile(join(config.dataDir, "audiences.json"), '{"https://id.example":["gateway"]}');
+  expect(await checkAudience(config)).toEqual([]);
 });
 
 test("an OPENAI_BASE_URL that the assistant does not use is a warning", async () => {

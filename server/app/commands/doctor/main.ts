@@ -8,7 +8,7 @@ import { checkRepositoryRoots, checkRooms } from "./check-paths.ts";
 import { checkPort } from "./check-port.ts";
 import { checkRateLimits } from "./check-rate-limits.ts";
 import { checkSandbox } from "./check-sandbox.ts";
-import { checkIssuers, checkStore } from "./check-services.ts";
+import { checkAudience, checkIssuers, checkStore } from "./check-services.ts";
 import { checkSizes } from "./check-sizes.ts";
 import { checkUpgrade } from "./check-upgrade.ts";
 
@@ -38,6 +38,7 @@ async function examine(env: NodeJS.ProcessEnv): Promise<Finding[]> {
   const results = await Promise.all([
     checkPort(config, config.publicUrl),
     checkIssuers(config),
+    checkAudience(config),
     // A front runs no agents.
     ...(config.role === "front" ? [] : [checkAgents(config, env), checkSandbox(config)]),
     checkRateLimits(config),

@@ -101,7 +101,15 @@ test("acknowledged turns, saves and commits survive kills, lost disks, outages, 
   const env = { OBJECTS_URL: bucket.url, INTEGRATION_NETWORKS: "127.0.0.1" };
   const front = await cluster.start({ withTokens: true, catalogue: new AgentCatalogue(AGENTS), env: { ...env, GATEWAY_ROLE: "front" } });
   // Workers verify no tokens, so any URL serves as their issuer.
-  const ofWorker = { ...env, GATEWAY_ROLE: "worker", DEV_MODE: "false", AUTH_URL: server.url, AGENTS_FILE: agentsFile, DRAIN_TIME: "1000" };
+  const ofWorker = {
+    ...env,
+    GATEWAY_ROLE: "worker",
+    DEV_MODE: "false",
+    AUTH_URL: server.url,
+    AUTH_AUDIENCE: "*",
+    AGENTS_FILE: agentsFile,
+    DRAIN_TIME: "1000",
+  };
   const startWorker = () => cluster.spawn({ ...ofWorker, HOST: "127.0.0.1" });
   const workers = await Promise.all([startWorker(), startWorker()]);
   const location = await server.add("acme/shop");

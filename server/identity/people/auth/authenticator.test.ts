@@ -3,16 +3,15 @@ import { Member } from "../../../core/request/membership.ts";
 import { keyWithout, outcomeOf, stub } from "../../../core/request/testing/access-checks.ts";
 import { OpenAccess } from "../access/open-access.ts";
 import { Authenticator } from "./authenticator.ts";
-import { IssuerRouter } from "./token-verifier.ts";
 
 const ADA = new Member("ada", "acme", "", "owner");
 const CLAIMS = { tenantId: "acme", userId: "ada", email: "", expiresAt: 9 };
 
 /** Returns an authenticator that takes `key` for an API key of `ada`, and any other token for her claims. */
-function open(verifier: object = {}) {
+function open() {
   const membership = vi.fn(async () => ADA);
   const authenticator = new Authenticator(
-    { verify: async () => CLAIMS, ...verifier },
+    { verify: async () => CLAIMS },
     stub({ membership }),
     new OpenAccess(() => 0),
     { authenticate: (token) => (token === "key" ? Promise.resolve({ membership: keyWithout(ADA), expiresAt: null }) : null) },
@@ -35,16 +34,4 @@ test("an operator has no permission in a tenant, ends with the token, and cannot
   const { membership, expiresAt } = await authenticator.operator("token", "");
   expect([membership.actor, membership.identity.permissions, expiresAt]).toEqual(["operator:ada", [], 9]);
   expect(await outcomeOf(() => authenticator.operator("key", ""))).toMatch(/^FORBIDDEN: API keys/);
-});
-
-test("the issuer of a token decides about the admission of its bearer", async () => {
-  const refusing = (name: string) => stub({ admit: () => Promise.reject(new Error(name)) });
-  const router = new IssuerRouter(refusing("first"), new Map([["lab", refusing("lab")]]));
-  for (const [claims, name] of [
-    [CLAIMS, "first"],
-    [{ ...CLAIMS, issuer: "lab" }, "lab"],
-  ] as const) {
-    const { authenticator } = open({ verify: async () => claims, admit: router.admit.bind(router) });
-    await expect(authenticator.authenticate("token", "")).rejects.toThrow(name);
-  }
 });

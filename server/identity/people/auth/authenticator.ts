@@ -24,12 +24,6 @@ export interface TokenVerifier {
    * @throws GatewayError AUTH_FAILED, AUTH_RATE_LIMITED; SHUTTING_DOWN if no token can be verified yet
    */
   verify(token: string, address: string): Promise<Claims>;
-  /**
-   * Admits the bearer of a verified token. Implemented by verifiers whose decision depends on earlier admissions.
-   *
-   * @throws GatewayError AUTH_FAILED, and the errors of `enter`
-   */
-  admit?<T>(claims: Claims, enter: () => Promise<T>): Promise<T>;
   /** Rejects if the token issuer is unavailable. Omitted if there is no issuer. */
   check?(): Promise<void>;
 }
@@ -156,8 +150,7 @@ export class Authenticator {
     if (scopes !== undefined && !isMcp) throw new GatewayError("AUTH_FAILED", "The token is valid only at the MCP endpoint.");
     // The verifier may have answered from its cache.
     this.#access.check(claims.sessionId);
-    const enter = async () => memberOf(claims);
-    const member = await (this.#verifier.admit?.(claims, enter) ?? enter());
+    const member = await memberOf(claims);
     const key = scopes === undefined ? null : { id: APPLICATION_KEY, version: 0, permissions: new Set(scopes) };
     const isKnown = key !== null || claims.sessionId !== undefined || claims.authenticatedAt !== undefined;
     const membership = isKnown ? new CredentialAccess(member, { key, signIn: claims }) : member;

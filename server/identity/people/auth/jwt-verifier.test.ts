@@ -42,7 +42,6 @@ test.each<Algorithm>(["RS256", "PS256", "ES256", "ES384", "EdDSA"])(
       email: "ada@example.com",
       tenantId: "acme",
       expiresAt: (Math.floor(now / 1000) + 65) * 1000,
-      audiences: [],
     });
   },
 );
@@ -229,12 +228,12 @@ test("an issuer that is not there is noticed, one that has answered lately is no
   expect(issuer.fetches).toBe(fetches);
 });
 
-test("a token for the MCP endpoint has only its scopes, and does not decide the audience, even if it is the first", async () => {
+test("a token for the MCP endpoint has only its scopes", async () => {
   const issuer = await TestIssuer.start();
-  const verifier = await testVerifier(issuer.url, { env: { PUBLIC_URL: "https://agents.example.com" } });
+  const verifier = await testVerifier(issuer.url, { env: { AUTH_AUDIENCE: "gateway", PUBLIC_URL: "https://agents.example.com" } });
   const scopesFor = async (...aud: string[]) => {
     const claims = await verifier.verify(await issuer.token({ aud, scope: "session:read" }), "192.0.2.1");
-    return verifier.admit?.(claims, async () => claims.scopes ?? "all");
+    return claims.scopes ?? "all";
   };
   const resource = "https://agents.example.com/api/v1/mcp";
   expect(await scopesFor(resource, "account")).toEqual(["session:read"]);

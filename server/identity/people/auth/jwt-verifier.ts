@@ -75,16 +75,11 @@ export class JwtVerifier implements TokenVerifier {
         ...bindClaims(readClaims(payload, claimNames, tenant), binding),
         ...(hasSignIn ? readSignIn(payload) : {}),
         ...(isApplication ? { scopes: readScopes(payload) } : {}),
-        audiences,
       };
       this.#cache.set(token, claims, now());
       return claims;
     };
     return this.#attempts.run(address, verified);
-  }
-
-  admit<T>({ audiences = [], scopes }: Claims, enter: () => Promise<T>): Promise<T> {
-    return scopes === undefined ? this.#options.audience.admit(audiences, enter) : enter();
   }
 
   /**
@@ -164,5 +159,5 @@ export function bindClaims(claims: Claims, { name, names, tenants }: IssuerBindi
   }
   const userId = name + ISSUER_SEPARATOR + claims.userId;
   if (codePoints(userId) > SCALARS.UserId.maxLength) throw authFailed("The token has no valid user id in sub.");
-  return { ...claims, userId, issuer: name };
+  return { ...claims, userId };
 }

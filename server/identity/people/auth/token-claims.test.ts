@@ -31,7 +31,7 @@ test("the client ID is the audience only of a token without one", () => {
 
 test("a user ID with the name of its issuer has the usual limit, and only a whole name is reserved", () => {
   const bind = (sub: string, name: string | null) => bindClaims(read({ sub }), { name, names: ["lab", "corp"], tenants: "*" });
-  expect(bind("💡".repeat(251), "lab")).toMatchObject({ userId: `lab:${"💡".repeat(251)}`, issuer: "lab" });
+  expect(bind("💡".repeat(251), "lab")).toMatchObject({ userId: `lab:${"💡".repeat(251)}` });
   expect(() => bind("a".repeat(252), "lab")).toThrow("no valid user id");
   expect(() => bind("corp:ada", null)).toThrow("another issuer");
   for (const sub of ["labour", "a-lab:ada"]) expect(bind(sub, null).userId).toBe(sub);

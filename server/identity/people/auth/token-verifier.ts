@@ -8,7 +8,7 @@ import { truncate } from "../../../core/security/error-message.ts";
 import type { Gateways } from "../../../core/util/gateways.ts";
 import type { SmallFiles } from "../../../core/util/small-files.ts";
 import { mcpResource } from "../../provider/protocol.ts";
-import { AudienceGuard, audienceFile } from "./audience-guard.ts";
+import { AudienceGuard } from "./audience-guard.ts";
 import type { TokenVerifier } from "./authenticator.ts";
 import { IssuerKeys } from "./issuer-keys.ts";
 import { type IssuerBinding, JwtVerifier } from "./jwt-verifier.ts";
@@ -26,18 +26,15 @@ export interface TokenVerifierOptions extends Pick<ModuleContext, "logger" | "no
   clock?: () => number;
 }
 
-/** Creates the verifier for tokens of the configured issuers. */
+/** Creates the verifier for tokens of the configured issuers. @throws ConfigError if an audience is missing */
 export async function openTokenVerifier(options: TokenVerifierOptions): Promise<JwtVerifier | IssuerRouter> {
   const { issuer, config } = options;
   const { namedIssuers } = config;
   const names = namedIssuers.map(({ name }) => name);
   const first = await openVerifier(options, issuer, config, { name: null, names, tenants: config.authTenants });
   if (namedIssuers.length === 0) return first;
-  const named = namedIssuers.map(async (own) => {
-    const binding = { name: own.name, names, tenants: own.authTenants };
-    return [own.name, await openVerifier(options, own.authUrl, own, binding)] as const;
-  });
-  return new IssuerRouter(first, new Map(await Promise.all(named)));
+  const named = namedIssuers.map((own) => openVerifier(options, own.authUrl, own, { name: own.name, names, tenants: own.authTenants }));
+  return new IssuerRouter(first, await Promise.all(named));
 }
 
 async function openVerifier(
@@ -60,19 +57,12 @@ async function openVerifier(
     else logger.error({ issuer, reason: problem }, "failed to fetch the token issuer's keys");
   };
   const keys = new IssuerKeys({ issuer, jwksUrl: config.jwksUrl, onProblem, clock });
+  const audience = await AudienceGuard.open({ configured: config.authAudience, issuer, dataDir, files, logger });
   if (isPrepared) void keys.prepare();
   return new JwtVerifier({
     issuer,
     keys,
-    audience: await AudienceGuard.open({
-      configured: config.authAudience,
-      issuer,
-      file: audienceFile(dataDir),
-      files,
-      gateways,
-      logger,
-      clock,
-    }),
+    audience,
     resource: publicUrl ? mcpResource(publicUrl) : undefined,
     claimNames: { tenant: config.authTenantClaim, email: config.authEmailClaim },
     tenant: config.authTenant,
@@ -85,23 +75,17 @@ async function openVerifier(
 /** Verifies the tokens of several issuers. Each has its own keys, cache and limits, so that one that is down does not affect the others. */
 export class IssuerRouter implements TokenVerifier {
   readonly #first: JwtVerifier;
-  readonly #named: ReadonlyMap<string, JwtVerifier>;
+  readonly #all: readonly JwtVerifier[];
 
-  /** @param named verifiers by the name of their issuer */
-  constructor(first: JwtVerifier, named: ReadonlyMap<string, JwtVerifier>) {
+  constructor(first: JwtVerifier, named: readonly JwtVerifier[]) {
     this.#first = first;
-    this.#named = named;
+    this.#all = [first, ...named];
   }
 
   async verify(token: string, address: string): Promise<Claims> {
     const issuer = unverifiedIssuer(token);
     // The first one also rejects tokens of unknown issuers, and counts them as failed attempts.
     return (this.#all.find((verifier) => verifier.isOf(issuer)) ?? this.#first).verify(token, address);
-  }
-
-  admit<T>(claims: Claims, enter: () => Promise<T>): Promise<T> {
-    const { issuer } = claims;
-    return ((issuer === undefined ? undefined : this.#named.get(issuer)) ?? this.#first).admit(claims, enter);
   }
 
   /** @throws GatewayError UPSTREAM_TIMEOUT with the problems of all issuers that are unavailable */
@@ -113,10 +97,6 @@ export class IssuerRouter implements TokenVerifier {
 
   close(): void {
     for (const verifier of this.#all) verifier.close();
-  }
-
-  get #all(): JwtVerifier[] {
-    return [this.#first, ...this.#named.values()];
   }
 }
 

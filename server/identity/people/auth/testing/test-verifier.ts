@@ -21,7 +21,10 @@ export interface TestVerifierOptions {
 export async function testVerifier(issuer: string, options: TestVerifierOptions = {}): Promise<JwtVerifier | IssuerRouter> {
   const { env = {}, lines = [], now = Date.now } = options;
   const problems: string[] = [];
-  const config = { ...readAuthentication({ AUTH_URL: issuer, ...env }, problems), publicUrl: env["PUBLIC_URL"] ?? null };
+  const config = {
+    ...readAuthentication({ AUTH_URL: issuer, AUTH_AUDIENCE: "*", ...env }, problems),
+    publicUrl: env["PUBLIC_URL"] ?? null,
+  };
   if (problems.length > 0) throw new Error(problems.join("\n"));
   const dataDir = options.dataDir ?? join(await temporaryFolder(), "data");
   const logger = createLogger("trace", { write: (line) => void lines.push(JSON.parse(line) as Record<string, unknown>) });

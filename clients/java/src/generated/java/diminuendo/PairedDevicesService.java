@@ -47,7 +47,13 @@ public final class PairedDevicesService {
   }
 
   /**
-   * Revokes a paired device. Closes its connections, and ends its push messages.
+   * Revokes a paired device. Closes its connections, ends its push messages, and stops what it has started:
+   * <ul>
+   * <li>the turns that it has sent, steered or edited, also queued ones
+   * <li>the terminals that it has opened or typed into
+   * <li>its landings, reviews, comparisons, automatic merges and runs of automations
+   * </ul>
+   * <p>The automations that it has created, changed or resumed are paused, and their runs are cancelled.
    * <p><code>DELETE /api/v1/paired-devices/{pairedDeviceId}</code>.
    */
   public void delete(String pairedDeviceId, CallOption... options) {

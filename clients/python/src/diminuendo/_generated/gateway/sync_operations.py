@@ -3562,6 +3562,9 @@ class SyncRepositoriesOperations:
         - location: New path or URL, which is checked like that of a new repository of the same kind. Existing sessions then fetch from it, and push and
           deliver to it. If the repository keeps a credential, the caller also needs `credential:manage`.
 
+          If it has another project, or cannot be fetched within 5 seconds, the repository loses its consent as described for `isTrusted`. The
+          other fields of the request still apply.
+
           In existing clones, the last 20 former URLs lead to the new location too. The gateway keeps following a pull request if it has the same
           number there.
         - credential: New credential. The caller also needs `credential:manage`.
@@ -4357,8 +4360,9 @@ class SyncSessionCommitsOperations:
           different request, or if the first request is still being processed.
         - message: Message of the commit.
         - tree: Tree of the working files that was reviewed: `to` of the changes.
-        - paths: Files with uncommitted changes to commit. By default all but an agent's local settings. A renamed file needs both of its paths.
-        - omit_personal: If true, all `personal` files stay uncommitted. Fails with `INVALID_MESSAGE` together with `paths`.
+        - paths: Files with uncommitted changes to commit. By default all but the `personal` ones. A renamed file needs both of its paths.
+        - omit_personal: Whether a commit without `paths` leaves all `personal` files uncommitted, as it does by default. If false, it leaves out only an agent's
+          local settings. True fails with `INVALID_MESSAGE` together with `paths`.
         - skip_hooks: If true, no hook runs.
         - skip_signing: If true, the gateway creates no signature and accepts unsigned commits, although the user's git has `commit.gpgSign`.
         """
@@ -15424,7 +15428,12 @@ class SyncPairedDevicesOperations:
         *,
         paired_device_id: PairedDeviceId,
     ) -> None:
-        """Revokes a paired device. Closes its connections, and ends its push messages.
+        """Revokes a paired device. Closes its connections, ends its push messages, and stops what it has started:
+        - the turns that it has sent, steered or edited, also queued ones
+        - the terminals that it has opened or typed into
+        - its landings, reviews, comparisons, automatic merges and runs of automations
+
+        The automations that it has created, changed or resumed are paused, and their runs are cancelled.
 
         `DELETE /api/v1/paired-devices/{pairedDeviceId}`.
         """

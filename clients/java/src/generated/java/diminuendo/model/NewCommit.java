@@ -9,8 +9,9 @@ import java.util.Objects;
  * Request body for committing files of the workspace.
  * @param message Message of the commit.
  * @param tree Tree of the working files that was reviewed: {@code to} of the changes.
- * @param paths Files with uncommitted changes to commit. By default all but an agent's local settings. A renamed file needs both of its paths. Optional.
- * @param omitPersonal If true, all {@code personal} files stay uncommitted. Fails with {@code INVALID_MESSAGE} together with {@code paths}. Default: {@code false}. Optional.
+ * @param paths Files with uncommitted changes to commit. By default all but the {@code personal} ones. A renamed file needs both of its paths. Optional.
+ * @param omitPersonal Whether a commit without {@code paths} leaves all {@code personal} files uncommitted, as it does by default. If false, it leaves out only an agent's
+ * local settings. True fails with {@code INVALID_MESSAGE} together with {@code paths}. Optional.
  * @param skipHooks If true, no hook runs. Optional.
  * @param skipSigning If true, the gateway creates no signature and accepts unsigned commits, although the user's git has {@code commit.gpgSign}. Optional.
  */
@@ -37,9 +38,12 @@ public record NewCommit(
     public Builder message(String value) { this.message = value; return this; }
     /** Tree of the working files that was reviewed: {@code to} of the changes. */
     public Builder tree(String value) { this.tree = value; return this; }
-    /** Files with uncommitted changes to commit. By default all but an agent's local settings. A renamed file needs both of its paths. Optional. */
+    /** Files with uncommitted changes to commit. By default all but the {@code personal} ones. A renamed file needs both of its paths. Optional. */
     public Builder paths(List<String> value) { this.paths = value; return this; }
-    /** If true, all {@code personal} files stay uncommitted. Fails with {@code INVALID_MESSAGE} together with {@code paths}. Default: {@code false}. Optional. */
+    /**
+     * Whether a commit without {@code paths} leaves all {@code personal} files uncommitted, as it does by default. If false, it leaves out only an agent's
+     * local settings. True fails with {@code INVALID_MESSAGE} together with {@code paths}. Optional.
+     */
     public Builder omitPersonal(boolean value) { this.omitPersonal = value; return this; }
     /** If true, no hook runs. Optional. */
     public Builder skipHooks(boolean value) { this.skipHooks = value; return this; }

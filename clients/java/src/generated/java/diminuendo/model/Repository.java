@@ -22,6 +22,9 @@ import java.util.List;
  * @param ownLoginAccount Account of {@code gh} that the user has chosen for {@code ownLogin}. Absent if the active one is used. Optional.
  * @param isTrusted False until somebody agrees that agents and git use the repository's own hooks, MCP servers and similar settings. Meanwhile only an
  * agent uses them in which the gateway's user has trusted the folder. Absent means true.
+ * <p>Consent belongs to the project, which is recognized by its first commits. If the folder has another project, this becomes false, and the
+ * trust that agents have recorded stops counting. The repository also loses its commands, {@code copyFiles}, {@code ownLogin}, {@code acceptedVersions},
+ * permission rules and permitted hosts.
  * <p>An agent in which the user has marked the folder as untrusted never uses them. OpenCode records no trust.
  * <p>Until then, git uses the user's global settings and hooks, but only the harmless settings of a folder's own {@code .git/config}. This has the
  * following effects:
@@ -142,6 +145,9 @@ public record Repository(
     /**
      * False until somebody agrees that agents and git use the repository's own hooks, MCP servers and similar settings. Meanwhile only an
      * agent uses them in which the gateway's user has trusted the folder. Absent means true.
+     * <p>Consent belongs to the project, which is recognized by its first commits. If the folder has another project, this becomes false, and the
+     * trust that agents have recorded stops counting. The repository also loses its commands, {@code copyFiles}, {@code ownLogin}, {@code acceptedVersions},
+     * permission rules and permitted hosts.
      * <p>An agent in which the user has marked the folder as untrusted never uses them. OpenCode records no trust.
      * <p>Until then, git uses the user's global settings and hooks, but only the harmless settings of a folder's own {@code .git/config}. This has the
      * following effects:

@@ -10,6 +10,8 @@ import java.util.List;
  * @param name New display name. Optional.
  * @param location New path or URL, which is checked like that of a new repository of the same kind. Existing sessions then fetch from it, and push and
  * deliver to it. If the repository keeps a credential, the caller also needs {@code credential:manage}.
+ * <p>If it has another project, or cannot be fetched within 5 seconds, the repository loses its consent as described for {@code isTrusted}. The
+ * other fields of the request still apply.
  * <p>In existing clones, the last 20 former URLs lead to the new location too. The gateway keeps following a pull request if it has the same
  * number there. Optional.
  * @param credential New credential. The caller also needs {@code credential:manage}. Optional.
@@ -81,6 +83,8 @@ public record RepositoryPatch(
     /**
      * New path or URL, which is checked like that of a new repository of the same kind. Existing sessions then fetch from it, and push and
      * deliver to it. If the repository keeps a credential, the caller also needs {@code credential:manage}.
+     * <p>If it has another project, or cannot be fetched within 5 seconds, the repository loses its consent as described for {@code isTrusted}. The
+     * other fields of the request still apply.
      * <p>In existing clones, the last 20 former URLs lead to the new location too. The gateway keeps following a pull request if it has the same
      * number there. Optional.
      */
