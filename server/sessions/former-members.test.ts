@@ -57,18 +57,24 @@ test.each(WAYS)("a member whom %s has removed does not get private sessions back
   expect(await statuses(bob)).toEqual([200, 404, 404]);
 });
 
-test.each(WAYS)("a removal by %s deletes the MCP servers that the member has written last", async (way) => {
-  const { ada, bob, holdings, removeAndAdd } = await start();
-  const session = `sessions/${(await ada("POST", "sessions", { agentType: "scripted" })).body.id}`;
-  const lists = ["mcp-servers", "agents/scripted/mcp-servers", `${session}/mcp-servers`];
-  for (const [index, list] of lists.entries()) {
-    for (const name of ["his", "adopted"])
-      expect((await bob("PUT", `${list}/${name}${index}`, SERVER)).body).toMatchObject({ name: name + index });
-    await ada("PUT", `${list}/adopted${index}`, SERVER);
-  }
-  expect(await holdings()).toEqual(Array(3).fill("mcpServer"));
-  await removeAndAdd(way);
-  const left = await Promise.all(lists.map(async (list) => (await ada("GET", list)).body.items));
-  expect(left).toMatchObject([[{ name: "adopted0" }], [{ name: "adopted1" }], [{ name: "adopted1" }, { name: "adopted2" }]]);
-  expect(JSON.stringify(left)).not.toContain("addedBy");
-});
+test.each(WAYS)(
+  "a removal by %s: only a removal deletes the MCP servers that the member has written last, never an upgrade",
+  async (way) => {
+    const { ada, bob, holdings, removeAndAdd } = await start();
+    const session = `sessions/${(await ada("POST", "sessions", { agentType: "scripted" })).body.id}`;
+    const lists = ["mcp-servers", "agents/scripted/mcp-servers", `${session}/mcp-servers`];
+    for (const [index, list] of lists.entries()) {
+      for (const name of ["his", "adopted"])
+        expect((await bob("PUT", `${list}/${name}${index}`, SERVER)).body).toMatchObject({ name: name + index });
+      await ada("PUT", `${list}/adopted${index}`, SERVER);
+    }
+    expect(await holdings()).toEqual(Array(3).fill("mcpServer"));
+    await removeAndAdd(way);
+    const left = await Promise.all(lists.map(async (list) => (await ada("GET", list)).body.items));
+    expect(JSON.stringify(left).includes('"his')).toBe(way === "an earlier version");
+    await removeAndAdd("this version");
+    const last = await Promise.all(lists.map(async (list) => (await ada("GET", list)).body.items));
+    expect(last).toMatchObject([[{ name: "adopted0" }], [{ name: "adopted1" }], [{ name: "adopted1" }, { name: "adopted2" }]]);
+    expect(JSON.stringify(left)).not.toContain("addedBy");
+  },
+);

@@ -76,7 +76,7 @@ export interface Sessions extends SessionParts {
   readonly conversations: ConversationsService;
   readonly pauses: Pauses;
   readonly mcpConnections: McpConnections;
-  /** Ends the access and deletes the MCP servers that former members still have, for example from an earlier version. */
+  /** Ends the access that former members still have, and deletes the MCP servers that they have added during their removal. */
   readonly settleFormerMembers: (tenantId: string) => Promise<void>;
 }
 
@@ -171,9 +171,9 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
   const attemptAccess = new AttemptAccess({ storage, queue, directory, list, broadcaster, accessChanges, logger });
   const formerReaders = new FormerReaders(storage, accessChanges);
   const addedServers = new AddedServers({ storage, logger, store: parts.mcpStore, ofTenant: tenantServers, directory });
-  const endingsOf = async (tenantId: string, userIds: readonly string[], actor: Actor) => [
+  const endingsOf = async (tenantId: string, userIds: readonly string[], actor: Actor, isRemoval: boolean) => [
     ...(await formerReaders.exclude(tenantId, userIds, actor)),
-    ...(await addedServers.deletionsOf(tenantId, userIds, actor)),
+    ...(await addedServers.deletionsOf(tenantId, userIds, actor, isRemoval)),
   ];
   const { defaultVisibility } = settings;
   const { configuration } = settings;
@@ -270,7 +270,7 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
     mcpConnections,
     async settleFormerMembers(tenantId: string) {
       const former = await formerMembers(storage, tenantId);
-      const statements = former.length === 0 ? [] : await endingsOf(tenantId, former, BY_GATEWAY);
+      const statements = former.length === 0 ? [] : await endingsOf(tenantId, former, BY_GATEWAY, false);
       if (statements.length > 0)
         await storage.transact({ kind: "registry", tenantId }, [...statements, ...former.map(hideDeletedSessions)]);
     },
@@ -341,7 +341,7 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
     onMemberRemoval: async (tenantId, userId, actor) => [
       deleteLimitsOf(userId),
       hideDeletedSessions(userId),
-      ...(await endingsOf(tenantId, [userId], actor)),
+      ...(await endingsOf(tenantId, [userId], actor, true)),
     ],
     encryptedColumns: [MCP_SECRETS],
     auditNames: [{ prefix: "sessions/", table: "sessions", id: "id", name: "CASE visibility WHEN 'tenant' THEN name ELSE '' END" }],

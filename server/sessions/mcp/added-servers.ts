@@ -41,10 +41,14 @@ export class AddedServers {
     }));
   }
 
-  /** Returns the statements that delete the servers of users. */
-  async deletionsOf(tenantId: string, userIds: readonly string[], actor: Actor): Promise<Statement[]> {
+  /**
+   * Returns the statements that delete the servers of users.
+   *
+   * @param isRemoval false if they were removed earlier. Servers that name no writer then stay, because an upgrade must delete nothing
+   */
+  async deletionsOf(tenantId: string, userIds: readonly string[], actor: Actor, isRemoval: boolean): Promise<Statement[]> {
     const { store, ofTenant } = this.#options;
-    return (await store.addedBy(tenantId, userIds)).flatMap(({ id, name, owner }): Statement[] => {
+    return (await store.addedBy(tenantId, userIds, isRemoval)).flatMap(({ id, name, owner }): Statement[] => {
       // Unlike a request, a removal succeeds if the server is gone already.
       const [{ sql, params }, entry] = deleteServer(actor, owner, name, id);
       const notification = { type: "mcp_server.withdrawn", owner, name } as const;

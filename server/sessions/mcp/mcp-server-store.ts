@@ -65,14 +65,14 @@ export class McpServerStore {
     return rows.map(({ summary: { addedBy, ...summary }, ...server }) => ({ ...server, summary, addedBy }));
   }
 
-  /** Lists the servers that one of some users has written last. */
-  async addedBy(tenantId: string, userIds: readonly string[]): Promise<AddedServer[]> {
+  /** Lists the servers that one of some users has written last. @param readsJournal whether to include rows that name no writer */
+  async addedBy(tenantId: string, userIds: readonly string[], readsJournal = true): Promise<AddedServer[]> {
     type Listed = Record<"id" | "owner" | "name" | "summary", string>;
     const sql = "SELECT id, owner, name, summary FROM mcp_servers ORDER BY owner, name";
     const found: AddedServer[] = [];
     for (const { id, name, ...row } of await this.#storage.query<Listed>({ kind: "registry", tenantId }, sql, [])) {
       const [owner, { ofTenant, addedBy }] = [ownerAt(row.owner), JSON.parse(row.summary) as StoredSummary];
-      const userId = ofTenant ? undefined : (addedBy ?? (await this.#writerInJournal(tenantId, owner, name)));
+      const userId = addedBy ?? (readsJournal && !ofTenant ? await this.#writerInJournal(tenantId, owner, name) : undefined);
       if (userId !== undefined && userIds.includes(userId)) found.push({ id, name, owner });
     }
     return found;
