@@ -101,7 +101,14 @@ test("the unit starts, reloads and stops the gateway, rejects a reload with an i
   await writeFile(AGENTS_FILE, JSON.stringify({ test: testAgentEntry() }));
   const issuer = await TestIssuer.start("ES256");
   const token = await issuer.token({ aud: "diminuendo" });
-  const service = new Service(installed(dataDir), { HOST: "127.0.0.1", PORT: "0", AUTH_URL: issuer.url, AUTH_AUDIENCE: "*", AGENTS_FILE });
+  const service = new Service(installed(dataDir), {
+    HOST: "127.0.0.1",
+    PORT: "0",
+    AUTH_URL: issuer.url,
+    AUTH_AUDIENCE: "*",
+    AGENTS_FILE,
+    SANDBOX: "off",
+  });
 
   const first = await TestClient.connect(await service.start(), token);
   const sessionId = await first.createSession("test");
