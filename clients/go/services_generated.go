@@ -1801,13 +1801,16 @@ func (s *AgentsService) Check(ctx context.Context, agentType string, options ...
 // Write adds or replaces an agent of the tenant. Running agents are shut down after their turn. Fails with `CONFLICT` for the type of a built-in
 // agent or one of the operator. A program requires a working sandbox or development mode, else the request fails with `FORBIDDEN`.
 //
+// While the budget has a hard limit, a new agent also requires `billing:write`, unless the budget has its price or `rejectUncovered`.
+//
 // `PUT /api/v1/agents/{agentType}`. Requires `credential:manage`.
 func (s *AgentsService) Write(ctx context.Context, agentType string, body NewAgent, options ...CallOption) (*Agent, error) {
 	return fetch[*Agent](ctx, s.client, &call{route: "PUT /api/v1/agents/{agentType}", path: []any{agentType}, body: body, statuses: []int{200, 201}, options: options})
 }
 
-// Delete deletes an agent of the tenant with its MCP servers and its price. Its credentials stay. Its sessions stay readable, and their next turns
-// fail with `AGENT_NOT_FOUND`. Fails with `CONFLICT` for a built-in agent or one of the operator.
+// Delete deletes an agent of the tenant with its MCP servers. Its credentials stay. Its price is removed if the caller has `billing:write`, and
+// otherwise applies to the next agent of that type. Its sessions stay readable, and their next turns fail with `AGENT_NOT_FOUND`.
+// Fails with `CONFLICT` for a built-in agent or one of the operator.
 //
 // `DELETE /api/v1/agents/{agentType}`. Requires `credential:manage`.
 func (s *AgentsService) Delete(ctx context.Context, agentType string, options ...CallOption) error {
@@ -2154,6 +2157,8 @@ func (s *MembersService) ListHoldingsAll(ctx context.Context, userID string, par
 //   - Automatic merges that they have turned on are turned off, and hosts that they have permitted are revoked. A job does both within seconds, and retries while the server of a pull request is unreachable.
 //   - MCP servers that they have written last are deleted. To keep one, another member writes it again before the removal.
 //   - They lose access to private sessions, also to their own, and do not regain it by joining again. Other readers keep theirs.
+//   - A job takes them out of private rooms, also out of their own, within seconds. Predefined rooms keep the members that their file names.
+//   - The archives of their exports expire.
 //   - Their automations are paused and their webhooks are disabled. The successor gets both, and needs `automation:write`, `session:create` and `session:write`. Resumed automations act in the successor's name.
 //   - Their API keys, personal credentials, sign-ins of agents and "always allow" rules are deleted. So are open invitations by them, or for their confirmed address.
 //   - Their connections to MCP servers are deleted and revoked at the provider, and the applications that they have allowed are revoked.

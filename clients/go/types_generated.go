@@ -750,6 +750,7 @@ const (
 	HoldingKindMCPServer      = "mcpServer"
 	HoldingKindHostGrant      = "hostGrant"
 	HoldingKindPrivateSession = "privateSession"
+	HoldingKindPrivateRoom    = "privateRoom"
 )
 
 // NotificationChannel: Way to reach a person.
@@ -8903,6 +8904,8 @@ type Room struct {
 	Predefined bool `json:"predefined"`
 	// User who created the room. Absent for a predefined one.
 	CreatedBy *string `json:"createdBy,omitzero"`
+	// True if the creator was removed from the tenant. If they join again, they need an invitation to a private room, as others do.
+	ExcludesCreator *bool `json:"excludesCreator,omitzero"`
 	// Creation time. Absent for a predefined room.
 	CreatedAt *time.Time `json:"createdAt,omitzero"`
 	// Time of the last change. Absent for a predefined room.

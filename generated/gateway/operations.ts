@@ -4972,12 +4972,15 @@ export interface AgentsOperations<Call> {
   /**
    * Adds or replaces an agent of the tenant. Running agents are shut down after their turn. Fails with `CONFLICT` for the type of a built-in
    * agent or one of the operator. A program requires a working sandbox or development mode, else the request fails with `FORBIDDEN`.
+   *
+   * While the budget has a hard limit, a new agent also requires `billing:write`, unless the budget has its price or `rejectUncovered`.
    */
   readonly write: (input: AgentsWriteInput, call: Call) => Promise<AgentsWriteResult>;
 
   /**
-   * Deletes an agent of the tenant with its MCP servers and its price. Its credentials stay. Its sessions stay readable, and their next turns
-   * fail with `AGENT_NOT_FOUND`. Fails with `CONFLICT` for a built-in agent or one of the operator.
+   * Deletes an agent of the tenant with its MCP servers. Its credentials stay. Its price is removed if the caller has `billing:write`, and
+   * otherwise applies to the next agent of that type. Its sessions stay readable, and their next turns fail with `AGENT_NOT_FOUND`.
+   * Fails with `CONFLICT` for a built-in agent or one of the operator.
    */
   readonly delete: (input: AgentsDeleteInput, call: Call) => Promise<AgentsDeleteResult>;
 }
@@ -5155,6 +5158,8 @@ export interface MembersOperations<Call> {
    * seconds, and retries while the server of a pull request is unreachable.
    * - MCP servers that they have written last are deleted. To keep one, another member writes it again before the removal.
    * - They lose access to private sessions, also to their own, and do not regain it by joining again. Other readers keep theirs.
+   * - A job takes them out of private rooms, also out of their own, within seconds. Predefined rooms keep the members that their file names.
+   * - The archives of their exports expire.
    * - Their automations are paused and their webhooks are disabled. The successor gets both, and needs `automation:write`, `session:create`
    * and `session:write`. Resumed automations act in the successor's name.
    * - Their API keys, personal credentials, sign-ins of agents and "always allow" rules are deleted. So are open invitations by them, or

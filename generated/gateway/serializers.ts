@@ -1384,6 +1384,7 @@ export function serializeRoom(value: Room): string {
   if (value.maxSize !== undefined) json += ",\"maxSize\":" + jsonNumber(value.maxSize);
   if (value.agentsSetBy !== undefined) json += ",\"agentsSetBy\":" + JSON.stringify(value.agentsSetBy);
   if (value.createdBy !== undefined) json += ",\"createdBy\":" + JSON.stringify(value.createdBy);
+  if (value.excludesCreator !== undefined) json += ",\"excludesCreator\":" + value.excludesCreator;
   if (value.createdAt !== undefined) json += ",\"createdAt\":\"" + value.createdAt + "\"";
   if (value.updatedAt !== undefined) json += ",\"updatedAt\":\"" + value.updatedAt + "\"";
   return json + "}";

@@ -5089,7 +5089,7 @@ export interface Holding {
 }
 
 /** Kind of thing that acts in a member's name. */
-export type HoldingKind = string | "turn" | "terminal" | "automation" | "webhook" | "apiKey" | "invitation" | "credential" | "agentSignIn" | "mcpConnection" | "application" | "integration" | "strangers" | "roomAgents" | "landing" | "autoMerge" | "mcpServer" | "hostGrant" | "privateSession";
+export type HoldingKind = string | "turn" | "terminal" | "automation" | "webhook" | "apiKey" | "invitation" | "credential" | "agentSignIn" | "mcpConnection" | "application" | "integration" | "strangers" | "roomAgents" | "landing" | "autoMerge" | "mcpServer" | "hostGrant" | "privateSession" | "privateRoom";
 
 /** A page of what acts in a member's name, sorted by kind. */
 export interface HoldingPage {
@@ -9810,6 +9810,8 @@ export interface Room {
   predefined: boolean;
   /** User who created the room. Absent for a predefined one. */
   createdBy?: UserId;
+  /** True if the creator was removed from the tenant. If they join again, they need an invitation to a private room, as others do. */
+  excludesCreator?: boolean;
   /** Creation time. Absent for a predefined room. */
   createdAt?: Instant;
   /** Time of the last change. Absent for a predefined room. */

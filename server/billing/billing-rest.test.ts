@@ -160,7 +160,7 @@ test("a budget names agents without a price and can reject their turns, and a pr
   expect((await call(gateway, "GET", "budget", undefined, {}, "other~kim")).body).toEqual({ uncoveredAgents: ["assistant"] });
 });
 
-test("only those who may set budgets give an agent a price, which stays until the agent is deleted", async () => {
+test("only those who may set budgets give an agent a price, and only they remove it by deleting the agent", async () => {
   const gateway = await useGateway({ withTokens: true });
   const owner = await gateway.connect("acme~ada");
   await owner.request({ type: "manage_members", action: "add", userId: "bob", role: "admin" }, "member_list");
@@ -175,6 +175,31 @@ test("only those who may set budgets give an agent a price, which stays until th
   expect(await write("acme~bob", model)).toMatchObject({ pricing });
   expect(await budget()).toMatchObject({ prices: { gpt: pricing } });
   await gateway.request("DELETE", "/api/v1/agents/gpt", { token: "acme~bob" });
+  expect(await write("acme~bob", model)).toMatchObject({ pricing });
+  await gateway.request("DELETE", "/api/v1/agents/gpt", { token: "acme~ada" });
   await write("acme~bob", model);
   expect(await budget()).toEqual({ uncoveredAgents: ["gpt"] });
+});
+
+test("only those who may set budgets add an agent that a hard limit would not cover", async () => {
+  const gateway = await useGateway({ withTokens: true });
+  const owner = await gateway.connect("acme~ada");
+  await owner.request({ type: "manage_members", action: "add", userId: "bob", role: "admin" }, "member_list");
+  const add = async (user: string, agentType: string, more = {}) => {
+    const body = { api: "openai", url: "https://models.example/v1", model: "m", ...more };
+    return (await gateway.request("PUT", `/api/v1/agents/${agentType}`, { token: `acme~${user}`, body })).status;
+  };
+  const setBudget = async (budget: object) => expect((await call(gateway, "PUT", "budget", budget)).status).toBe(200);
+  await add("ada", "priced", { pricing: { reserve: "1", turn: "1" } });
+  await setBudget({ tenant: { day: { soft: "5" } } });
+  expect(await add("bob", "earlier")).toBe(201);
+  const limits = { month: { hard: "5" } };
+  for (const budget of [{ tenant: limits }, { eachMember: limits }, { members: { bob: limits } }]) {
+    await setBudget(budget);
+    expect(await add("bob", "free")).toBe(403);
+  }
+  await gateway.request("DELETE", "/api/v1/agents/priced", { token: "acme~bob" });
+  expect([await add("bob", "priced"), await add("bob", "earlier"), await add("ada", "own")]).toEqual([201, 200, 201]);
+  await setBudget({ tenant: limits, rejectUncovered: true });
+  expect(await add("bob", "free")).toBe(201);
 });

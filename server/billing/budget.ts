@@ -35,6 +35,13 @@ export function ownLimits({ members }: Budget, userId: string): SpendingLimits |
   return members !== undefined && Object.hasOwn(members, userId) ? members[userId] : undefined;
 }
 
+/** Whether the turns of an agent would escape a hard limit, because it has no price and such agents are not rejected. Pure. */
+export function escapesLimits(budget: Budget, agentType: string): boolean {
+  const { tenant, eachMember, members = {}, prices = {}, rejectUncovered } = budget;
+  if (rejectUncovered === true || Object.hasOwn(prices, agentType)) return false;
+  return [tenant, eachMember, ...Object.values(members)].some((limits) => PERIODS.some((period) => limits?.[period]?.hard !== undefined));
+}
+
 /** Returns the agent types that no budget covers, sorted. Demonstrations use no model, and need no price. Pure. */
 export function uncoveredAgents(entries: ReadonlyMap<string, AgentConfig>): string[] {
   return [...entries].flatMap(([agentType, { runtime, pricing }]) => (runtime === "demo" || pricing ? [] : agentType)).sort();

@@ -104,6 +104,8 @@ interface Agents {
   /**
    * Adds or replaces an agent of the tenant. Running agents are shut down after their turn. Fails with `CONFLICT` for the type of a built-in
    * agent or one of the operator. A program requires a working sandbox or development mode, else the request fails with `FORBIDDEN`.
+   *
+   * While the budget has a hard limit, a new agent also requires `billing:write`, unless the budget has its price or `rejectUncovered`.
    */
   @put
   @route("/{agentType}")
@@ -116,8 +118,9 @@ interface Agents {
   write(@path agentType: AgentType, ...VersionedRequest, @body body: NewAgent): Versioned<Agent> | Created<Agent> | Problem;
 
   /**
-   * Deletes an agent of the tenant with its MCP servers and its price. Its credentials stay. Its sessions stay readable, and their next turns
-   * fail with `AGENT_NOT_FOUND`. Fails with `CONFLICT` for a built-in agent or one of the operator.
+   * Deletes an agent of the tenant with its MCP servers. Its credentials stay. Its price is removed if the caller has `billing:write`, and
+   * otherwise applies to the next agent of that type. Its sessions stay readable, and their next turns fail with `AGENT_NOT_FOUND`.
+   * Fails with `CONFLICT` for a built-in agent or one of the operator.
    */
   @summary("Deletes an agent")
   @delete

@@ -85,6 +85,9 @@ union HoldingKind {
 
   /** A private session that the member can see. It stays, but they lose access to it, also as its creator. */
   privateSession: "privateSession",
+
+  /** A private room that the member has created or is invited to. It stays, but they lose access to it. */
+  privateRoom: "privateRoom",
 }
 
 /** Something that acts in a member's name. */
@@ -176,6 +179,8 @@ interface Members {
    *   seconds, and retries while the server of a pull request is unreachable.
    * - MCP servers that they have written last are deleted. To keep one, another member writes it again before the removal.
    * - They lose access to private sessions, also to their own, and do not regain it by joining again. Other readers keep theirs.
+   * - A job takes them out of private rooms, also out of their own, within seconds. Predefined rooms keep the members that their file names.
+   * - The archives of their exports expire.
    * - Their automations are paused and their webhooks are disabled. The successor gets both, and needs `automation:write`, `session:create`
    *   and `session:write`. Resumed automations act in the successor's name.
    * - Their API keys, personal credentials, sign-ins of agents and "always allow" rules are deleted. So are open invitations by them, or

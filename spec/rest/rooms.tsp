@@ -228,6 +228,9 @@ model Room {
   /** User who created the room. Absent for a predefined one. */
   createdBy?: UserId;
 
+  /** True if the creator was removed from the tenant. If they join again, they need an invitation to a private room, as others do. */
+  excludesCreator?: boolean;
+
   /** Creation time. Absent for a predefined room. */
   createdAt?: Instant;
 

@@ -1,4 +1,5 @@
 import type { BillingOperations } from "../../billing/billing-operations.ts";
+import type { BudgetStore } from "../../billing/budget-store.ts";
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import { CredentialUsers } from "../credentials/credential-users.ts";
@@ -9,7 +10,7 @@ import { TenantAgents } from "./tenant-agents.ts";
 interface Needs {
   readonly parts: SessionParts;
   readonly credentials: { readonly store: Credentials };
-  readonly billing: { readonly operations: { readonly billing: BillingOperations } };
+  readonly billing: { readonly operations: { readonly billing: BillingOperations }; readonly budgets: BudgetStore };
 }
 
 /** Stores the agents that tenants add to the catalogue. */
@@ -20,6 +21,7 @@ export function agentsModule({ storage, config, now }: ModuleContext, { parts, c
     catalogue: catalogues.operator,
     credentials: credentials.store,
     billing: billing.operations.billing,
+    budgets: billing.budgets,
     credentialUsers: new CredentialUsers({ catalogues, mcpStore, outdateAgents }),
     limits: { networks: config.integrationNetworks, mountsPaths: config.devMode },
     config,

@@ -6,6 +6,8 @@ import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import type { SandboxPolicy } from "../../agents/sandbox/policy/sandbox-policy.ts";
 import type { TenantAgent, TenantAgentSource, TenantLimits } from "../../agents/tenant-agent.ts";
 import type { BillingOperations } from "../../billing/billing-operations.ts";
+import { escapesLimits } from "../../billing/budget.ts";
+import type { BudgetStore } from "../../billing/budget-store.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
@@ -24,6 +26,7 @@ export interface TenantAgentsOptions extends Pick<ModuleContext, "config" | "now
   readonly credentials: Pick<Credentials, "write">;
   readonly credentialUsers: Pick<CredentialUsers, "changed">;
   readonly billing: Pick<BillingOperations, "setPrice">;
+  readonly budgets: Pick<BudgetStore, "read">;
   readonly limits: TenantLimits;
   readonly sandboxPolicy: Pick<SandboxPolicy, "support">;
   readonly outdateAgents: OutdateAgents;
@@ -66,6 +69,7 @@ export class TenantAgents implements AgentWriter {
       if (before === null && all.length >= LIMITS.tenantAgents) {
         throw new GatewayError("CONFLICT", `The maximum of ${LIMITS.tenantAgents} agents is reached. Delete one first.`);
       }
+      if (before === null && !membership.may("billing:write")) await this.#checkCovered(tenantId, agentType);
       // The keys and the price come first, so that a failure leaves no agent without them.
       for (const [name, value] of unstored) {
         await credentials.write(tenantId, name, value, { userId, actor: storeActor(membership), check: () => undefined });
@@ -91,13 +95,20 @@ export class TenantAgents implements AgentWriter {
       checkPreconditions(preconditions, before.revision, "agent");
       await store.delete(tenantId, actor, before);
     });
-    await billing.setPrice({ membership, actor }, agentType, undefined);
+    // Otherwise the caller could remove a price by adding the agent again.
+    if (membership.may("billing:write")) await billing.setPrice({ membership, actor }, agentType, undefined);
     await outdateAgents({ tenantId, agentTypes: [agentType] });
   }
 
   #checkEditable(agentType: string): void {
     if (!this.#options.catalogue.entries.has(agentType)) return;
     throw new GatewayError("CONFLICT", `The agent ${agentType} is built in or set by the operator, and is read-only. Use another name.`);
+  }
+
+  async #checkCovered(tenantId: string, agentType: string): Promise<void> {
+    if (!escapesLimits((await this.#options.budgets.read(tenantId)).budget, agentType)) return;
+    const remedy = "Ask an owner to add it with a price, or to reject the turns of agents without one: diminuendo billing uncovered reject";
+    throw new GatewayError("FORBIDDEN", `A new agent would pass the limits of the budget, and so requires billing:write. ${remedy}`);
   }
 
   async #checkPrograms({ programId, model, tools = [] }: AgentDefinition): Promise<void> {

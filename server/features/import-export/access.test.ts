@@ -134,6 +134,24 @@ test("the archive of an export lasts until the time that the export names", asyn
   expect([await statusAt(-1), await statusAt(0)]).toEqual([200, 404]);
 });
 
+test("a member who is removed and joins again cannot download an earlier archive", async () => {
+  const { ada, cy } = await started();
+  const [ofAda, ofCy] = [await ada.export({ what: "sessions" }), await cy.export({ what: "sessions" })];
+  await ada.call("DELETE", "members/cy");
+  await ada.call("POST", "members", { userId: "cy", role: "member" });
+  expect(await cy.refusal("GET", `files/${ofCy.file?.id}/content`)).toBe("FILE_NOT_FOUND");
+  expect(Date.parse((await cy.call<Export>("GET", `exports/${ofCy.id}`)).expiresAt ?? "")).toBeLessThanOrEqual(Date.now());
+  expect((await ada.fetch("GET", `files/${ofAda.file?.id}/content`)).status).toBe(200);
+});
+
+test("a conversation is imported once for each member who cannot see its session", async () => {
+  const { ada, cy } = await started();
+  const counts = [];
+  for (const member of [ada, cy, cy, ada]) counts.push(countsOf(await member.import(lines(CLAUDE))).sessions);
+  expect(counts).toEqual(["1 done", "1 done", "1 existing", "1 existing"]);
+  expect(await cy.sessions()).toMatchObject([{ createdBy: "cy" }]);
+});
+
 test("an import adds no setting to an existing session that is hidden from its caller", async () => {
   const { ada, cy } = await started();
   const { id } = await ada.call("POST", "sessions", { agentType: "echo", visibility: "private" });

@@ -9,7 +9,7 @@ import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { finishAll } from "../../core/util/queues.ts";
 import { orElse } from "../../repositories/failures.ts";
-import { readSession } from "../../sessions/session-store.ts";
+import { hiddenSessionIds, readSession } from "../../sessions/session-store.ts";
 import { listEntry, sessionEntries } from "./archive/archive-format.ts";
 import type { ArchiveImport, ImportRequest, SessionBatch } from "./archive/archive-import.ts";
 import { type ArchiveThreadOptions, needsHelper, type ThreadCall, withArchiveThread } from "./archive/archive-thread.ts";
@@ -47,6 +47,7 @@ export async function runImport(input: ImportInput, run: TransferRun): Promise<S
     ...{ tenantId, userId: by.userId, keepsAuthors, agentType, now: now(), name: file.name, folders: staging.folders },
     ...{ copyKey: copyExisting ? job.id : null, added: [...items.earlier("sessions")] },
     inPlaceLogs: await inPlaceLogs(run.storage, tenantId),
+    hidden: await hiddenSessionIds(run.storage, tenantId, by.userId),
     keepsModes: keepsAuthors || (await mayChooseModes(run, by.userId)),
     visibility: input.visibility ?? (await run.defaultVisibility(tenantId)),
     chosenVisibility: input.visibility ?? null,

@@ -1,4 +1,5 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import { expireFile } from "../../files/uploads/file-rows.ts";
 import type { Uploads } from "../../files/uploads/uploads.ts";
 import type { People } from "../../identity/people/people-module.ts";
 import type { RepositoryRegistry } from "../../repositories/registration.ts";
@@ -13,6 +14,7 @@ import { takeExportedState } from "./exported-checkpoints.ts";
 import type { SessionStore } from "./session-store.ts";
 import { TransferJobs } from "./transfer-jobs.ts";
 import type { ExportedState, TransferServices } from "./transfer-services.ts";
+import { expireArchive, exportIdsOf } from "./transfer-store.ts";
 import { ExportsOperations, ImportsOperations } from "./transfers-operations.ts";
 
 interface Needs {
@@ -60,6 +62,9 @@ export function transfersModule({ storage, gateways, now }: ModuleContext, needs
   return {
     operations: { exports: new ExportsOperations(services), imports: new ImportsOperations(services) },
     jobs: [transfers.exporting, transfers.importing],
+    // An archive would give somebody who joins again what they may not read any more.
+    onMemberRemoval: async (tenantId, userId) =>
+      (await exportIdsOf(storage, tenantId, userId)).flatMap((id) => [expireArchive(id, now()), expireFile(id, now())]),
     purge: { name: "imports", run: (tenantId) => transfers.purge(tenantId) },
     closeTenant: (tenantId) => transfers.stop(tenantId),
   } satisfies Module;

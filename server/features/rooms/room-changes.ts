@@ -137,7 +137,9 @@ async function checkedRecord(before: RoomRecord, fields: RoomSettings, { caller,
   const settings = settingsOf(fields);
   await checkSettings(caller.tenantId, settings, before);
   const { incarnation, createdBy, createdAt, agentsSetBy } = before;
-  const record = { ...settings, ...omitUndefined({ incarnation, createdBy, createdAt, agentsSetBy }) };
+  // A creator who can change the room again must not lock themselves out by making it private.
+  const excludesCreator = caller.userId === createdBy && before.visibility !== "private" ? undefined : before.excludesCreator;
+  const record = { ...settings, ...omitUndefined({ incarnation, createdBy, excludesCreator, createdAt, agentsSetBy }) };
   const { agents = [] } = settings;
   if (isDeepStrictEqual(agents, before.agents ?? [])) return record;
   if (agents.length > 0) {

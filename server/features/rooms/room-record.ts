@@ -15,7 +15,8 @@ export function toDefinition(tenantId: string, id: string, record: RoomRecord, v
   const { name, description, maxSize, visibility, members, defaultSubscriptions, syncHistoryOnJoin, createdBy, incarnation = "" } = record;
   // The tenant is part of the name, so that a record that is copied to another tenant cannot share the log.
   const logId = uuidFromName(JSON.stringify([tenantId, id, incarnation]), LOGS);
-  const optional = omitUndefined({ description, maxSize, visibility, members, defaultSubscriptions, syncHistoryOnJoin, createdBy });
+  const access = { visibility, members, createdBy, excludesCreator: record.excludesCreator };
+  const optional = omitUndefined({ description, maxSize, defaultSubscriptions, syncHistoryOnJoin, ...access });
   return { id, name, ...optional, events: eventsOf(record).map((event) => toEventDefinition(tenantId, event)), logId, record, version };
 }
 

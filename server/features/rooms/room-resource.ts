@@ -6,7 +6,7 @@ import type { Room as LiveRoom } from "../../../packages/rooms/src/core/room.ts"
 export type RoomSettings = Omit<NewRoom, "id">;
 
 /** A room as the configuration store or `ROOMS_FILE` has it. */
-export interface RoomRecord extends RoomSettings, Pick<Room, "agentsSetBy" | "createdBy" | "createdAt" | "updatedAt"> {
+export interface RoomRecord extends RoomSettings, Pick<Room, "agentsSetBy" | "createdBy" | "excludesCreator" | "createdAt" | "updatedAt"> {
   /** Distinguishes the room from earlier ones with the same ID. Absent for a predefined room. */
   incarnation?: string;
 }
@@ -27,6 +27,15 @@ export function definitionOf({ definition }: LiveRoom): RecordedDefinition {
 /** Returns the events that a room accepts. */
 export function eventsOf({ events }: RoomSettings): RoomEventDefinition[] {
   return events ?? [{ name: ANY_EVENT }];
+}
+
+/** Returns the users who need no `room:manage` to enter a room while it is private. */
+export function admitted({
+  members = [],
+  createdBy,
+  excludesCreator,
+}: Pick<RoomRecord, "members" | "createdBy" | "excludesCreator">): string[] {
+  return createdBy === undefined || excludesCreator ? [...members] : [createdBy, ...members];
 }
 
 /** Returns a room as REST shows it. */

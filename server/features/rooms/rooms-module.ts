@@ -9,7 +9,8 @@ import type { AgentTurns } from "../automations/turns/agent-turns.ts";
 import type { Settings } from "../settings/settings-module.ts";
 import { AgentStore } from "./agents/agent-store.ts";
 import { answerJob } from "./agents/answer-job.ts";
-import { RoomAgents, roomHoldings } from "./agents/room-agents.ts";
+import { RoomAgents } from "./agents/room-agents.ts";
+import { leaverRooms } from "./leaver-rooms.ts";
 import { RoomDirectory, type SharedRooms } from "./room-directory.ts";
 import { RoomsOperations } from "./rooms-operations.ts";
 import { RoomsService } from "./rooms-service.ts";
@@ -52,7 +53,9 @@ export function roomsModule(context: ModuleContext, needs: Needs) {
   const store = new AgentStore(storage, gateways.queue("room-agents"));
   const agents = new RoomAgents({ ...context, directory: rooms, sessions: owners, store });
   const answering = answerJob({ store, turns: needs.automations.agentTurns, agents, members, catalogues, now });
+  const leavers = leaverRooms(context, configStore);
   return {
+    ...leavers,
     rooms,
     onCommitted(committed) {
       const ofRooms = committed.filter(({ logId }) => broadcaster.participants(logId).size > 0);
@@ -62,8 +65,8 @@ export function roomsModule(context: ModuleContext, needs: Needs) {
     },
     operations: { rooms: new RoomsOperations({ directory: rooms, agents, streams, access, catalogues }) },
     messages: { rooms: new RoomsService(rooms, access) },
-    jobs: [answering],
-    holdingsOf: async (...member) => ((await members.current(...member)) === null ? [] : roomHoldings(configStore, ...member)),
+    jobs: [answering, ...leavers.jobs],
+    holdingsOf: async (...member) => ((await members.current(...member)) === null ? [] : leavers.holdingsOf(...member)),
     purge: { name: "rooms", run: (tenantId) => rooms.purge(tenantId) },
     sweep: (tenantIds) => rooms.sweep(tenantIds),
     closeTenant: (tenantId) => rooms.stop(tenantId),

@@ -133,6 +133,11 @@ export function toUploadedFile(row: NewFileRow): UploadedFile {
   };
 }
 
+/** Returns the statement that makes a file with a time of expiry expire at the latest at a time, in Unix milliseconds. */
+export function expireFile(id: string, time: number): Statement {
+  return { sql: "UPDATE files SET expires_at = ? WHERE id = ? AND expires_at > ?", params: [time, id, time] };
+}
+
 /** Returns the time at which a file is deleted or removed; infinity if it stays. */
 function expiryTime({ created_at, used_at, deleted_at, expires_at }: NewFileRow): number {
   const fixed = expires_at ?? Number.POSITIVE_INFINITY;

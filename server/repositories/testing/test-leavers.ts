@@ -20,7 +20,8 @@ export async function startWithLeaver(options: TestGatewayOptions) {
   const [ada, bob] = [as("ada"), as("bob")];
   for (const api of [ada, bob]) await api("GET", "me");
   await ada("PATCH", "members/bob", { role: "admin" });
-  const holdings = async () => (await ada("GET", "members/bob/holdings")).items.map(({ kind, name }: Holding) => `${kind} ${name}`).sort();
+  const holdings = async () =>
+    (await ada("GET", "members/bob/holdings")).items.map(({ kind, id, name = id }: Holding) => `${kind} ${name}`).sort();
   const remove = async (way: string) => {
     if (way === "this version") {
       await ada("DELETE", "members/bob");

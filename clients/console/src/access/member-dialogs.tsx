@@ -49,12 +49,21 @@ const HOLDING_EFFECTS: Partial<Record<string, (holdings: number) => string>> = {
   mcpServer: (servers) => `${counted(servers, "MCP server is", "MCP servers are")} deleted.`,
   hostGrant: (hosts) => `${counted(hosts, "permitted host is", "permitted hosts are")} revoked.`,
   privateSession: (sessions) => `They lose access to ${counted(sessions, "private session")}, even if they join again.`,
+  privateRoom: (rooms) => `They lose access to ${counted(rooms, "private room")}, even if they join again.`,
   roomAgents: (rooms) => `The agents of ${counted(rooms, "room")} stop answering.`,
   landing: (landings) => `${counted(landings, "landing needs", "landings need")} the approval of somebody else.`,
 };
 
 /** Kinds whose IDs are names. */
-const HOLDINGS_NAMED_BY_ID = new Set(["credential", "agentSignIn", "mcpConnection", "integration", "strangers", "roomAgents"]);
+const HOLDINGS_NAMED_BY_ID = new Set([
+  "credential",
+  "agentSignIn",
+  "mcpConnection",
+  "integration",
+  "strangers",
+  "privateRoom",
+  "roomAgents",
+]);
 const MAX_HOLDING_NAMES = 5;
 
 export interface AddMemberProps {

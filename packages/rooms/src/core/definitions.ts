@@ -37,6 +37,8 @@ export interface RoomDefinition {
   readonly events: readonly EventDefinition[];
   /** ID of the user who has created it. Clients cannot delete rooms without a creator. */
   readonly createdBy?: string;
+  /** Whether the creator needs to be among the `members` to enter it while it is private. */
+  readonly excludesCreator?: boolean;
   /** UUID of its log. Default: derived from the ID of the room. */
   readonly logId?: string;
 }

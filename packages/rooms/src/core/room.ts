@@ -105,8 +105,8 @@ export class Room {
       return restriction.rooms.some(({ roomId, logPrefix = "" }) => roomId === this.id && this.channel.logId.startsWith(logPrefix));
     }
     if (this.isInbox) return id === userOf(this.id);
-    const { visibility, members = [], createdBy } = this.#definition;
-    return visibility !== "private" || createdBy === id || members.includes(id);
+    const { visibility, members = [], createdBy, excludesCreator } = this.#definition;
+    return visibility !== "private" || (createdBy === id && !excludesCreator) || members.includes(id);
   }
 
   /** Connections that are in it. For the core. */

@@ -28,7 +28,7 @@ import { ZipReader } from "./zip-reader.ts";
 const MAX_ROOM_EVENT_SEQ = 2 ** 48;
 
 /** The file of an import, and how it is imported. */
-export interface ImportRequest extends ImportRules, Pick<SessionIdsOptions, "copyKey" | "added" | "inPlaceLogs"> {
+export interface ImportRequest extends ImportRules, Pick<SessionIdsOptions, "copyKey" | "added" | "inPlaceLogs" | "hidden"> {
   readonly path: string;
   /** Name under which the file was uploaded. */
   readonly name: string;

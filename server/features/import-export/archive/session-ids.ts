@@ -19,6 +19,8 @@ export interface SessionIdsOptions extends Pick<ThreadContext, "layout" | "usedI
   readonly added: readonly string[];
   /** IDs of the logs that agents keep for the tenant's sessions that work in place. */
   readonly inPlaceLogs: readonly string[];
+  /** Sessions that the caller cannot see. */
+  readonly hidden: readonly string[];
 }
 
 /**
@@ -29,6 +31,7 @@ export class SessionIds {
   readonly #options: SessionIdsOptions;
   readonly #added: Set<string>;
   readonly #unreported: Set<string>;
+  readonly #hidden: ReadonlySet<string>;
   /** Reads the tenant's file, because a question to the main thread for each session slows an import by a quarter. Null in a cluster. */
   readonly #usedInFile: Database.Statement<[string], UsedId> | null;
   #foreign: ReadonlySet<string> = new Set();
@@ -37,6 +40,7 @@ export class SessionIds {
     this.#options = options;
     this.#added = new Set(options.added);
     this.#unreported = new Set(options.added);
+    this.#hidden = new Set(options.hidden);
     const { layout, tenantId } = options;
     this.#usedInFile = layout.hasCopies
       ? null
@@ -86,6 +90,8 @@ export class SessionIds {
   async #firstOf(original: string | null, names: readonly string[]): Promise<ChosenId> {
     for (let attempt = original === null ? 1 : 0; ; attempt++) {
       const id = attempt === 0 && original !== null ? original : derivedId(...names, attempt);
+      // A conversation of another product is imported again for somebody who cannot see its session.
+      if (original === null && this.#hidden.has(id) && !this.#added.has(id)) continue;
       const [used] = await this.#usedInTenant([id]);
       if (used?.present === 1 || this.#added.has(id)) return { id, exists: true };
       if (attempt === 0 && OF_ROOMS.test(id)) continue;

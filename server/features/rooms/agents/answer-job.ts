@@ -15,6 +15,7 @@ import type { MemberDirectory } from "../../../identity/people/members/member-di
 import type { AgentTurnResult } from "../../../sessions/api/background/turn-outcome.ts";
 import { hasNothingToReport } from "../../automations/answer.ts";
 import type { AgentTurns } from "../../automations/turns/agent-turns.ts";
+import { admitted } from "../room-resource.ts";
 import { type AgentEvent, answerData } from "./agent-events.ts";
 import { AGENT_SENDER_PREFIX, FAILED_EVENT } from "./agent-names.ts";
 import {
@@ -163,7 +164,7 @@ class Answer {
     if (owner === null) throw new GatewayError("FORBIDDEN", "The user who has added the agent is not a member of the tenant any more.");
     const isPrivate = resource.visibility === "private";
     // The session would show them the events of a room that they may not see.
-    const isOutsider = isPrivate && ![resource.createdBy, ...resource.members].includes(owner.userId);
+    const isOutsider = isPrivate && !admitted(resource).includes(owner.userId);
     for (const permission of ["room:write", "session:write", ...(isOutsider ? (["room:manage"] as const) : [])] as const) {
       requirePermission(owner, permission, "The agent works for the user who has added it. ");
     }

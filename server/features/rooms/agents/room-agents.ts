@@ -1,14 +1,11 @@
-import type { Holding, RoomAgentState, Room as RoomResource } from "../../../../generated/gateway/types.ts";
+import type { RoomAgentState, Room as RoomResource } from "../../../../generated/gateway/types.ts";
 import type { Room } from "../../../../packages/rooms/src/core/room.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { nullIfDeleted } from "../../../sessions/api/background/background-sessions.ts";
 import type { OwnerCalls, SessionOperation } from "../../../sessions/directory/owner-calls.ts";
 import { stopTurns } from "../../../sessions/runtime/stop-turns.ts";
-import type { ConfigStore } from "../../settings/config-store.ts";
-import { roomsNamespace } from "../../settings/namespaces.ts";
 import { defineOwnerCall, type OwnerCall } from "../owner-call.ts";
 import type { RoomDirectory } from "../room-directory.ts";
-import type { RoomRecord } from "../room-resource.ts";
 import type { TenantRooms } from "../tenant-rooms.ts";
 import { type AgentEvent, sendOnce } from "./agent-events.ts";
 import { AgentListener } from "./agent-listener.ts";
@@ -170,14 +167,4 @@ function agentId(tenantId: string, key: AgentKey): string {
 
 function agentKey({ id, channel }: Room, agentType: string): AgentKey {
   return { roomId: id, logId: channel.logId, agentType };
-}
-
-/** Lists the rooms whose agents answer in a member's name. They answer no more once the member has left. */
-export async function roomHoldings(store: ConfigStore, tenantId: string, userId: string): Promise<Holding[]> {
-  if (!(await store.mayHaveEntries())) return [];
-  const { entries } = await (await store.tenant(tenantId)).contents(roomsNamespace(tenantId));
-  return entries.flatMap(({ key, value }) => {
-    const { agents = [], agentsSetBy } = value as RoomRecord;
-    return agents.length > 0 && agentsSetBy === userId ? [{ kind: "roomAgents", id: key, outcome: "stopped" }] : [];
-  });
 }

@@ -26,7 +26,7 @@ async function attempt(added: string[], cwd = "/site", copyKey: string | null = 
       ...{ ...shared, tally, staging: layout, limits: LIMITS, checkAborted: () => undefined, now: 0, next: new Int32Array(1) },
       ...{ userId: "ada", agentType: "echo", keepsAuthors: false, keepsModes: false, chosenVisibility: "private" },
       visibility: "private",
-      ids: new SessionIds({ ...shared, copyKey, added, inPlaceLogs: [] }),
+      ids: new SessionIds({ ...shared, copyKey, added, inPlaceLogs: [], hidden: [] }),
     },
     log.length,
   );

@@ -65,6 +65,7 @@ public final class AgentsService {
   /**
    * Adds or replaces an agent of the tenant. Running agents are shut down after their turn. Fails with {@code CONFLICT} for the type of a built-in
    * agent or one of the operator. A program requires a working sandbox or development mode, else the request fails with {@code FORBIDDEN}.
+   * <p>While the budget has a hard limit, a new agent also requires {@code billing:write}, unless the budget has its price or {@code rejectUncovered}.
    * <p><code>PUT /api/v1/agents/{agentType}</code>. Requires {@code credential:manage}.
    */
   public Agent write(String agentType, NewAgent body, CallOption... options) {
@@ -72,8 +73,9 @@ public final class AgentsService {
   }
 
   /**
-   * Deletes an agent of the tenant with its MCP servers and its price. Its credentials stay. Its sessions stay readable, and their next turns
-   * fail with {@code AGENT_NOT_FOUND}. Fails with {@code CONFLICT} for a built-in agent or one of the operator.
+   * Deletes an agent of the tenant with its MCP servers. Its credentials stay. Its price is removed if the caller has {@code billing:write}, and
+   * otherwise applies to the next agent of that type. Its sessions stay readable, and their next turns fail with {@code AGENT_NOT_FOUND}.
+   * Fails with {@code CONFLICT} for a built-in agent or one of the operator.
    * <p><code>DELETE /api/v1/agents/{agentType}</code>. Requires {@code credential:manage}.
    */
   public void delete(String agentType, CallOption... options) {

@@ -96,6 +96,8 @@ public final class MembersService {
    * <li>Automatic merges that they have turned on are turned off, and hosts that they have permitted are revoked. A job does both within seconds, and retries while the server of a pull request is unreachable.
    * <li>MCP servers that they have written last are deleted. To keep one, another member writes it again before the removal.
    * <li>They lose access to private sessions, also to their own, and do not regain it by joining again. Other readers keep theirs.
+   * <li>A job takes them out of private rooms, also out of their own, within seconds. Predefined rooms keep the members that their file names.
+   * <li>The archives of their exports expire.
    * <li>Their automations are paused and their webhooks are disabled. The successor gets both, and needs {@code automation:write}, {@code session:create} and {@code session:write}. Resumed automations act in the successor's name.
    * <li>Their API keys, personal credentials, sign-ins of agents and "always allow" rules are deleted. So are open invitations by them, or for their confirmed address.
    * <li>Their connections to MCP servers are deleted and revoked at the provider, and the applications that they have allowed are revoked.
@@ -120,6 +122,8 @@ public final class MembersService {
    * <li>Automatic merges that they have turned on are turned off, and hosts that they have permitted are revoked. A job does both within seconds, and retries while the server of a pull request is unreachable.
    * <li>MCP servers that they have written last are deleted. To keep one, another member writes it again before the removal.
    * <li>They lose access to private sessions, also to their own, and do not regain it by joining again. Other readers keep theirs.
+   * <li>A job takes them out of private rooms, also out of their own, within seconds. Predefined rooms keep the members that their file names.
+   * <li>The archives of their exports expire.
    * <li>Their automations are paused and their webhooks are disabled. The successor gets both, and needs {@code automation:write}, {@code session:create} and {@code session:write}. Resumed automations act in the successor's name.
    * <li>Their API keys, personal credentials, sign-ins of agents and "always allow" rules are deleted. So are open invitations by them, or for their confirmed address.
    * <li>Their connections to MCP servers are deleted and revoked at the provider, and the applications that they have allowed are revoked.

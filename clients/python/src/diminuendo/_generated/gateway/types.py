@@ -7006,6 +7006,7 @@ HoldingKind: TypeAlias = Union[
     Literal["mcpServer"],
     Literal["hostGrant"],
     Literal["privateSession"],
+    Literal["privateRoom"],
 ]
 """Kind of thing that acts in a member's name."""
 
@@ -10152,6 +10153,8 @@ class Room(TypedDict):
     """Whether the room comes from `ROOMS_FILE`. Clients cannot change or delete such a room."""
     createdBy: NotRequired[UserId]
     """User who created the room. Absent for a predefined one."""
+    excludesCreator: NotRequired[bool]
+    """True if the creator was removed from the tenant. If they join again, they need an invitation to a private room, as others do."""
     createdAt: NotRequired[Instant]
     """Creation time. Absent for a predefined room."""
     updatedAt: NotRequired[Instant]

@@ -22,6 +22,7 @@ public final class HoldingKind {
   public static final String MCP_SERVER = "mcpServer";
   public static final String HOST_GRANT = "hostGrant";
   public static final String PRIVATE_SESSION = "privateSession";
+  public static final String PRIVATE_ROOM = "privateRoom";
 
   private HoldingKind() {}
 }

@@ -20,6 +20,7 @@ import java.util.List;
  * @param agentsSetBy User who has changed {@code agents} last, and for whom they work. Absent if nobody has. Optional.
  * @param predefined Whether the room comes from {@code ROOMS_FILE}. Clients cannot change or delete such a room.
  * @param createdBy User who created the room. Absent for a predefined one. Optional.
+ * @param excludesCreator True if the creator was removed from the tenant. If they join again, they need an invitation to a private room, as others do. Optional.
  * @param createdAt Creation time. Absent for a predefined room. Optional.
  * @param updatedAt Time of the last change. Absent for a predefined room. Optional.
  */
@@ -37,6 +38,7 @@ public record Room(
     String agentsSetBy,
     boolean predefined,
     String createdBy,
+    Boolean excludesCreator,
     Instant createdAt,
     Instant updatedAt) {
   public static Builder builder() { return new Builder(); }
@@ -55,6 +57,7 @@ public record Room(
     private String agentsSetBy;
     private boolean predefined;
     private String createdBy;
+    private Boolean excludesCreator;
     private Instant createdAt;
     private Instant updatedAt;
 
@@ -86,11 +89,13 @@ public record Room(
     public Builder predefined(boolean value) { this.predefined = value; return this; }
     /** User who created the room. Absent for a predefined one. Optional. */
     public Builder createdBy(String value) { this.createdBy = value; return this; }
+    /** True if the creator was removed from the tenant. If they join again, they need an invitation to a private room, as others do. Optional. */
+    public Builder excludesCreator(boolean value) { this.excludesCreator = value; return this; }
     /** Creation time. Absent for a predefined room. Optional. */
     public Builder createdAt(Instant value) { this.createdAt = value; return this; }
     /** Time of the last change. Absent for a predefined room. Optional. */
     public Builder updatedAt(Instant value) { this.updatedAt = value; return this; }
 
-    public Room build() { return new Room(id, name, description, maxSize, visibility, members, defaultSubscriptions, syncHistoryOnJoin, events, agents, agentsSetBy, predefined, createdBy, createdAt, updatedAt); }
+    public Room build() { return new Room(id, name, description, maxSize, visibility, members, defaultSubscriptions, syncHistoryOnJoin, events, agents, agentsSetBy, predefined, createdBy, excludesCreator, createdAt, updatedAt); }
   }
 }
