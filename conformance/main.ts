@@ -15,7 +15,7 @@ import {
 } from "./runner/expected-failures.ts";
 import { jsonReport, junitReport, outcomeText, summaryText } from "./runner/reports.ts";
 import { runChecks } from "./runner/run-checks.ts";
-import { mistakesIn, selectChecks } from "./runner/select-checks.ts";
+import { mistakesIn, requireMatches, selectChecks, UnknownCheck, unknownChecks } from "./runner/select-checks.ts";
 import { traceability } from "./runner/traceability.ts";
 import { readSpec, type Spec } from "./spec/spec.ts";
 import { agentsFile } from "./target/agents-file.ts";
@@ -40,12 +40,12 @@ process.stdout.on("error", (error: NodeJS.ErrnoException) => {
 try {
   process.exitCode = await main(process.argv.slice(2));
 } catch (error) {
-  if (!(error instanceof UsageError || error instanceof UnusableTarget)) throw error;
+  if (!(error instanceof UsageError || error instanceof UnknownCheck || error instanceof UnusableTarget)) throw error;
   process.stderr.write(error instanceof UsageError ? `${error.message}\n\n${USAGE}` : `${error.message}\n`);
   process.exitCode = EXIT_USAGE;
 }
 
-/** Runs the command and returns its exit status. @throws UsageError, UnusableTarget */
+/** Runs the command and returns its exit status. @throws UsageError, UnknownCheck, UnusableTarget */
 async function main(args: readonly string[]): Promise<number> {
   if (args[0] === "record") return record(args.slice(1));
   if (args.length === 1 && args[0] === "agents") {
@@ -60,10 +60,12 @@ async function main(args: readonly string[]): Promise<number> {
   const spec = await readSpec();
   const all = await loadChecks();
   const mistakes = mistakesIn(all, spec);
-  if (mistakes.length > 0) throw new Error(mistakes.join("\n"));
-  const profiles = options.profiles.length === 0 ? spec.profiles : spec.versionsOf(options.profiles);
-  const unknown = options.only.find((pattern) => selectChecks(all, spec.profiles, [pattern]).length === 0);
-  if (unknown !== undefined && !options.list) throw new UsageError(`No check matches --only ${unknown}.`);
+  if (mistakes.length > 0) {
+    process.stderr.write(`${mistakes.join("\n")}\n`);
+    return EXIT_USAGE;
+  }
+  const profiles = spec.profiles.filter((profile) => options.profiles.length === 0 || options.profiles.includes(profile));
+  requireMatches(all, options.only);
   const checks = selectChecks(all, profiles, options.only);
   if (options.list) {
     process.stdout.write(checks.map(({ id, about, covers }) => `${id}\n    ${about}\n    ${covers.join(" ")}\n`).join(""));
@@ -71,7 +73,14 @@ async function main(args: readonly string[]): Promise<number> {
   }
   if (checks.length === 0) throw new UsageError("No check matches --only.");
   const { expected: file, writeExpected } = options;
-  const expected = file === null || (writeExpected && !existsSync(file)) ? [] : await expectedIn(file);
+  const listed = file === null || (writeExpected && !existsSync(file)) ? [] : await expectedIn(file);
+  const stale = listed.filter(({ check }) => !all.some(({ id }) => id === check));
+  if (stale.length > 0 && !writeExpected) {
+    const ids = stale.map(({ check }) => check);
+    const remedy = "Correct their ids, or run again with --write-expected.";
+    throw unknownChecks(all, ids, `--expected ${file} lists checks that do not exist: ${ids.join(", ")}.\n${remedy}`);
+  }
+  const expected = listed.filter((entry) => !stale.includes(entry));
   const isText = options.report === "text";
   let target: Target | undefined;
   const interruption = new AbortController();
@@ -89,7 +98,7 @@ async function main(args: readonly string[]): Promise<number> {
     checks.every(({ needs }) => needs.core),
   );
   try {
-    if (target instanceof StartedTarget) await target.startShared(checks.some(({ id }) => !id.startsWith("concordance-")));
+    if (target instanceof StartedTarget) await target.startShared(checks.some(({ id }) => !id.startsWith("concordance/")));
     let finished = 0;
     const outcomes = await runChecks(spec, target, checks, (outcome) => {
       // Checks fail when their sessions are deleted under them.
@@ -115,7 +124,7 @@ async function main(args: readonly string[]): Promise<number> {
       process.stderr.write(`These sessions of the checks were not deleted: ${target.leftBehind.join(" ")}\n`);
     }
     const unlisted = results.filter(({ isUnlistedSkip }) => isUnlistedSkip);
-    if (file !== null && writeExpected) await writeExpectations(file, results, expected);
+    if (file !== null && writeExpected) await writeExpectations(file, results, expected, stale);
     else if (file !== null) for (const { check } of unlisted) process.stderr.write(`Skipped, but not listed in ${file}: ${check.id}\n`);
     if (results.some(({ isFailure }) => isFailure)) return EXIT_DEPARTS;
     return unlisted.length > 0 ? EXIT_INCOMPLETE : 0;
@@ -136,12 +145,18 @@ async function expectedIn(file: string): Promise<ExpectedFailure[]> {
   return known;
 }
 
-/** Updates the list of expected failures, and names each violation that it newly accepts. @throws UsageError */
-async function writeExpectations(file: string, results: readonly ReportedOutcome[], previous: readonly ExpectedFailure[]): Promise<void> {
+/** Updates the list of expected failures, and names each stale entry and each newly accepted violation. @throws UsageError */
+async function writeExpectations(
+  file: string,
+  results: readonly ReportedOutcome[],
+  previous: readonly ExpectedFailure[],
+  stale: readonly ExpectedFailure[],
+): Promise<void> {
   await writeFile(file, `${JSON.stringify(updatedExpectations(results, previous), null, 2)}\n`).catch((error: Error) => {
     throw new UsageError(`Cannot write --expected ${file}: ${error.message}`);
   });
   process.stderr.write(`Wrote ${file}. It applies from the next run on.\n`);
+  for (const { check, rule, reason } of stale) process.stderr.write(`Removed ${check}, which does not exist (${rule}: ${reason})\n`);
   for (const { check, rule } of results.filter(({ status, isFailure }) => status === "failed" && isFailure)) {
     process.stderr.write(`Warning: the file now accepts that ${check.id} violates ${rule}.\n`);
   }

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { readOptions, UsageError } from "./options.ts";
+import { PROFILES, readOptions, UsageError } from "./options.ts";
+import { readSpec } from "./spec/spec.ts";
 
 const GATEWAY = ["core", "gateway", "rest"];
 const ACP = ["acp"];
@@ -25,6 +26,12 @@ test.each<[string[], string[]]>([
   ],
 ])("%j checks %j", (args, profiles) => {
   expect(readOptions(args).profiles).toEqual(profiles);
+});
+
+test("every profile of the spec can be named, and a run on both servers checks it", async () => {
+  const profiles = (await readSpec()).profiles.toSorted();
+  expect(PROFILES.toSorted()).toEqual(profiles);
+  expect(readOptions(["--start", "gateway", "--start-concordance", "concordance"]).profiles.toSorted()).toEqual(profiles);
 });
 
 test("tokens have names; one without is the owner's, also when it ends with an equals sign", () => {
@@ -63,6 +70,8 @@ test.each([
   [[...URL_, "--report", "xml"], "--report must be one of text, json, junit."],
   [[...URL_, "--speed"], /--speed/],
   [[...URL_, "--profile", "acp"], "Cannot check --profile acp. Choose from core, gateway, rest."],
+  [[...URL_, "--profile", "gateway-v1"], "Unknown --profile gateway-v1. The profiles are core, gateway, rest, acp, concordance."],
+  [["--list", "--profile", "rest-v4"], "Unknown --profile rest-v4."],
   [[...URL_, "--write-expected"], "--write-expected needs --expected FILE."],
   [[...URL_, "--env", "A=1"], "--env needs --start"],
   [["--start", " "], "The command of --start or --start-concordance is empty."],

@@ -8,16 +8,16 @@ export const USAGE = `Usage: diminuendo-conformance [options]
 Checks from outside whether a server follows the protocol. Give the address of a running server, or a command that starts it.
 
 Running server. On a gateway, checks create and delete sessions of their own, and change nothing else:
-  --url URL               gateway, such as http://127.0.0.1:8080 or https://example.com/agents. Checks core-v*, gateway-v* and rest-v*
-  --acp URL               the same gateway's /acp. Checks the profiles acp-v*
-  --concordance URL       Concordance node. Checks the profiles concordance-v*. Repeat for further nodes
+  --url URL               gateway, such as http://127.0.0.1:8080 or https://example.com/agents. Checks core, gateway and rest
+  --acp URL               the same gateway's /acp. Checks the profile acp
+  --concordance URL       Concordance node. Checks the profile concordance. Repeat for further nodes
   --token [NAME=]TOKEN    credentials of an identity: owner (the default), admin, billing_admin, member, viewer, stranger (the
                           owner of another tenant); for Concordance full or agent. Repeat for further identities
   --tenant ID             tenant that the owner's token must be of, and whose entries the checks of Concordance change
 
 Server started by the suite, which also restarts it and signs its tokens:
-  --start COMMAND         gateway, for example "node server/main.ts". Checks the profiles core-v*, gateway-v*, rest-v* and acp-v*
-  --start-concordance COMMAND   Concordance node. Checks the profiles concordance-v*
+  --start COMMAND         gateway, for example "node server/main.ts". Checks the profiles core, gateway, rest and acp
+  --start-concordance COMMAND   Concordance node. Checks the profile concordance
   --env NAME[=VALUE]      variable for these servers; without a value, it is taken from your environment. Repeat for more
 A command runs without a shell, several times at once. A gateway listens on HOST and PORT (0 means any free port), keeps its data in
 DATA_DIR, trusts the tokens of AUTH_URL, and prints its address, such as http://127.0.0.1:4711. The README has the whole contract.
@@ -28,13 +28,15 @@ DATA_DIR, trusts the tokens of AUTH_URL, and prints its address, such as http://
   --report FORMAT         format of the report on standard output: text (the default), json or junit. With junit, progress
                           goes to standard error
   --expected FILE         known failures and skips, as a JSON array of {check, rule, reason}. The run fails if one of them passes
-  --write-expected        create or update that file from this run. The exit status still follows its previous contents
+  --write-expected        create or update that file from this run, and remove checks that do not exist. The exit status still
+                          follows its previous contents
   --traceability FILE     write the requirements with the checks that cover them
   --list                  list the checks without running them
   --help                  show this help
 
-Exit status: 0 if the server conforms, 1 if not, 2 if the command line, the address or a token cannot be used, or a server
-cannot start, 3 if no rule is violated, but checks that --expected does not list were skipped, because the target lacks what they require.
+Exit status: 0 if the server conforms, 1 if not, 2 if the command line, the file of --expected, the address or a token cannot
+be used, or a server cannot start, 3 if no rule is violated, but checks that --expected does not list were skipped, because the target
+lacks what they require.
 `;
 
 /** The command line is invalid. */
@@ -52,7 +54,7 @@ export interface SuiteOptions {
   startConcordance: string[] | null;
   /** Further variables of the servers that the suite starts. */
   env: Record<string, string>;
-  /** Profiles to check in all their versions, such as `gateway`. Empty if there is no target. */
+  /** Profiles to check, such as `gateway`. Empty if there is no target. */
   profiles: string[];
   only: string[];
   report: "text" | "json" | "junit";
@@ -63,7 +65,7 @@ export interface SuiteOptions {
   help: boolean;
 }
 
-const PROFILES = ["core", "gateway", "rest", "acp", "concordance"];
+export const PROFILES = ["core", "gateway", "rest", "acp", "concordance"];
 const REPORTS = ["text", "json", "junit"] as const;
 /** Variables by which the suite controls every gateway that it starts. */
 const RESERVED_VARIABLES = ["PORT", "DATA_DIR", "DEV_MODE", "AUTH_URL", "AGENTS_FILE", "CREDIT_GRANTS"];
@@ -89,13 +91,14 @@ export function readOptions(args: readonly string[]): SuiteOptions {
     ...(concordance.length > 0 || startConcordance !== undefined ? ["concordance"] : []),
   ];
   const { help = false, list = false } = values;
+  const unknown = values.profile?.find((name) => !PROFILES.includes(name));
+  if (unknown !== undefined) throw new UsageError(`Unknown --profile ${unknown}. The profiles are ${PROFILES.join(", ")}.`);
   if (reachable.length === 0 && !help && !list)
     throw new UsageError("No target given. Use --url, --acp, --concordance, --start or --start-concordance.");
   // Some rules of the gateway have their only check in the core.
   const profiles = values.profile?.flatMap((name) => (name === "gateway" ? [name, "core"] : name)) ?? reachable;
-  const available = reachable.length === 0 ? PROFILES : reachable;
-  const unknown = profiles.find((name) => !available.includes(name));
-  if (unknown !== undefined) throw new UsageError(`Cannot check --profile ${unknown}. Choose from ${available.join(", ")}.`);
+  const unreachable = reachable.length === 0 ? undefined : profiles.find((name) => !reachable.includes(name));
+  if (unreachable !== undefined) throw new UsageError(`Cannot check --profile ${unreachable}. Choose from ${reachable.join(", ")}.`);
   const gateway = url ?? acp;
   return {
     url: gateway === null ? null : baseUrlOf(gateway),

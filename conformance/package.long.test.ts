@@ -16,7 +16,7 @@ afterAll(() => installed[Symbol.asyncDispose]());
 
 test("the package that is published checks a server, its agent included, from a project of somebody else", async () => {
   const start = `"${process.execPath}" "${ROOT}server/main.ts"`;
-  const args = ["--start", start, "--only", "gateway-v1/connection/ping", "--only", "gateway-v1/turns/scripted", "--report", "json"];
+  const args = ["--start", start, "--only", "gateway/connection/ping", "--only", "gateway/turns/scripted", "--report", "json"];
   const { stdout } = await run(COMMAND, args, {
     cwd: installed.project,
     env: { PATH: `${dirname(process.execPath)}:${process.env["PATH"]}` },
@@ -30,7 +30,7 @@ test("it says how it is used, and a wrong command is one", async () => {
 });
 
 test("a server that does not answer is reported as such, and no rule is blamed", async () => {
-  const args = ["--url", "http://127.0.0.1:9", "--token", "t", "--only", "gateway-v1/connection/ping", "--report", "json"];
+  const args = ["--url", "http://127.0.0.1:9", "--token", "t", "--only", "gateway/connection/ping", "--report", "json"];
   const failure = { code: 2, stdout: "", stderr: expect.stringContaining("Cannot reach http://127.0.0.1:9") };
   await expect(run(process.execPath, [COMMAND, ...args])).rejects.toMatchObject(failure);
 });

@@ -11,8 +11,8 @@ import { fileURLToPath } from "node:url";
 /** The folders that `npm run lint` checks. */
 const FOLDERS = ["clients", "concordance", "conformance", "packages", "scripts", "server", "spec"];
 
-/** Generated and installed files, and published texts, which are frozen. */
-const SKIPPED = /(^|\/)(node_modules|_?generated|dist|\.venv|released|spec\/requirements|spec\/concordance\/requirements\.tsp)(\/|$)/;
+/** Generated and installed files, and the data of releases. */
+const SKIPPED = /(^|\/)(node_modules|_?generated|dist|\.venv|released)(\/|$)/;
 
 const NAME_IT = 'name the thing: open a type with a noun phrase ("Pagination parameters."), a function with a verb';
 

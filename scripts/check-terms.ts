@@ -13,8 +13,8 @@ const FILES = ["*.md", "{clients,concordance,conformance,deploy,docs,examples,pa
 /** Files and folders that are not checked. */
 const SKIPPED = [
   /(^|\/)(node_modules|_?generated|dist|\.venv)(\/|$)/,
-  // Frozen: requirements, and the data and migrations of releases.
-  /(^|\/)(requirements(\.tsp)?|released|storage\/schema\/schema\.ts)(\/|$)/,
+  // Frozen: the data and migrations of releases.
+  /(^|\/)(released|storage\/schema\/schema\.ts)(\/|$)/,
   // These quote the phrases.
   /(^|\/)(CHANGELOG\.md|writing-style\.md|check-terms\.test\.ts)$/,
 ];

@@ -10,8 +10,8 @@ import { SPECS } from "./test/specs.ts";
 
 const FOLDER = fileURLToPath(new URL("./", import.meta.url));
 
-/** The texts of requirements are frozen. `protocol/` is a library and no part of the spec. */
-const EXCLUDED = /^(requirements|protocol)\/|(^|\/)requirements\.tsp$/;
+/** `protocol/` is a library and no part of the spec. */
+const EXCLUDED = /^protocol\//;
 const SOURCES = globSync("**/*.tsp", { cwd: FOLDER, exclude: ["**/node_modules"] })
   .filter((path) => !EXCLUDED.test(path))
   .sort()

@@ -9,11 +9,11 @@ const MAX_REPORTED = 5;
 
 /** Checks of all field constraints, with cases generated from the spec. */
 export const NEGATIVE_CHECKS: readonly Check[] = [
-  negative("gateway-v1", "ws", "WS-FIELD-1", onGateway),
-  negative("rest-v1", "gateway-rest", "REST-FIELD-1", onGateway),
-  negative("acp-v1", "acp", "ACP-FIELD-1", onGateway),
-  negative("concordance-v1", "stream", "CC-FIELD-1", onConcordance),
-  negative("concordance-v1", "concordance-rest", "CC-FIELD-1", onConcordance),
+  negative("gateway", "ws", "WS-FIELD-1", onGateway),
+  negative("rest", "gateway-rest", "REST-FIELD-1", onGateway),
+  negative("acp", "acp", "ACP-FIELD-1", onGateway),
+  negative("concordance", "stream", "CC-FIELD-1", onConcordance),
+  negative("concordance", "concordance-rest", "CC-FIELD-1", onConcordance),
 ];
 
 function negative(
@@ -27,7 +27,7 @@ function negative(
     covers: [rule],
     about: "Every field of every request is rejected if it violates a constraint, and accepted at its limit.",
     // Accepted cases change the store, so it must not be shared.
-    needs: profile === "concordance-v1" ? { nodes: 1 } : { ownTenant: true },
+    needs: profile === "concordance" ? { nodes: 1 } : { ownTenant: true },
     async run(context) {
       const verdicts = (await run(context, surface)).flatMap((one) => one.verdicts);
       const failed = verdicts.filter(({ verdict }) => verdict === "failed");

@@ -25,47 +25,47 @@ const ACP = { on: "a", open: { path: "/acp" } };
 const STREAM = { on: "a", open: { path: "/stream", service: "concordance" } };
 
 test.each<[string, string, Json[], string[]]>([
-  ["a message that is sent", "gateway-v1", [WS, { on: "a", send: { type: "ping" } }], ["message ping"]],
-  ["an event that a pattern names", "gateway-v1", [WS, { on: "a", until: { type: "pong" } }], ["event pong"]],
-  ["events in any order", "gateway-v1", [WS, { on: "a", unordered: [{ type: "pong" }, { type: "ack" }] }], ["event pong", "event ack"]],
+  ["a message that is sent", "gateway", [WS, { on: "a", send: { type: "ping" } }], ["message ping"]],
+  ["an event that a pattern names", "gateway", [WS, { on: "a", until: { type: "pong" } }], ["event pong"]],
+  ["events in any order", "gateway", [WS, { on: "a", unordered: [{ type: "pong" }, { type: "ack" }] }], ["event pong", "event ack"]],
   [
     "events within a page of the log",
-    "gateway-v1",
+    "gateway",
     [WS, { on: "a", receive: { type: "events", events: { $has: [{ type: "steered" }] } } }],
     ["event steered", "event events"],
   ],
-  ["nothing that must not be there", "gateway-v1", [WS, { on: "a", receive: { $not: { type: "pong" } } }], []],
+  ["nothing that must not be there", "gateway", [WS, { on: "a", receive: { $not: { type: "pong" } } }], []],
   [
     "the code of an error, and that of a turn",
-    "gateway-v1",
+    "gateway",
     [WS, { on: "a", receive: { type: "error", code: "FORBIDDEN" } }, { on: "a", receive: { type: "turn_error", code: "FORBIDDEN" } }],
     ["event error", "event turn_error", "error code gateway FORBIDDEN /ws turn_error"],
   ],
   [
     "an endpoint that answers, whatever is in its path",
-    "rest-v1",
+    "rest",
     [{ request: { method: "GET", path: "/api/v1/sessions/1/files?path=a" }, answer: { status: 200 } }],
     ["endpoint gateway GET /api/v1/sessions/{sessionId}/files"],
   ],
   [
     "a problem, but no endpoint, when an endpoint refuses",
-    "rest-v1",
+    "rest",
     [{ request: { method: "GET", path: "/api/v1/me" }, answer: { status: 401, body: { code: "AUTH_FAILED" } } }],
     ["error code gateway AUTH_FAILED HTTP"],
   ],
   [
     "an endpoint that is streamed",
-    "rest-v1",
+    "rest",
     [
       { on: "s", open: { path: "/api/v1/sessions/1/events", sse: true } },
       { on: "s", receive: { data: { type: "session_synced" } } },
     ],
     ["event session_synced", "endpoint gateway GET /api/v1/sessions/{sessionId}/events"],
   ],
-  ["a refused connection", "gateway-v1", [{ ...WS, refused: { body: { code: "AUTH_FAILED" } } }], ["error code gateway AUTH_FAILED HTTP"]],
+  ["a refused connection", "gateway", [{ ...WS, refused: { body: { code: "AUTH_FAILED" } } }], ["error code gateway AUTH_FAILED HTTP"]],
   [
     "methods of both kinds, notifications, and codes",
-    "acp-v1",
+    "acp",
     [
       ACP,
       { on: "a", send: { jsonrpc: "2.0", id: 1, method: "session/new" } },
@@ -77,13 +77,13 @@ test.each<[string, string, Json[], string[]]>([
   ],
   [
     "a call of JSON-RPC over HTTP",
-    "acp-v1",
+    "acp",
     [{ request: { method: "POST", path: "/acp", body: { method: "initialize" } }, answer: { status: 200 } }],
     ["ACP method initialize"],
   ],
   [
     "the same code of the other protocol",
-    "concordance-v1",
+    "concordance",
     [
       STREAM,
       { on: "a", send: { method: "kv/get" } },
@@ -97,7 +97,7 @@ test.each<[string, string, Json[], string[]]>([
   ],
   [
     "limits and close codes",
-    "gateway-v1",
+    "gateway",
     [WS, { on: "a", send: { type: "ping", ref: { $text: "a", limit: "frameBytes" } } }, { on: "a", closed: { code: 1009 } }],
     ["message ping", "close code gateway 1009 TOO_LARGE", "limit gateway frameBytes"],
   ],
@@ -115,9 +115,9 @@ test("what no trace touches is a gap, until an exception says why", () => {
 });
 
 test("an exception that is covered, or of something that is not there, is a gap itself", () => {
-  const covered = PING.map((item) => ({ ...item, traces: ["gateway-v1/ping"], surfaces: [] }));
+  const covered = PING.map((item) => ({ ...item, traces: ["gateway/ping"], surfaces: [] }));
   expect(gapsIn(covered, [{ kind: "message", name: "ping", reason: "It was new." }])).toEqual([
-    "The message ping is exercised by gateway-v1/ping: remove it from the exceptions.",
+    "The message ping is exercised by gateway/ping: remove it from the exceptions.",
   ]);
   expect(gapsIn(covered, [{ kind: "message", name: "pong", reason: "?" }])).toEqual([
     "The spec has no message pong: remove it from the exceptions.",

@@ -80,8 +80,8 @@ test("no recording has a path of a machine, a local port or a signed token", () 
 });
 
 test.each([
-  ["core-v1/recorded/cli", "recorded trace"],
-  ["gateway-v1/turns/echo", "written trace"],
+  ["core/recorded/cli", "recorded trace"],
+  ["gateway/turns/echo", "written trace"],
 ])("all reports call %s a %s", (id, kind) => {
   const checks = traces.filter((trace) => trace.id === id).map(traceCheck);
   const results = checks.map((check) => ({ check, status: "passed" as const, isFailure: false, ms: 1 }));

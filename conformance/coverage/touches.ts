@@ -36,7 +36,7 @@ class TouchCollector {
 
   constructor(document: ProtocolDocument, trace: Trace) {
     this.#document = document;
-    this.#service = trace.profile.startsWith("concordance") ? "concordance" : "gateway";
+    this.#service = trace.profile === "concordance" ? "concordance" : "gateway";
     const own = this.#protocol(this.#service);
     for (const limit of trace.header.limits ?? []) this.#touch(own, "limit", limit);
     for (const { step } of trace.steps) {

@@ -61,8 +61,8 @@ test("a trace matches what it was recorded from, and another run of the same con
   await fc.assert(
     fc.asyncProperty(acts, fc.nat(1000), fc.nat(1000), async (script, one, other) => {
       const seen = talk(script, new World(one));
-      await replayAgainst("gateway-v1", written(seen), seen);
-      await replayAgainst("gateway-v1", written(seen), talk(script, new World(other)));
+      await replayAgainst("gateway", written(seen), seen);
+      await replayAgainst("gateway", written(seen), talk(script, new World(other)));
     }),
     sample.runs(20, 100),
   );
@@ -92,7 +92,7 @@ test("a trace fails when a server answers otherwise", async () => {
   for (const [from, to] of changes) {
     const other = seen.map((one) => (one.kind === "sent" ? one : (JSON.parse(JSON.stringify(one).replace(from, to)) as Observed)));
     expect(JSON.stringify(other)).not.toBe(JSON.stringify(seen));
-    await expect(replayAgainst("gateway-v1", written(seen), other)).rejects.toMatchObject({ name: "RuleBroken" });
+    await expect(replayAgainst("gateway", written(seen), other)).rejects.toMatchObject({ name: "RuleBroken" });
   }
 });
 

@@ -63,10 +63,10 @@ async function replayed(profile: string, text: string): Promise<Partial<Outcome>
 }
 
 test.each([
-  ["gateway-v1", "an echo", echoTurn],
-  ["gateway-v1", "a session over /ws and HTTP", session],
-  ["gateway-v1", "a turn by the SDK", bySdk],
-  ["acp-v1", "an editor's prompt", acpPrompt],
+  ["gateway", "an echo", echoTurn],
+  ["gateway", "a session over /ws and HTTP", session],
+  ["gateway", "a turn by the SDK", bySdk],
+  ["acp", "an editor's prompt", acpPrompt],
 ] as const)("a conversation that is recorded on one gateway replays on another: %s, %s", async (profile, _, conversation) => {
   const text = await recorded(conversation);
   expect(text).not.toMatch(UUID);
@@ -83,8 +83,8 @@ test("a recorded trace in which one thing is changed fails at its step", async (
   ];
   for (const [from, to] of changes) {
     const at = text.slice(0, text.indexOf(from)).split("\n").length;
-    const outcome = await replayed("gateway-v1", text.replace(from, to));
-    expect(outcome).toMatchObject({ status: "failed", rule: "WS-FRAME-7", place: `gateway-v1/recorded.ndjson:${at}` });
+    const outcome = await replayed("gateway", text.replace(from, to));
+    expect(outcome).toMatchObject({ status: "failed", rule: "WS-FRAME-7", place: `gateway/recorded.ndjson:${at}` });
   }
 });
 
@@ -106,5 +106,5 @@ test("what a server rejects reaches the client, and the trace, as it is", async 
   expect(refused.status).toBe((await fetch(`${gateway.process.url}/ws`)).status);
   child.kill("SIGTERM");
   expect(await ended).toEqual([0, null]);
-  expect(await replayed("rest-v1", await readFile(out, "utf8"))).toEqual({ status: "passed" });
+  expect(await replayed("rest", await readFile(out, "utf8"))).toEqual({ status: "passed" });
 });

@@ -25,7 +25,7 @@ const OFFER: Offer = {
   time: 0,
 };
 const GREETS: Check = {
-  id: "gateway-v1/greets",
+  id: "gateway/greets",
   covers: ["WS-HELLO-1"],
   about: "",
   needs: {},

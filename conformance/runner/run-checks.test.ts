@@ -16,7 +16,7 @@ const SERVERS: TargetServers = {
 };
 const targetOf = (parallel: number): Target => ({ parallel, servers: async () => SERVERS, end: async () => undefined });
 const check = (name: string, more: Partial<Check>): Check => ({
-  id: `gateway-v1/${name}`,
+  id: `gateway/${name}`,
   covers: [],
   about: "",
   needs: {},

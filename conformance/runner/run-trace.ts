@@ -49,7 +49,7 @@ class Replay {
 
   constructor(trace: Trace, context: CheckContext) {
     this.#trace = trace;
-    this.#service = trace.profile.startsWith("concordance") ? "concordance" : "gateway";
+    this.#service = trace.profile === "concordance" ? "concordance" : "gateway";
     this.#scene = context;
     this.#variables = new Map(Object.entries(context.servers.names));
   }

@@ -26,7 +26,7 @@ export class Spec {
 
   /** Returns the protocol that a profile belongs to. */
   protocolOf(profile: string): ProtocolModel {
-    return profile.startsWith("concordance") ? this.concordance : this.gateway;
+    return profile === "concordance" ? this.concordance : this.gateway;
   }
 
   /** Returns the requirements of a profile, in spec order. */
@@ -37,11 +37,6 @@ export class Spec {
   /** Names of all profiles, in spec order. */
   get profiles(): string[] {
     return [...new Set([...this.requirements.values()].map(({ profile }) => profile))];
-  }
-
-  /** Returns all versions of some profiles: `gateway-v1` and the later ones for `gateway`. */
-  versionsOf(names: readonly string[]): string[] {
-    return this.profiles.filter((profile) => names.includes(profile.replace(/-v\d+$/, "")));
   }
 
   #named(name: string): ProtocolModel {

@@ -11075,9 +11075,9 @@ export interface SessionUnarchived {
  * A field of a session has changed, for example its name, project, metadata or branch. That includes the automatic name that a session
  * gets from its first prompt.
  *
- * Two connections do not get the event for that first name, because the frozen profile `gateway-v1` forbids it: the one that sends the
- * prompt (trace `turns/echo`), and one that has left the session before (trace `log/leave`). They find the name with `list_sessions` after the
- * turn, or with `watch_sessions`. All connections get a later name that an agent or a model has chosen.
+ * Two connections do not get the event for that first name: the one that sends the prompt, and one that has left the session before. They
+ * find the name with `list_sessions` after the turn, or with `watch_sessions`. All connections get a later name that an agent or a model
+ * has chosen.
  */
 export interface SessionUpdated {
   type: "session_updated";

@@ -63,7 +63,7 @@ test("adding a message: after generating, the compiler names the one missing met
 
   const coverage = () => copy.run("conformance/coverage/main.ts");
   expect(await coverage()).toEqual({ code: 1, output: expect.stringContaining("No trace exercises the message count_files.") });
-  await writeFile(copy.path("conformance/traces/gateway-v1/files/count.ndjson"), TRACE.map((line) => `${JSON.stringify(line)}\n`).join(""));
+  await writeFile(copy.path("conformance/traces/gateway/files/count.ndjson"), TRACE.map((line) => `${JSON.stringify(line)}\n`).join(""));
   expect(await coverage()).toMatchObject({ code: 0 });
 
   // The compiler also names the endpoints of a module that is not listed.

@@ -27,7 +27,7 @@ export function agentConversations(agent: AgentName): Conversation[] {
   const { title } = PROGRAMS[agent];
   return [
     {
-      id: `core-v1/recorded/${agent}`,
+      id: `core/recorded/${agent}`,
       trace: `${title} is the echo agent for a client that misses a turn and resumes.`,
       covers: ["WS-TURN-2", "WS-TURN-11", "WS-JOIN-2"],
       agent,
@@ -36,7 +36,7 @@ export function agentConversations(agent: AgentName): Conversation[] {
       adapt: asEcho,
     },
     {
-      id: `gateway-v1/recorded/${agent}`,
+      id: `gateway/recorded/${agent}`,
       trace: `${title} thinks, and asks to run three commands: one is allowed, one rejected, and the last turn is stopped.`,
       covers: ["WS-ASK-1", "WS-AGENT-2", "WS-AGENT-3", "WS-STOP-TURN-1"],
       agent,

@@ -9,7 +9,7 @@ const STABLE = ["namespace", "key", "value", "version", "op", "deleted", "items"
 /** Conversations with Concordance. Its clients use the stream, so curl calls the REST API. */
 export const CONCORDANCE_CONVERSATIONS: readonly Conversation[] = [
   {
-    id: "concordance-v1/recorded/entries",
+    id: "concordance/recorded/entries",
     trace: "A client writes, watches, reads and deletes entries.",
     covers: ["CC-SHAPE-1"],
     ...withClient(async (client, namespace) => {
@@ -29,7 +29,7 @@ export const CONCORDANCE_CONVERSATIONS: readonly Conversation[] = [
     }),
   },
   {
-    id: "concordance-v1/recorded/cluster",
+    id: "concordance/recorded/cluster",
     trace: "A client makes a node a learner, removes it, and transfers the leadership.",
     covers: ["CC-SHAPE-1"],
     nodes: 3,
@@ -46,7 +46,7 @@ export const CONCORDANCE_CONVERSATIONS: readonly Conversation[] = [
     ),
   },
   {
-    id: "concordance-v3/recorded/namespaces",
+    id: "concordance/recorded/namespaces",
     trace: "A client lists nested namespaces.",
     covers: ["CC-NAMESPACES-1"],
     ...withClient(async (client, namespace) => {
@@ -55,7 +55,7 @@ export const CONCORDANCE_CONVERSATIONS: readonly Conversation[] = [
     }),
   },
   {
-    id: "concordance-v3/recorded/curl",
+    id: "concordance/recorded/curl",
     trace: "An operator uses each resource of the REST API.",
     covers: ["CC-NAMESPACES-1"],
     nodes: 2,

@@ -10,48 +10,48 @@ import { REST_FLOWS } from "./rest-flows.ts";
 /** The sources of the recorded traces of the conformance suite. */
 export const CONVERSATIONS: readonly Conversation[] = [
   {
-    id: "gateway-v1/recorded/coding-agent-session",
+    id: "gateway/recorded/coding-agent-session",
     trace: "A session of the demo agent, over /ws and over HTTP, which a second client watches.",
     covers: ["WS-FRAME-7", "WS-TURN-1", "WS-TURN-2"],
     run: (url) => session(url).then(() => `the test client of ${packageName("conformance")}`),
   },
   {
-    id: "core-v1/recorded/typescript",
+    id: "core/recorded/typescript",
     trace: "A client leaves, misses a turn of another one, and resumes from its cursor.",
     covers: ["WS-JOIN-2", "WS-JOIN-3", "WS-JOIN-6", "WS-VERSION-1", "WS-HISTORY-1"],
     isPortable: true,
     run: (url) => withTypeScript(url),
   },
   {
-    id: "core-v1/recorded/python",
+    id: "core/recorded/python",
     trace: "A session runs a turn, and is read, renamed, archived twice, unarchived twice and deleted.",
     covers: ["WS-SESSION-1", "WS-SESSION-5", "WS-SESSION-6", "WS-SESSION-7", "WS-HISTORY-1"],
     isPortable: true,
     run: (url) => withPython(url),
   },
   {
-    id: "core-v1/recorded/cli",
+    id: "core/recorded/cli",
     trace: "A chat in the terminal ends after a turn, and another one continues its session.",
     covers: ["WS-TURN-1", "WS-TURN-2", "WS-JOIN-1"],
     isPortable: true,
     run: withCli,
   },
   {
-    id: "core-v1/recorded/console",
+    id: "core/recorded/console",
     trace: "The console runs a turn, is reloaded, and runs another one.",
     covers: ["WS-TURN-1", "WS-TURN-2", "WS-JOIN-1"],
     isPortable: true,
     run: (url) => withConsole(url),
   },
   {
-    id: "acp-v1/recorded/acpx",
+    id: "acp/recorded/acpx",
     trace: "An ACP client prompts the demo agent, and gives it a permission.",
     covers: ["ACP-RPC-2", "ACP-PROMPT-1"],
     run: (url) => withAcpx(url),
     adapt: withoutFolder,
   },
   {
-    id: "acp-v1/recorded/acpx-claude",
+    id: "acp/recorded/acpx-claude",
     trace: "An ACP client prompts Claude Code, which repeats the prompt.",
     covers: ["ACP-RPC-2", "ACP-PROMPT-1"],
     agent: "claude",
@@ -63,7 +63,7 @@ export const CONVERSATIONS: readonly Conversation[] = [
     },
   },
   {
-    id: "gateway-v1/recorded/console-claude",
+    id: "gateway/recorded/console-claude",
     trace: "The console runs a turn of Claude Code, is reloaded, and runs another one.",
     covers: ["WS-TURN-1", "WS-TURN-2", "WS-JOIN-1"],
     agent: "claude",
@@ -72,7 +72,7 @@ export const CONVERSATIONS: readonly Conversation[] = [
     adapt: asEcho,
   },
   {
-    id: "gateway-v1/recorded/python-claude",
+    id: "gateway/recorded/python-claude",
     trace: "Claude Code writes a file, whose versions the client reads. The next turn is steered and stopped.",
     covers: ["WS-REPLY-1", "WS-STEER-1", "WS-STOP-TURN-1"],
     agent: "claude",
@@ -82,7 +82,7 @@ export const CONVERSATIONS: readonly Conversation[] = [
     adapt: asPlayback,
   },
   {
-    id: "gateway-v1/recorded/token",
+    id: "gateway/recorded/token",
     trace: "A client authenticates with a message, and checks its connection.",
     covers: ["WS-AUTH-1", "WS-PING-1"],
     authenticates: true,
@@ -99,7 +99,7 @@ export const CONVERSATIONS: readonly Conversation[] = [
 
 function serviceConversation(language: "Go" | "Java", agent: "claude" | "codex"): Conversation {
   return {
-    id: `rest-v4/recorded/${language.toLowerCase()}`,
+    id: `rest/recorded/${language.toLowerCase()}`,
     trace: "A service runs a turn, renames its session, and reads its events.",
     covers: ["REST-FLOW-1"],
     agent,

@@ -23,7 +23,7 @@ const { operations } = (await readSpec()).gateway;
 const entries: Record<string, Flow> = parse(readFileSync(new URL("rest-flows.yaml", import.meta.url), "utf8"));
 const flows = Object.entries(entries).map(([name, flow]) => ({
   ...flow,
-  id: `${flow.service ? "services" : "rest-v4/recorded"}/${name}`,
+  id: `${flow.service ? "services" : "rest/recorded"}/${name}`,
   calls: flow.calls.flatMap((call): Call[] => (typeof call === "string" ? [[call, {}]] : Object.entries(call))),
 }));
 

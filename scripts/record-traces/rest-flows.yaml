@@ -1,4 +1,4 @@
-# The calls that the TypeScript SDK makes for the traces in rest-v4/recorded. A flow with turns names a real agent.
+# The calls that the TypeScript SDK makes for the traces in rest/recorded. A flow with turns names a real agent.
 #
 # A call names an endpoint of the spec, with its parameters and the fields of its body. A required parameter defaults to its last value,
 # or to the ID of the item that was created last. These fields are special:

@@ -19,7 +19,7 @@ const whole = (paths: readonly string[]): TestSelection => Object.fromEntries(pa
 /** Tests of the spec itself, which need no server. */
 export const SPEC_TESTS: TestSelection = {
   ...whole(globSync("{spec/*,scripts/generate/{permissions,openapi-details,*-invariants}}.test.ts")),
-  ...whole(["conformance/negatives/generate.test.ts", "conformance/profiles/profiles.test.ts", "conformance/coverage/recordings.test.ts"]),
+  ...whole(["conformance/negatives/generate.test.ts", "conformance/options.test.ts", "conformance/coverage/recordings.test.ts"]),
   "spec/validators.long.test.ts": "gets the defaults",
 };
 
@@ -55,9 +55,9 @@ export async function conformanceChecks(parts: readonly Part[], changes: readonl
   const keys = new Set(parts.map(itemKey));
   const covered = coverageOf((await readSpec()).document, await loadTraces()).filter((item) => keys.has(itemKey(item)));
   const derived = parts.flatMap(({ protocol, kind }) => {
-    if (protocol === "concordance") return "concordance-v1/negatives";
-    if (kind === "endpoint") return ["rest-v1/negatives", "rest-v*/access/*"];
-    return kind === "method" ? "acp-v1/negatives" : "gateway-v1/negatives";
+    if (protocol === "concordance") return "concordance/negatives";
+    if (kind === "endpoint") return ["rest/negatives", "rest/access/*"];
+    return kind === "method" ? "acp/negatives" : "gateway/negatives";
   });
   const changed = changes.flatMap((path) => /^conformance\/traces\/(.*)\.ndjson$/.exec(path)?.[1] ?? []);
   return [...new Set([...changed, ...covered.flatMap(({ traces }) => traces.slice(0, 1)), ...derived])];

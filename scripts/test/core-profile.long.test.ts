@@ -51,9 +51,9 @@ test("a server with only /ws and an echo agent passes every rule and message of 
     sent.add(frame["type"]);
     return frame;
   };
-  const outcomes = await run(gateway.url, { socket: () => ({ toServer }) }, CORE_PROFILE, "rest-v1/operations/health");
+  const outcomes = await run(gateway.url, { socket: () => ({ toServer }) }, CORE_PROFILE, "rest/operations/health");
   const others = outcomes.filter(({ status }) => status !== "passed");
-  expect(others).toMatchObject([{ check: { id: "rest-v1/operations/health" }, status: "missing" }]);
+  expect(others).toMatchObject([{ check: { id: "rest/operations/health" }, status: "missing" }]);
   const covered = outcomes.flatMap(({ check }) => check.covers);
   expect(spec.ofProfile(CORE_PROFILE).filter(({ id }) => !covered.includes(id))).toEqual([]);
   expect(sent).toEqual(new Set([...Object.keys(CORE_MESSAGES), "no_such_message", undefined]));

@@ -54,7 +54,7 @@ export class SessionNaming {
     this.#isUnknown = hadTurns;
   }
 
-  /** The frozen profile `gateway-v1` forbids announcing the first name to a connection that sends the prompt, or has left the session. */
+  /** The protocol does not announce the first name to a connection that sends the prompt, or has left the session. */
   exclude(clientId: string | undefined): void {
     if (clientId !== undefined && !this.#isNamed) this.excludedClients.add(clientId);
   }

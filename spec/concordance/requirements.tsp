@@ -2,9 +2,9 @@ using Protocol;
 
 namespace Concordance;
 
-/** What an entry is. */
-@requirements("concordance-v1")
-enum EntryRules {
+/** Entries, namespaces, REST, `/stream`, clusters and backups. */
+@requirements("concordance")
+enum StoreRules {
   /** The version of an entry starts at 1 and rises by 1 with each write of its key, also across delete and re-creation. */
   `CC-VERSION-1`,
 
@@ -28,11 +28,7 @@ enum EntryRules {
 
   /** Every parameter and every field is held to its documented type, range, length and pattern. */
   `CC-FIELD-1`,
-}
 
-/** The store over REST. */
-@requirements("concordance-v1")
-enum StoreRestRules {
   /** PUT, GET and DELETE write, read and remove an entry; GET has the version as `ETag`; a missing one is 404 `NOT_FOUND`. */
   `CC-REST-1`,
 
@@ -76,11 +72,10 @@ enum StoreRestRules {
 
   /** GET `/snapshot` is a consistent SQLite file of the whole state, with the full key alone. */
   `CC-SNAPSHOT-1`,
-}
 
-/** The store over `/stream`. */
-@requirements("concordance-v1")
-enum StreamRules {
+  /** GET `/snapshot` fails with 503 `NO_LEADER` unless a leader confirms the state of the node. */
+  `CC-SNAPSHOT-2`,
+
   /**
    * The methods `kv/*` do over JSON-RPC 2.0 what REST does, with the documented numbers and the name of the code in
    * `data.code`.
@@ -119,11 +114,7 @@ enum StreamRules {
 
   /** `subscriptionsPerConnection` subscriptions are taken, one more is `TOO_MANY_SUBSCRIPTIONS`. */
   `CC-WATCH-6`,
-}
 
-/** Several nodes. */
-@requirements("concordance-v1")
-enum ClusterRules {
   /** Any node takes any request: a write by a follower is there when it is answered. */
   `CC-CLUSTER-1`,
 
@@ -144,11 +135,7 @@ enum ClusterRules {
 
   /** Without a leader a write is 503 `NO_LEADER` with `Retry-After`, over `/stream` -32007. */
   `CC-CLUSTER-7`,
-}
 
-/** Conditions of requests over REST. */
-@requirements("concordance-v2")
-enum ConditionRules {
   /**
    * A PUT or DELETE whose `If-Match` does not list the current `ETag` of the entry fails with 412
    * `PRECONDITION_FAILED` and `currentVersion`, and changes nothing. `*` matches any entry that exists.
@@ -166,38 +153,19 @@ enum ConditionRules {
 
   /** A condition that is neither `*` nor a list of entity tags fails with 400 `INVALID_REQUEST`, and changes nothing. */
   `CC-CONDITION-5`,
-}
 
-/** Revisions that clients continue from. */
-@requirements("concordance-v2")
-enum CursorRules {
   /** `since` with the `clusterId` of another cluster fails with 410 `COMPACTED` for every revision, also over `/stream`. */
   `CC-CURSOR-1`,
-}
 
-/** Requests as HTTP clients send them. */
-@requirements("concordance-v2")
-enum HttpRules {
   /** A DELETE with a JSON content type and no body deletes like one without the content type. */
   `CC-HTTP-1`,
 
   /** A request that offers an upgrade to another protocol than WebSocket, such as `h2c`, is answered as if it did not. */
   `CC-HTTP-2`,
-}
 
-/** Lists of namespaces. */
-@requirements("concordance-v3")
-enum NamespaceRules {
   /**
    * GET `/namespaces` and `kv/namespaces` list, in order and in pages, exactly those namespaces that have an entry and that `namespace`
    * covers by whole segments.
    */
   `CC-NAMESPACES-1`,
-}
-
-/** Backups. */
-@requirements("concordance-v3")
-enum BackupRules {
-  /** GET `/snapshot` fails with 503 `NO_LEADER` unless a leader confirms the state of the node. */
-  `CC-SNAPSHOT-2`,
 }

@@ -2,7 +2,7 @@
  * The core profile: a selection from the spec, which the reference prints and the conformance suite checks.
  */
 
-export const CORE_PROFILE = "core-v1";
+export const CORE_PROFILE = "core";
 
 /** The messages of the core, with their fields besides `type` and `ref`. */
 export const CORE_MESSAGES: Readonly<Record<string, readonly string[]>> = {
@@ -29,7 +29,7 @@ export const CORE_MESSAGES: Readonly<Record<string, readonly string[]>> = {
   manage_members: ["action", "userId", "role"],
 };
 
-/** Numbers of the rules that the core shares with `gateway-v1`, by the prefix of their IDs. */
+/** Numbers of the rules that the core shares with `gateway`, by the prefix of their IDs. */
 const SHARED: Readonly<Record<string, readonly number[]>> = {
   "WS-VERSION": [1, 2, 4],
   "WS-HELLO": [1, 2],

@@ -87,7 +87,7 @@ model ContextRestored {
 }
 
 /** The limit on running agents. */
-@requirements("gateway-v3")
+@requirements("gateway")
 enum AgentLimitRules {
   /**
    * While the maximum number of agents work, a further turn is accepted and reports `agent.starting` with `isWaiting`. It runs when

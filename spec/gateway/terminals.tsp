@@ -170,7 +170,7 @@ model PortsUpdated {
 }
 
 /** Terminals and the processes that run on them. */
-@requirements("gateway-v2")
+@requirements("gateway")
 enum TerminalRules {
   /** After `attach_process`, a connection receives a snapshot with the earlier output of the process, and then its further output. */
   `WS-PROCESS-1`,

@@ -2,8 +2,8 @@ using Protocol;
 
 namespace Diminuendo;
 
-/** API keys, roles of a tenant's own, invitations, credentials, skills, and limits. */
-@requirements("rest-v2")
+/** API keys, custom roles, invitations, credentials, skills, and limits. */
+@requirements("rest")
 enum AccessRules {
   /** An API key works as a token of the member who created it, with no other permissions than it was given. */
   `REST-KEY-1`,
@@ -11,13 +11,13 @@ enum AccessRules {
   /** A deleted API key is rejected, and so is its secret before a rotation without overlap. */
   `REST-KEY-2`,
 
-  /** Members with a role of the tenant's own have its current permissions, and no others. */
+  /** Members with a custom role have its current permissions, and no others. */
   `REST-OWN-ROLE-1`,
 
   /** A role cannot be deleted while a member has it. */
   `REST-OWN-ROLE-2`,
 
-  /** With a role of the tenant's own, nobody can change the role of, or remove, a member who has a permission that they lack. */
+  /** With a custom role, nobody can change the role of, or remove, a member who has a permission that they lack. */
   `REST-OWN-ROLE-3`,
 
   /** With `session:delete_own` and without `session:delete`, members can delete the sessions that they have created, and no others. */
@@ -56,19 +56,6 @@ enum AccessRules {
   /** A turn that would exceed a hard limit of the budget fails with `BUDGET_EXCEEDED`. */
   `REST-BILLING-2`,
 
-  /** Whether a skill is enabled for a session is decided by the session, else by its project, else by the tenant. */
-  `REST-SKILL-1`,
-
-  /**
-   * If the operator limits requests, responses name the limit in `RateLimit-Policy` and what is left in `RateLimit`. Requests beyond it fail
-   * with `RATE_LIMITED`.
-   */
-  `REST-LIMIT-1`,
-}
-
-/** Agents to which the operator has given no price. */
-@requirements("rest-v3")
-enum UncoveredAgentRules {
   /** `uncoveredAgents` of a budget lists the agents that have no price, except for demonstrations. */
   `REST-BILLING-3`,
 
@@ -77,4 +64,13 @@ enum UncoveredAgentRules {
 
   /** With `rejectUncovered`, a turn of an uncovered agent fails with `BUDGET_EXCEEDED` if a limit applies to the member. */
   `REST-BILLING-5`,
+
+  /** Whether a skill is enabled for a session is decided by the session, else by its project, else by the tenant. */
+  `REST-SKILL-1`,
+
+  /**
+   * If the operator limits requests, responses name the limit in `RateLimit-Policy` and what is left in `RateLimit`. Requests beyond it fail
+   * with `RATE_LIMITED`.
+   */
+  `REST-LIMIT-1`,
 }

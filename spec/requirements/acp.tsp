@@ -2,9 +2,9 @@ using Protocol;
 
 namespace Diminuendo;
 
-/** How a connection on `/acp` begins, and what frames are. */
-@requirements("acp-v1")
-enum AcpConnectionRules {
+/** Connections, sessions, configuration and projects on `/acp`. */
+@requirements("acp")
+enum AcpRules {
   /** `initialize` is answered with protocol version 1, the capabilities and the authentication methods of the gateway. */
   `ACP-INIT-1`,
 
@@ -46,11 +46,7 @@ enum AcpConnectionRules {
    * 4401, one whose membership was removed with 4403, and all of them with 1001 when the gateway shuts down.
    */
   `ACP-CLOSE-1`,
-}
 
-/** Sessions over the Agent Client Protocol. */
-@requirements("acp-v1")
-enum AcpSessionRules {
   /** `session/new` creates a session of the agent that `_meta.agentType` names, else of the default one. */
   `ACP-SESSION-1`,
 
@@ -86,11 +82,7 @@ enum AcpSessionRules {
 
   /** Every method needs the permission that the spec names. */
   `ACP-ROLE-1`,
-}
 
-/** Configuration by `config/*`. */
-@requirements("acp-v1")
-enum ConfigRules {
   /** `config/set` writes a key and results in its version, which rises by 1 with each write; `config/get` reads it. */
   `ACP-CONFIG-1`,
 
@@ -121,7 +113,7 @@ enum ConfigRules {
   /** Reading needs the read permission of the scope, writing the `tenant` scope needs `config:manage`. */
   `ACP-CONFIG-8`,
 
-  /** While the store cannot be reached, writes are `CONFIG_UNAVAILABLE`, and sessions go on. */
+  /** While the store cannot be reached, writes are `CONFIG_UNAVAILABLE`, and sessions continue. */
   `ACP-CONFIG-9`,
 
   /** Every result and notification of `config/*` has the documented shape. */
@@ -129,11 +121,7 @@ enum ConfigRules {
 
   /** A key whose `expiresAt` has passed is not found, and its expiry comes as an update. */
   `ACP-CONFIG-10`,
-}
 
-/** Projects of editors. */
-@requirements("acp-v2")
-enum AcpProjectRules {
   /** A session of `session/new` does not work in place if `_meta.folderId` is not the identity of the server's own folder `cwd`. */
   `ACP-PROJECT-1`,
 }

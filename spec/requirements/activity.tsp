@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** Reports about all sessions of a tenant. */
-@requirements("gateway-v2")
+@requirements("gateway")
 enum ActivityRules {
   /**
    * After the reply to `watch_sessions`, the server sends `session_activity` for each session that the caller may see and whose turn is
@@ -27,19 +27,15 @@ enum ActivityRules {
   `WS-ACTIVITY-4`,
 }
 
-/** The same over HTTP. */
-@requirements("rest-v2")
+/** The same over HTTP, and the outcome of a session's latest turn. */
+@requirements("rest")
 enum RestActivityRules {
   /**
    * `GET /api/v1/activity` lists the sessions at work with the requests that wait for an answer; with
    * `Accept: text/event-stream` it streams `session_activity`, first for the sessions at work, then for every change.
    */
   `REST-ACTIVITY-1`,
-}
 
-/** The outcome of a session's latest turn, and the author of its prompt. */
-@requirements("rest-v4")
-enum SessionOutcomeRules {
   /** After a turn has failed, its session has `failure` with the ID of that turn, until the next turn starts or the session is rewound. */
   `REST-FAILURE-1`,
 

@@ -2,8 +2,8 @@ using Protocol;
 
 namespace Diminuendo;
 
-/** Reports of an agent beside its answer. */
-@requirements("gateway-v2")
+/** Reports of an agent beside its answer, and its plans. */
+@requirements("gateway")
 enum AgentReportRules {
   /**
    * A tool call of a sub-agent has `parentToolCallId` in its `tool_call_start`. The text of a sub-agent arrives as `subagent.text`, and is
@@ -22,11 +22,7 @@ enum AgentReportRules {
 
   /** Only the gateway sets `code` and `host` of `agent.notice`. A notice of the agent has neither, even if the agent sends them. */
   `WS-REPORT-5`,
-}
 
-/** Plans of agents. */
-@requirements("gateway-v3")
-enum PlanRules {
   /** `plan` of `state_snapshot` is the latest `plan.updated` of the session, also after its turn has ended, until a rewind or a new conversation. */
   `WS-PLAN-1`,
 }

@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** Waits for a model that is overloaded or limits requests. */
-@requirements("gateway-v2")
+@requirements("gateway")
 enum AgentRetryRules {
   /**
    * A turn that waits for its model's endpoint reports the wait with `agent.retrying`, and until `retryAt` in `activeTurn.retry` of

@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** Isolation of agents. */
-@requirements("rest-v2")
+@requirements("rest")
 enum AgentSandboxRules {
   /** The list of agents has the state of the sandbox of each agent whose programs run on the gateway's machine. */
   `REST-AGENT-SANDBOX-1`,

@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** Starts of agents in a session. */
-@requirements("gateway-v2")
+@requirements("gateway")
 enum AgentStartRules {
   /**
    * If a session already has a conversation when a newly started agent receives its first prompt, `context.restored` precedes

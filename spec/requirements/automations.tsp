@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** Automations and their runs. */
-@requirements("rest-v2")
+@requirements("rest")
 enum AutomationRules {
   /** A run of an automation without a workflow sends its prompt to an agent, in a turn of the creator, and ends after this turn. */
   `REST-AUTOMATION-1`,
@@ -20,11 +20,14 @@ enum AutomationRules {
   /** A step of a workflow starts after the steps that it waits for, and its prompt contains what they have answered. */
   `REST-AUTOMATION-5`,
 
-  /** A run waits at a step that a person has to decide, and goes on once it is approved. */
+  /** A run waits at a step that a person has to decide, and continues once it is approved. */
   `REST-AUTOMATION-6`,
 
   /** An automation with a webhook trigger is read-only, unless its policy says otherwise. */
   `REST-AUTOMATION-POLICY-1`,
+
+  /** An automation whose policy lands its work is rejected if it has no project. */
+  `REST-AUTOMATION-POLICY-2`,
 
   /** The answer of a run is the last message of its agent. A run whose agent refuses or reaches its token limit fails. */
   `REST-AUTOMATION-7`,
@@ -34,11 +37,4 @@ enum AutomationRules {
 
   /** A run that was queued before its automation was paused does not start during the pause, and starts when the automation is resumed. */
   `REST-AUTOMATION-PAUSE-1`,
-}
-
-/** Automations that land their work. */
-@requirements("rest-v4")
-enum AutomationLandingRules {
-  /** An automation whose policy lands its work is rejected if it has no project. */
-  `REST-AUTOMATION-POLICY-2`,
 }

@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** Checkpoints of workspaces that are git repositories. */
-@requirements("gateway-v2")
+@requirements("gateway")
 enum CheckpointRules {
   /**
    * A turn that a client starts in a git repository and that completes has a `checkpoint.created` for the state before it and one for the

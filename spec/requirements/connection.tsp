@@ -2,9 +2,9 @@ using Protocol;
 
 namespace Diminuendo;
 
-/** How client and server agree on a version of the protocol on `/ws`. */
-@requirements("gateway-v1")
-enum VersionRules {
+/** Connections on `/ws`: versions, the handshake, frames, replies, and their end. */
+@requirements("gateway")
+enum ConnectionRules {
   /**
    * The server picks the highest version that it speaks among the offered subprotocols `diminuendo.v<n>` and echoes that
    * one.
@@ -22,11 +22,7 @@ enum VersionRules {
 
   /** Unknown fields of a client message are ignored. */
   `WS-VERSION-4`,
-}
 
-/** How a connection on `/ws` begins. */
-@requirements("gateway-v1")
-enum HandshakeRules {
   /** The server sends `welcome` and then `connected`, before anything else. */
   `WS-HELLO-1`,
 
@@ -83,11 +79,7 @@ enum HandshakeRules {
 
   /** In dev mode `authenticated` follows at once, and `authenticate` with any token is answered with the same identity. */
   `WS-DEV-1`,
-}
 
-/** What frames are. */
-@requirements("gateway-v1")
-enum FrameRules {
   /** A frame that is no JSON, or no valid UTF-8, is `INVALID_JSON`, and the connection stays. */
   `WS-FRAME-1`,
 
@@ -129,11 +121,7 @@ enum FrameRules {
 
   /** Lengths of text count Unicode code points. */
   `WS-FIELD-2`,
-}
 
-/** Which answer belongs to which message. */
-@requirements("gateway-v1")
-enum CorrelationRules {
   /** The direct reply carries the `ref` of its message, and none when the message had none. */
   `WS-REF-1`,
 
@@ -145,11 +133,7 @@ enum CorrelationRules {
 
   /** `ping` is answered with `pong`, which repeats `ts` as `clientTs`. */
   `WS-PING-1`,
-}
 
-/** How a connection stays alive and how it ends. */
-@requirements("gateway-v1")
-enum LivenessRules {
   /** Every authenticated connection gets a `heartbeat` each `heartbeatInterval`. */
   `WS-BEAT-1`,
 

@@ -2,8 +2,8 @@ using Protocol;
 
 namespace Diminuendo;
 
-/** Rules that only the core profile has. `spec/core/profile.ts` lists those that it shares with `gateway-v1`. */
-@requirements("core-v1")
+/** Rules that only the core profile has. `spec/core/profile.ts` lists those that it shares with `gateway`. */
+@requirements("core")
 enum CoreRules {
   /**
    * The server has the agent type `echo`. Unless its turn is stopped or steered, the agent writes exactly the prompt, in any number of

@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** Epochs of logs. */
-@requirements("gateway-v2")
+@requirements("gateway")
 enum EpochRules {
   /** `history` has the `epoch` of the log, with which `join_session` continues after its `lastSeq`. */
   `WS-EPOCH-1`,

@@ -3,14 +3,14 @@ using Protocol;
 namespace Diminuendo;
 
 /** Versions of files. */
-@requirements("gateway-v2")
+@requirements("gateway")
 enum FileVersionRules {
   /** Files in folders that a `.gitignore` file of the workspace excludes get no versions from turns, and no `file_changed`. */
   `WS-VERSIONS-1`,
 }
 
 /** The bytes of workspace files. */
-@requirements("rest-v2")
+@requirements("rest")
 enum WorkspaceFileRules {
   /** A workspace file is downloaded byte for byte, as an attachment with `nosniff`. */
   `REST-WORKSPACE-1`,

@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** Choices for a fork. */
-@requirements("rest-v2")
+@requirements("rest")
 enum ForkRules {
   /** A fork with `agentType` runs its turns with that agent. An unknown agent fails with `AGENT_NOT_FOUND`. */
   `REST-FORK-2`,

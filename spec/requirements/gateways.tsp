@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** The gateways that serve the same data, as operators see and drain them. */
-@requirements("rest-v2")
+@requirements("rest")
 enum GatewayRules {
   /** The list of gateways has each running gateway, and a session whose turn runs is a claim of one of them. */
   `REST-GATEWAYS-1`,

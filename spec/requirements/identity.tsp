@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** Tokens of identity providers. */
-@requirements("gateway-v2")
+@requirements("gateway")
 enum IdentityRules {
   /** A token without `exp` is rejected with `AUTH_FAILED`, like an expired one. */
   `WS-IDENTITY-1`,

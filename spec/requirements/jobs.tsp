@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** Jobs. */
-@requirements("rest-v2")
+@requirements("rest")
 enum JobRules {
   /** Members without the permission `automation:write` can neither cancel jobs nor run them again. */
   `REST-JOB-1`,

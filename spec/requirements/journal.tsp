@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** The journal of a tenant, and its audit. */
-@requirements("rest-v2")
+@requirements("rest")
 enum JournalRules {
   /** Each change of a session leaves one entry with its actor and the ID of its request, and a rejected change leaves none. */
   `REST-JOURNAL-1`,

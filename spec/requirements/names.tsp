@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** Names of sessions. */
-@requirements("gateway-v2")
+@requirements("gateway")
 enum NameRules {
   /** A session without a name is named after the first line of its first prompt. A given name stays. */
   `WS-NAME-1`,

@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** Connections before authentication. */
-@requirements("gateway-v2")
+@requirements("gateway")
 enum UpgradeRules {
   /**
    * An upgrade with an `Origin` that offers no subprotocol which the response may name, for example only a token, fails with 400.
@@ -16,7 +16,7 @@ enum UpgradeRules {
 }
 
 /** Caches and proxies between a client and the gateway. */
-@requirements("rest-v2")
+@requirements("rest")
 enum NetworkRules {
   /** A GET whose `If-None-Match` is `*` or lists the current `ETag`, weak or strong, is answered with 304, that `ETag` and no body. */
   `REST-CACHE-1`,

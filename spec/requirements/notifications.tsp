@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** Notifications on connections. */
-@requirements("gateway-v2")
+@requirements("gateway")
 enum InboxRules {
   /**
    * With the default notification settings, whoever has started a turn receives `inbox_item` when its agent has waited for an answer for
@@ -13,7 +13,7 @@ enum InboxRules {
 }
 
 /** Notifications over HTTP. */
-@requirements("rest-v2")
+@requirements("rest")
 enum RestNotificationRules {
   /** An inbox contains the notifications of the caller alone, newest first. An item of somebody else fails with `NOT_FOUND`. */
   `REST-INBOX-1`,

@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** Turns of agents that outlive the server. The agent catalogue names these agents. */
-@requirements("gateway-v2")
+@requirements("gateway")
 enum OutlivingTurnRules {
   /**
    * If the server is killed while an agent that outlives it works, and is started again at once, the turn continues. Clients that resume at

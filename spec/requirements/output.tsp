@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** Output of agents. */
-@requirements("gateway-v2")
+@requirements("gateway")
 enum OutputRules {
   /** Reports of an agent about a running tool are sent before the tool ends, as `tool_call_update` with the changed fields. */
   `WS-OUTPUT-1`,

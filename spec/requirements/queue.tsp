@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** Queued turns. */
-@requirements("gateway-v2")
+@requirements("gateway")
 enum QueueRules {
   /**
    * `change_queued_turn` changes the text and the position of a queued turn, and `queue.updated` reports the new order to all
@@ -22,7 +22,7 @@ enum QueueRules {
 }
 
 /** The same over HTTP. */
-@requirements("rest-v2")
+@requirements("rest")
 enum RestQueueRules {
   /** `GET`, `PATCH` and `DELETE` below `/api/v1/sessions/{sessionId}/queue` list, change and withdraw queued turns. */
   `REST-QUEUE-1`,

@@ -2,8 +2,8 @@ using Protocol;
 
 namespace Diminuendo;
 
-/** What holds for every endpoint. */
-@requirements("rest-v1")
+/** Conventions of all endpoints, sessions, and the basic resources. */
+@requirements("rest")
 enum RestRules {
   /**
    * Errors are `application/problem+json` with a documented `code`, the status of that code, and no stack, path or secret.
@@ -25,7 +25,7 @@ enum RestRules {
    */
   `REST-ROLE-1`,
 
-  /** What belongs to another tenant is 404, in the same words as what does not exist. */
+  /** A resource of another tenant is 404, in the same words as one that does not exist. */
   `REST-TENANT-1`,
 
   /** Every parameter and every field of a body is held to its documented type, range, length and pattern. */
@@ -57,11 +57,7 @@ enum RestRules {
 
   /** 429 and 503 say `Retry-After`. */
   `REST-RETRY-1`,
-}
 
-/** Sessions over REST. */
-@requirements("rest-v1")
-enum RestSessionRules {
   /**
    * Sessions are created, listed, read, changed, archived, unarchived and deleted, with the same effects and events as
    * over `/ws`.
@@ -91,11 +87,7 @@ enum RestSessionRules {
 
   /** The files of a session are listed and read with their iterations as over `/ws`, with the same errors. */
   `REST-FILES-1`,
-}
 
-/** The other resources. */
-@requirements("rest-v1")
-enum RestResourceRules {
   /** GET `/agents` lists the agents that a session may name. */
   `REST-AGENTS-1`,
 
@@ -125,21 +117,13 @@ enum RestResourceRules {
 
   /** GET `/api/v1/openapi.json` is the OpenAPI document of this very interface. */
   `REST-OPENAPI-1`,
-}
 
-/** Fields that a `PATCH` cannot change. */
-@requirements("rest-v3")
-enum FixedFieldRules {
   /**
    * A `PATCH` with a new value for a field that is chosen at creation or by another endpoint, such as `agentType` or `archived` of a session,
    * fails with `INVALID_MESSAGE` and changes nothing. The current value is accepted.
    */
   `REST-PATCH-1`,
-}
 
-/** Sequences of requests. */
-@requirements("rest-v4")
-enum RestFlowRules {
   /** The main flow of each resource succeeds: later requests accept the IDs of earlier responses, and reads return what was written. */
   `REST-FLOW-1`,
 }

@@ -2,8 +2,8 @@ using Protocol;
 
 namespace Diminuendo;
 
-/** Restored files, and turns that were taken back. */
-@requirements("gateway-v2")
+/** Restored files, and rewound turns. */
+@requirements("gateway")
 enum RewindRules {
   /**
    * After `rewind_session` the conversation, and the files whose earlier state is stored, are as before the given turn. The log keeps all
@@ -21,16 +21,12 @@ enum RewindRules {
   `WS-REWIND-4`,
 }
 
-/** The preview of a rewind. */
-@requirements("rest-v2")
-enum RewindPreviewRules {
+/** The preview of a rewind, and private files in it. */
+@requirements("rest")
+enum RestRewindRules {
   /** `GET /api/v1/sessions/{sessionId}/rewind` names the files that a rewind would delete, restore and leave, and changes none. */
   `REST-REWIND-1`,
-}
 
-/** Private files in a rewind. */
-@requirements("rest-v3")
-enum RewindPermissionRules {
   /** `file_changed` has the `formerPermissions` of a file that not everybody could read, and a rewind gives them back to the file. */
   `REST-REWIND-2`,
 }

@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** Rooms on `/ws`. */
-@requirements("gateway-v2")
+@requirements("gateway")
 enum RoomRules {
   /** An event of a room reaches every connection that subscribes to its name, including its sender, and no other. */
   `WS-ROOM-1`,
@@ -40,23 +40,19 @@ enum RoomRules {
 
   /** An event of an agent starts no turn of any agent. */
   `WS-ROOM-AGENT-2`,
-}
 
-/** Kinds of events in rooms. */
-@requirements("gateway-v3")
-enum RoomEventRules {
+  /** Events of visitors start turns of an agent only if it has `visitors`, and at most `maxTurnsPerDay`. */
+  `WS-ROOM-AGENT-3`,
+
   /** An event with `backendOnly` fails with `FORBIDDEN` and reaches nobody, unless its sender has `room:manage` or may change the room. */
   `WS-ROOM-BACKEND-1`,
 
   /** An event with `droppable` is exempt from the rules of delivery: a connection may miss it, and it is never replayed. */
   `WS-ROOM-DROP-1`,
-
-  /** Events of visitors start turns of an agent only if it has `visitors`, and at most `maxTurnsPerDay`. */
-  `WS-ROOM-AGENT-3`,
 }
 
 /** Rooms over REST. */
-@requirements("rest-v2")
+@requirements("rest")
 enum RestRoomRules {
   /** For other tenants, and for members who are not invited to it, requests about a private room fail with `ROOM_NOT_FOUND`. */
   `REST-ROOM-1`,
@@ -66,11 +62,7 @@ enum RestRoomRules {
 
   /** A stream of the events of a room continues after `Last-Event-ID`. */
   `REST-ROOM-3`,
-}
 
-/** Room tokens. */
-@requirements("rest-v3")
-enum RestVisitorRules {
   /** A room token admits only to the rooms that it names, and only with the events that it names. */
   `REST-VISITOR-1`,
 

@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** Search in the data of a tenant. */
-@requirements("rest-v2")
+@requirements("rest")
 enum SearchRules {
   /** A search finds messages by words and their beginnings, regardless of case and accents, and marks the matches in the snippet. */
   `REST-SEARCH-1`,
@@ -16,11 +16,7 @@ enum SearchRules {
 
   /** A search finds the tool calls of a turn that has ended, as a message with the `activity` `tool_call`. */
   `REST-SEARCH-4`,
-}
 
-/** Searches that find nothing. */
-@requirements("rest-v4")
-enum RelaxedSearchRules {
   /**
    * With `relax`, a search without matches corrects a typo, and returns the query that it has used as `relaxedQuery`. Without `relax`, it
    * does not.

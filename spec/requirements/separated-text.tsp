@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** Text of an agent around its tool calls. */
-@requirements("gateway-v2")
+@requirements("gateway")
 enum SeparatedTextRules {
   /**
    * If an agent has written text before and after a tool call, and `text` has no empty line there, its message in the history and

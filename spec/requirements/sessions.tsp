@@ -2,8 +2,8 @@ using Protocol;
 
 namespace Diminuendo;
 
-/** What the messages about sessions do. */
-@requirements("gateway-v1")
+/** Sessions: their messages, logs, states and names, and the isolation of tenants. */
+@requirements("gateway")
 enum SessionRules {
   /**
    * `create_session` is answered with `session_created`: the new session has the given name, agent type, project and
@@ -35,13 +35,13 @@ enum SessionRules {
    */
   `WS-SESSION-6`,
 
-  /** `delete_session` removes a session for good, answered with `session_deleted`: afterwards it is `SESSION_NOT_FOUND`. */
+  /** `delete_session` removes a session permanently, answered with `session_deleted`: afterwards it is `SESSION_NOT_FOUND`. */
   `WS-SESSION-7`,
 
   /** A message about a session that does not exist is `SESSION_NOT_FOUND`. */
   `WS-SESSION-8`,
 
-  /** What is created, renamed, archived, unarchived or deleted is announced to the other connections of the tenant. */
+  /** A session that is created, renamed, archived, unarchived or deleted is announced to the other connections of the tenant. */
   `WS-SESSION-9`,
 
   /** A deletion is announced to those who have joined the session. */
@@ -49,11 +49,7 @@ enum SessionRules {
 
   /** Metadata of 16 KiB as JSON is taken, one byte more is `INVALID_MESSAGE`. */
   `WS-SESSION-11`,
-}
 
-/** How the log of a session is followed. */
-@requirements("gateway-v1")
-enum JoinRules {
   /**
    * `join_session` is answered with `state_snapshot`: the session, its cursor (`epoch`, `lastSeq`), the running turn, the
    * open requests and the count of participants.
@@ -84,7 +80,7 @@ enum JoinRules {
   /** A connection joins `joinedSessions` sessions; one more is refused and the connection stays. */
   `WS-JOIN-7`,
 
-  /** A lost connection cancels nothing: a turn goes on, and its events are there when the client rejoins. */
+  /** A lost connection cancels nothing: a turn continues, and its events are there when the client rejoins. */
   `WS-JOIN-8`,
 
   /** Durable events carry `sessionId`, `seq` and `ts`; `seq` starts at 1, rises by exactly 1 and is never reused. */
@@ -119,11 +115,7 @@ enum JoinRules {
    * `beforeSeq`.
    */
   `WS-HISTORY-1`,
-}
 
-/** The states of a session. */
-@requirements("gateway-v1")
-enum StateRules {
   /** Every move of a session is one `session_state` event, and only the documented moves occur. */
   `WS-STATE-1`,
 
@@ -132,11 +124,7 @@ enum StateRules {
    * turn gets `turn_error` with `GATEWAY_RESTARTED`.
    */
   `WS-STATE-2`,
-}
 
-/** Tenants meet nowhere. */
-@requirements("gateway-v1")
-enum IsolationRules {
   /** A session of another tenant is `SESSION_NOT_FOUND`, in the same words as one that does not exist, for every message. */
   `WS-TENANT-1`,
 
@@ -148,11 +136,7 @@ enum IsolationRules {
 
   /** Two tenants with equal user ids, project ids and client turn ids share nothing. */
   `WS-TENANT-4`,
-}
 
-/** Automatic names of sessions. */
-@requirements("gateway-v4")
-enum SessionNameRules {
   /**
    * The name that a session gets from its first prompt is announced to the other connections that may see the session, unless they have
    * left it.

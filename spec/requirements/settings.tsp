@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** Settings of agents. */
-@requirements("gateway-v2")
+@requirements("gateway")
 enum SettingsRules {
   /** `set_mode` and `set_option` change a setting of the agent, and `settings.updated` reports the change with the user's `userId`. */
   `WS-AGENT-SETTINGS-1`,
@@ -16,7 +16,7 @@ enum SettingsRules {
 }
 
 /** The same over HTTP. */
-@requirements("rest-v2")
+@requirements("rest")
 enum RestSettingsRules {
   /** `GET` and `PATCH` of `/api/v1/sessions/{sessionId}/settings` read and change the settings of the agent. */
   `REST-AGENT-SETTINGS-1`,

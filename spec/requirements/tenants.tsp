@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** Tenants and flags, which operators manage. */
-@requirements("rest-v2")
+@requirements("rest")
 enum OperatorRules {
   /** An endpoint for operators fails with `FORBIDDEN` for everybody else, also for the owner of a tenant. */
   `REST-OPERATOR-1`,

@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** Exports and imports. */
-@requirements("rest-v2")
+@requirements("rest")
 enum TransferRules {
   /** An exported session that is imported again has the same conversation, and accepts turns. */
   `REST-TRANSFER-1`,

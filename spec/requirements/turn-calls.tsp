@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** A turn as a function call. */
-@requirements("rest-v2")
+@requirements("rest")
 enum TurnCallRules {
   /** `POST /api/v1/turns` runs a turn in a new or given session, and responds at its end with the agent's last message and the changed files. */
   `REST-TURN-CALL-1`,
@@ -19,11 +19,7 @@ enum TurnCallRules {
    * `Idempotency-Key` refers to the same turn.
    */
   `REST-TURN-CALL-3`,
-}
 
-/** Schemas that would not check an answer. */
-@requirements("rest-v3")
-enum OutputSchemaRules {
   /**
    * An `outputSchema` with a misspelt constraint, or with unknown keywords and no constraint but `type`, fails with `INVALID_MESSAGE`.
    * Keywords that begin with `x-`, or have a text of at least 1,000 characters, are annotations.

@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** Ends of turns, and turns started by agents. */
-@requirements("gateway-v2")
+@requirements("gateway")
 enum TurnEndRules {
   /**
    * Tool calls, thinking, terminals, permissions and questions that were started in a turn are each ended by an event before the
@@ -19,11 +19,7 @@ enum TurnEndRules {
 
   /** `run_turn` right after `stop_turn` is accepted, and runs when the stopped turn has ended. */
   `WS-TURN-END-3`,
-}
 
-/** The end of a turn that is not the end of the work that its user has asked for. */
-@requirements("gateway-v4")
-enum UnfinishedWorkRules {
   /**
    * A `turn_complete` with `end_turn` has `emptyReason` if its prompt is not a slash command, and has led to no text, plan, tool call,
    * request or changed file.

@@ -2,8 +2,8 @@ using Protocol;
 
 namespace Diminuendo;
 
-/** How a turn is run. */
-@requirements("gateway-v1")
+/** Turns, the files of a session, and members. */
+@requirements("gateway")
 enum TurnRules {
   /** `ack` of `run_turn` names the turn and leaves before its `turn_started`. */
   `WS-TURN-1`,
@@ -88,11 +88,7 @@ enum TurnRules {
 
   /** A tool call is started, named with its complete input, and ends with exactly one `tool_result` or `tool_error`. */
   `WS-AGENT-3`,
-}
 
-/** The files of a session. */
-@requirements("gateway-v1")
-enum FileRules {
   /** `list_files` lists the workspace below `path`, to `depth`. */
   `WS-FILE-1`,
 
@@ -113,11 +109,7 @@ enum FileRules {
 
   /** A change of a file in a turn is a `file_changed` event with path, iteration, size and hash. */
   `WS-FILE-7`,
-}
 
-/** Members, roles and permissions. */
-@requirements("gateway-v1")
-enum MemberRules {
   /** The first user ever seen in a tenant is its owner; later ones become `member`. */
   `WS-MEMBER-1`,
 

@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** Uploaded files. */
-@requirements("rest-v2")
+@requirements("rest")
 enum UploadRules {
   /**
    * An uploaded file is downloaded byte for byte, or in the requested part. Every member with `file:read` can download a file that is

@@ -3,7 +3,7 @@ using Protocol;
 namespace Diminuendo;
 
 /** Webhooks that receive entries of the journal. */
-@requirements("rest-v2")
+@requirements("rest")
 enum WebhookRules {
   /** The secret of a webhook is only in the responses that create the webhook or replace the secret. */
   `REST-WEBHOOK-1`,

@@ -449,7 +449,7 @@ interface AgUi {
 }
 
 /** Sessions over AG-UI. */
-@requirements("rest-v2")
+@requirements("rest")
 enum AgUiRules {
   /**
    * An AG-UI run ends with the outcome `interrupt` when its turn waits for an answer, and a run with that answer in `resume` continues the
@@ -459,11 +459,7 @@ enum AgUiRules {
 
   /** An AG-UI run without a new message starts no turn, and begins with the conversation as `MESSAGES_SNAPSHOT`. */
   `REST-AGUI-2`,
-}
 
-/** Threads of AG-UI. */
-@requirements("rest-v3")
-enum AgUiThreadRules {
   /** The runs of one caller with the same `threadId` at the same URL of `/api/v1/ag-ui` share a session, and other threads do not. */
   `REST-AGUI-3`,
 

@@ -185,16 +185,12 @@ interface ModelLists {
   create(@body body: ModelListRequest): ModelList | Problem;
 }
 
-/** Agent programs and lists of models. */
-@requirements("rest-v2")
+/** Agent programs, their versions, and lists of models. */
+@requirements("rest")
 enum AgentProgramRules {
   /** A request for the models of `azure` without `url` fails with `INVALID_MESSAGE` for that field. */
   `REST-PROGRAMS-1`,
-}
 
-/** Versions of agent programs. */
-@requirements("rest-v3")
-enum ProgramVersionRules {
   /** Installing a version of an agent program, or asking for its newest one, fails with `FORBIDDEN` unless the caller is an operator. */
   `REST-PROGRAMS-2`,
 }

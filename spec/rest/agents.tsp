@@ -134,7 +134,7 @@ interface Agents {
 }
 
 /** Agents that tenants add. */
-@requirements("rest-v2")
+@requirements("rest")
 enum TenantAgentRules {
   /**
    * An agent that a tenant has added is listed as `editable`, and sessions can be created with it until it is deleted. No response contains

@@ -83,7 +83,7 @@ model GithubPost {
 }
 
 /** Results of automations at GitHub. */
-@requirements("rest-v2")
+@requirements("rest")
 enum GithubResultRules {
   /** The place of a result at GitHub comes from the automation or from its webhook. A run that has neither posts nothing, and says so. */
   `REST-AUTOMATION-8`,

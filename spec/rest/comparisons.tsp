@@ -492,7 +492,7 @@ interface Comparisons {
   stop(@path comparisonId: ComparisonId, ...IdempotentRequest): Comparison | Problem;
 }
 
-@requirements("rest-v2")
+@requirements("rest")
 enum ComparisonRules {
   /** Starting a comparison with an unknown agent fails with `AGENT_NOT_FOUND`, and creates no comparison. */
   `REST-COMPARISON-1`,

@@ -187,7 +187,7 @@ model JsonLines<Item> {
 }
 
 /** Rules for slow requests. */
-@requirements("rest-v3")
+@requirements("rest")
 enum SlowRequestRules {
   /**
    * Repeating a slow request with its `Idempotency-Key` and `Prefer: wait` leads to its result. Without the key, the response is never its

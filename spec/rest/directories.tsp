@@ -179,7 +179,7 @@ interface Directories {
 }
 
 /** Directories of companies. */
-@requirements("rest-v2")
+@requirements("rest")
 enum DirectoryAccessRules {
   /**
    * Without `tenant:admin`, requests for the directory or the SCIM token of a sign-in provider fail with `FORBIDDEN`, whether or not the

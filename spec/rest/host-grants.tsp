@@ -153,7 +153,7 @@ interface HostGrants {
   ): Deleted | Problem;
 }
 
-@requirements("rest-v3")
+@requirements("rest")
 enum HostGrantRules {
   /** A new tenant and its sessions have no host grants. Permitting a port of `localhost` fails with `INVALID_STATE`. */
   `REST-HOSTS-1`,

@@ -338,7 +338,7 @@ interface Landings {
 }
 
 /** Landings. */
-@requirements("rest-v4")
+@requirements("rest")
 enum LandingRules {
   /** Starting a landing in a session without a repository fails with `INVALID_STATE`, and creates no landing. */
   `REST-LANDING-1`,

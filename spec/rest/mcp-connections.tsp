@@ -130,7 +130,7 @@ interface McpConnections {
 }
 
 /** Connections to MCP servers. */
-@requirements("rest-v3")
+@requirements("rest")
 enum McpConnectionRules {
   /** A sign-in at an MCP server is completed only with a `state` that its caller has received. With another one it fails with `NOT_FOUND`. */
   `REST-MCP-OAUTH-1`,

@@ -243,7 +243,7 @@ interface McpServers {
 }
 
 /** MCP servers of sessions, agents and tenants. */
-@requirements("rest-v2")
+@requirements("rest")
 enum McpServerRules {
   /**
    * The MCP servers of a session include those of its agent, and a fork by default has the servers of its original. No response contains

@@ -131,18 +131,14 @@ interface Mcp {
 );
 
 /** The gateway as an MCP server. */
-@requirements("rest-v2")
+@requirements("rest")
 enum McpToolRules {
   /** A tool of `/api/v1/mcp` has the effect of its endpoint, and returns the body of its response as `structuredContent`. */
   `REST-TOOL-1`,
 
   /** A tool call that its endpoint would reject, as for lack of a permission, has a result with `isError` and the problem details. */
   `REST-TOOL-2`,
-}
 
-/** Long results and the sign-in of the MCP server. */
-@requirements("rest-v3")
-enum McpClientRules {
   /** A result beyond `mcpResultBytes` lists its shortened values in `truncated`, and the argument `range` returns any part of them. */
   `REST-TOOL-3`,
 

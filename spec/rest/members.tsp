@@ -223,18 +223,14 @@ interface Members {
 }
 
 /** Members as a resource. */
-@requirements("rest-v2")
+@requirements("rest")
 enum MemberResourceRules {
   /** A member can be read until they are removed, and erased only afterwards. */
   `REST-MEMBER-1`,
 
   /** `GET /api/v1/me` answers a member whose role has no permissions. */
   `REST-MEMBER-2`,
-}
 
-/** Addresses that nobody has confirmed. */
-@requirements("rest-v3")
-enum UnconfirmedAddressRules {
   /**
    * A member whose token reports their address as unverified has `emailUnverified`. Until the address is confirmed, a request that names
    * them by it fails with `CONFLICT`.

@@ -81,7 +81,7 @@ interface PairedDevices {
 }
 
 /** Pairing of devices. */
-@requirements("rest-v4")
+@requirements("rest")
 enum PairingRules {
   /**
    * A gateway at which people sign in pairs no device: an operator's request for a link fails with `INVALID_STATE`. For other users,

@@ -91,7 +91,7 @@ interface PermissionRules {
   ): Deleted | Problem;
 }
 
-@requirements("rest-v3")
+@requirements("rest")
 enum PermissionRuleRules {
   /** A new member has no permission rules. Withdrawing a rule that the caller does not have fails with `NOT_FOUND`. */
   `REST-ALLOWED-1`,

@@ -171,7 +171,7 @@ interface SignedInAgents {
 }
 
 /** Keys and sign-ins of members. */
-@requirements("rest-v2")
+@requirements("rest")
 enum PersonalCredentialRules {
   /** Only its owner can see or change a personal credential, and no response contains its value. */
   `REST-PERSONAL-1`,

@@ -43,7 +43,7 @@ interface PreparedSession {
 }
 
 /** Rules for prepared sessions. */
-@requirements("rest-v3")
+@requirements("rest")
 enum PreparedSessionRules {
   /** Preparing a session fails as creating it would, and lists no session. A session that is created afterwards has its own name. */
   `REST-PREPARE-1`,

@@ -398,7 +398,8 @@ interface Folders {
   ): FolderPage | Problem;
 }
 
-@requirements("rest-v2")
+/** Repositories, their locations, consent for their programs, and labels for workers. */
+@requirements("rest")
 enum RepositoryRules {
   /** Registering a URL with a password, or one for SSH, fails with `INVALID_MESSAGE` and stores nothing. */
   `REST-REPOSITORY-1`,
@@ -406,30 +407,18 @@ enum RepositoryRules {
   /** A registered repository can be read, changed and deleted. Registering its location again fails with `CONFLICT`. */
   `REST-REPOSITORY-2`,
 
-  /** Creating a session fails with `NOT_FOUND` if its `source` is not registered, and with `INVALID_MESSAGE` if it also has a `repository`. */
-  `REST-SOURCE-1`,
-}
-
-/** Repositories that move. */
-@requirements("rest-v3")
-enum RepositoryLocationRules {
   /** A `PATCH` of `location` moves a repository. It fails with `CONFLICT` if another repository has that location. */
   `REST-REPOSITORY-3`,
-}
 
-/** Consent for the programs that a repository names. */
-@requirements("rest-v4")
-enum RepositoryTrustRules {
+  /** Creating a session fails with `NOT_FOUND` if its `source` is not registered, and with `INVALID_MESSAGE` if it also has a `repository`. */
+  `REST-SOURCE-1`,
+
   /**
    * A repository is trusted unless it is registered with `isTrusted` false, and a `PATCH` can change that field. A `PATCH` adds its
    * `acceptedVersions` to the earlier ones; one with `isTrusted` false removes the earlier ones.
    */
   `REST-TRUST-1`,
-}
 
-/** Labels for the workers of a cluster. */
-@requirements("rest-v3")
-enum WorkerLabelRules {
   /** Repositories and the agents of a tenant keep their `workerLabels`. A `PATCH` of a repository removes them only with an empty list. */
   `REST-WORKER-LABELS-1`,
 }

@@ -166,7 +166,7 @@ interface RepositorySetups {
 }
 
 /** Proposals for the set-up of repositories. */
-@requirements("rest-v3")
+@requirements("rest")
 enum RepositorySetupRules {
   /**
    * The settings in `diminuendo.json` are proposed with `needsReview`, and do not become those of the repository by themselves. After a

@@ -101,7 +101,7 @@ interface Retention {
   } | Problem;
 }
 
-@requirements("rest-v3")
+@requirements("rest")
 enum RetentionRules {
   /** A new tenant has no retention policy, and previewing one does not save it. */
   `REST-RETENTION-1`,

@@ -451,7 +451,7 @@ interface Reviews {
 }
 
 /** Rules for reviews. */
-@requirements("rest-v3")
+@requirements("rest")
 enum ReviewRules {
   /** Starting a review with an unknown agent fails with `AGENT_NOT_FOUND`, and creates no review. */
   `REST-REVIEW-1`,

@@ -170,7 +170,7 @@ interface SessionBranch {
 }
 
 /** The branch of a session. */
-@requirements("rest-v3")
+@requirements("rest")
 enum BranchRules {
   /** Reading or updating the branch of a session whose workspace is no git repository fails with `INVALID_STATE`. */
   `REST-BRANCH-1`,

@@ -393,18 +393,15 @@ interface SessionCommits {
   } | InProgress | Problem;
 }
 
-@requirements("rest-v2")
+/** Changes of a session. */
+@requirements("rest")
 enum SessionChangeRules {
   /** Reading, committing or delivering the changes of a session whose workspace is no git repository fails with `INVALID_STATE`. */
   `REST-CHANGES-1`,
 
   /** A commit that names another tree than that of the working files fails with `CONFLICT`. */
   `REST-CHANGES-2`,
-}
 
-/** Files that are not the work of a session. */
-@requirements("rest-v3")
-enum PersonalFileRules {
   /** In the changes of a session, an uncommitted file with an agent's local settings has `personal` set to `settings`. */
   `REST-CHANGES-3`,
 

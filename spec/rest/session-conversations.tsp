@@ -81,7 +81,7 @@ interface SessionConversations {
 }
 
 /** New conversations in a session. */
-@requirements("gateway-v3")
+@requirements("gateway")
 enum ConversationRules {
   /**
    * After `start_conversation` everyone in the session receives `conversation.started`, and later turns run with the agent that it names.
@@ -91,7 +91,7 @@ enum ConversationRules {
 }
 
 /** New conversations over REST. */
-@requirements("rest-v3")
+@requirements("rest")
 enum RestConversationRules {
   /** A new conversation with `agentType` changes the agent of its session. An unknown agent fails with `AGENT_NOT_FOUND`. */
   `REST-CONVERSATION-1`,

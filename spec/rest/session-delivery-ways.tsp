@@ -35,7 +35,7 @@ interface SessionDeliveryWays {
 }
 
 /** Rules for the ways to deliver. */
-@requirements("rest-v3")
+@requirements("rest")
 enum DeliveryWayRules {
   /** A session that began without a repository has no way to deliver its work. */
   `REST-WAYS-1`,

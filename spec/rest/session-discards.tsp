@@ -80,7 +80,7 @@ interface SessionDiscards {
 }
 
 /** Discarding changes. */
-@requirements("rest-v3")
+@requirements("rest")
 enum DiscardRules {
   /** After the discard of a file, it no longer differs from the tree `from`. Undoing the discard brings its changes back. */
   `REST-DISCARD-1`,

@@ -72,7 +72,7 @@ interface SessionDrafts {
 }
 
 /** Rules for drafts. */
-@requirements("rest-v3")
+@requirements("rest")
 enum DraftRules {
   /** A draft with `plain` has a commit message and a title. */
   `REST-DRAFT-1`,

@@ -205,7 +205,7 @@ interface SessionFiles {
   kept(@path sessionId: SessionId, @path hash: ContentHash): Stream<"application/octet-stream"> | Problem;
 }
 
-@requirements("rest-v2")
+@requirements("rest")
 enum PathSearchRules {
   /** A search by path returns files and folders of the workspace that match the query, and no others. It may omit ignored folders. */
   `REST-PATHS-1`,

@@ -35,7 +35,7 @@ model SessionPreview {
 }
 
 /** Previews of sessions. */
-@requirements("rest-v2")
+@requirements("rest")
 enum SessionPreviewRules {
   /** A request for a preview with both `port` and `path`, or with neither, fails with `INVALID_MESSAGE`. */
   `REST-PREVIEW-1`,

@@ -58,7 +58,7 @@ model SessionProcessEntries {
 }
 
 /** Processes of sessions. */
-@requirements("rest-v2")
+@requirements("rest")
 enum SessionProcessRules {
   /**
    * A process is listed from its start, at least until it exits or is deleted. A deleted one is not listed, and deleting it again fails

@@ -532,23 +532,15 @@ model PullRequestEntries {
   };
 }
 
-/** Rules for pushes and pull requests. */
-@requirements("rest-v2")
+/** Rules for pushes and pull requests, their feedback and their merge. */
+@requirements("rest")
 enum PullRequestRules {
   /** A session that began without a repository has no pull request. Pushing or proposing a commit of it fails with `INVALID_STATE`. */
   `REST-PULL-1`,
-}
 
-/** Rules for the feedback on pull requests, and for their merge. */
-@requirements("rest-v3")
-enum PullRequestFeedbackRules {
   /** For a session without a pull request, reading its feedback, sending it and merging fail with `NOT_FOUND`. */
   `REST-PULL-2`,
-}
 
-/** Rules for changes to pull requests at their servers. */
-@requirements("rest-v4")
-enum PullRequestChangeRules {
   /**
    * For a session without a pull request, replying to a thread, requesting a review, running checks again, turning off the automatic merge
    * and deleting the branch fail with `NOT_FOUND`.

@@ -99,18 +99,14 @@ interface PrivateSessions {
 }
 
 /** Private sessions. */
-@requirements("rest-v2")
+@requirements("rest")
 enum PrivateSessionRules {
   /**
    * For everybody but its creator and its `members`, a private session is not in the list of sessions, and requests below its path fail as
    * if it did not exist. Administrators can list and open it at separate endpoints.
    */
   `REST-PRIVATE-1`,
-}
 
-/** Readers of the attempts of comparisons. */
-@requirements("rest-v3")
-enum AttemptAccessRules {
   /** An attempt names its session in `attemptOf`. It gains and loses readers with that session, unless it was restricted separately. */
   `REST-PRIVATE-2`,
 

@@ -65,7 +65,7 @@ model SessionTestEntries {
 }
 
 /** Test runs of sessions. */
-@requirements("rest-v4")
+@requirements("rest")
 enum SessionTestRules {
   /** The test run of a session has the result for the session's files, and `isOutdated` once these have changed. */
   `REST-TESTS-1`,

@@ -51,7 +51,7 @@ interface SessionValues {
 }
 
 /** Values of sessions. */
-@requirements("rest-v4")
+@requirements("rest")
 enum SessionValueRules {
   /** A change of a session's values sets and deletes the keys that it names, and keeps the others. A rejected one changes nothing. */
   `REST-VALUES-1`,

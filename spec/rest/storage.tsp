@@ -188,7 +188,7 @@ interface Storage {
 }
 
 /** Disk space. */
-@requirements("rest-v3")
+@requirements("rest")
 enum StorageRules {
   /** `StorageUsage` lists sessions of other users only for a caller with `session:manage`, and names none that the caller cannot see. */
   `REST-STORAGE-1`,

@@ -63,7 +63,7 @@ interface LimitChoices {
 }
 
 /** Pauses and usage limits. */
-@requirements("rest-v4")
+@requirements("rest")
 enum UsageLimitRules {
   /** Resuming or stopping the pause of a session that is not paused fails with `INVALID_STATE`. */
   `REST-PAUSE-1`,

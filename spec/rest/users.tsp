@@ -34,7 +34,7 @@ interface Users {
 }
 
 /** Names of users. */
-@requirements("rest-v2")
+@requirements("rest")
 enum UserNameRules {
   /** A viewer can ask for the name of a user. A user who has never been a member of the tenant has none. */
   `REST-USER-NAME-1`,

@@ -23,7 +23,7 @@ async function updates(connection: Connection, count: number, rule: string): Pro
 /** Checks of configuration with many concurrent subscribers and writers. */
 export const CONFIG_CHECKS: Check[] = [
   {
-    id: "acp-v1/config/cas-writers",
+    id: "acp/config/cas-writers",
     covers: ["ACP-CONFIG-3", "ACP-CONFIG-1"],
     about: "Concurrent compare-and-swap writes lose no update: exactly one of the writes with the same version succeeds.",
     needs: {},
@@ -54,7 +54,7 @@ export const CONFIG_CHECKS: Check[] = [
     },
   },
   {
-    id: "acp-v1/config/joined-midway",
+    id: "acp/config/joined-midway",
     covers: ["ACP-CONFIG-6"],
     about: "A subscriber that joins during writes receives every change since its revision once and in order.",
     needs: {},
@@ -83,7 +83,7 @@ export const CONFIG_CHECKS: Check[] = [
     },
   },
   {
-    id: "acp-v1/config/leader-killed",
+    id: "acp/config/leader-killed",
     covers: ["ACP-CONFIG-6", "ACP-CONFIG-9", "ACP-CONFIG-1"],
     about:
       "After the leader of the store is killed during writes, every subscriber receives each change once and in order, and no acknowledged write is lost.",
@@ -119,7 +119,7 @@ export const CONFIG_CHECKS: Check[] = [
     },
   },
   {
-    id: "acp-v1/config/expiry-in-time",
+    id: "acp/config/expiry-in-time",
     covers: ["ACP-CONFIG-10"],
     about: "A key exists until its expiry time and no longer, and subscribers are notified of the expiry.",
     needs: {},

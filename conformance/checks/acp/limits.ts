@@ -18,7 +18,7 @@ function filled(message: Json, bytes: number): string {
 /** Checks of size, rate and count limits on `/acp`. */
 export const LIMIT_CHECKS: Check[] = [
   {
-    id: "acp-v1/limits/frame",
+    id: "acp/limits/frame",
     covers: ["ACP-SIZE-1"],
     about: "A message of acpFrameBytes bytes is answered; one that is a byte larger closes the connection.",
     needs: {},
@@ -33,7 +33,7 @@ export const LIMIT_CHECKS: Check[] = [
     },
   },
   {
-    id: "acp-v1/limits/body",
+    id: "acp/limits/body",
     covers: ["ACP-SIZE-1", "ACP-HTTP-1"],
     about: "Over HTTP a message of acpFrameBytes bytes is accepted; one that is a byte larger fails with 413.",
     needs: {},
@@ -47,7 +47,7 @@ export const LIMIT_CHECKS: Check[] = [
     },
   },
   {
-    id: "acp-v1/limits/session-calls",
+    id: "acp/limits/session-calls",
     covers: ["ACP-RATE-1"],
     about: "One session/new or session/prompt call above the limit per window fails with RATE_LIMITED, and succeeds later.",
     needs: {},
@@ -91,7 +91,7 @@ export const LIMIT_CHECKS: Check[] = [
     },
   },
   {
-    id: "acp-v1/limits/config",
+    id: "acp/limits/config",
     covers: ["ACP-FIELD-1", "ACP-CONFIG-5"],
     about: "Keys, values and batches of config/* are accepted at their limit and rejected above it.",
     needs: {},
@@ -122,7 +122,7 @@ export const LIMIT_CHECKS: Check[] = [
     },
   },
   {
-    id: "acp-v1/limits/subscriptions",
+    id: "acp/limits/subscriptions",
     covers: ["ACP-CONFIG-6"],
     about: "A connection can subscribe to the maximum number of scopes, and to another one after it has unsubscribed.",
     needs: {},
@@ -159,7 +159,7 @@ export const LIMIT_CHECKS: Check[] = [
 /** Checks of the idle timeout of `/acp` over HTTP. */
 export const HTTP_CHECKS: Check[] = [
   {
-    id: "acp-v1/http/idle",
+    id: "acp/http/idle",
     covers: [HTTP_IDLE_RULE],
     about: "An HTTP connection without a request or an open stream is closed after acpHttpIdle; one with a stream stays open.",
     needs: {},

@@ -111,14 +111,14 @@ const ROLES = ["owner", "admin", "billing_admin", "member", "viewer"];
 /** Checks of the permissions of every role. */
 export const ROLE_CHECKS: Check[] = ROLES.flatMap((role): Check[] => [
   {
-    id: `acp-v1/roles/methods-${role}`,
+    id: `acp/roles/methods-${role}`,
     covers: ["ACP-ROLE-1"],
     about: `The role ${role} can call exactly the methods that the access table allows.`,
     needs: {},
     run: (context) => methodsOf(context, role),
   },
   {
-    id: `acp-v1/roles/scopes-${role}`,
+    id: `acp/roles/scopes-${role}`,
     covers: ["ACP-CONFIG-8"],
     about: `The role ${role} can read and write exactly the scopes that the access table allows.`,
     needs: {},

@@ -19,7 +19,7 @@ function receivedUpdates(connection: Connection, sessionId: string): Json[] {
 /** Checks of sessions over many steps. */
 export const SESSION_CHECKS: Check[] = [
   {
-    id: "acp-v1/sessions/replay-as-live",
+    id: "acp/sessions/replay-as-live",
     covers: ["ACP-SESSION-2", "ACP-PROMPT-1", "ACP-SCHEMA-1"],
     about: "Loading a session replays exactly the live updates; resuming from a cursor replays exactly the rest.",
     needs: {},
@@ -57,7 +57,7 @@ export const SESSION_CHECKS: Check[] = [
     },
   },
   {
-    id: "acp-v1/sessions/pages",
+    id: "acp/sessions/pages",
     covers: ["ACP-SESSION-3"],
     about: "The pages of session/list contain each session of the tenant exactly once.",
     needs: {},
@@ -84,7 +84,7 @@ export const SESSION_CHECKS: Check[] = [
     },
   },
   {
-    id: "acp-v1/turns/one-at-a-time",
+    id: "acp/turns/one-at-a-time",
     covers: ["ACP-PROMPT-1"],
     about: "Of several concurrent prompts one runs; the others fail with TURN_IN_PROGRESS.",
     needs: {},

@@ -32,7 +32,7 @@ async function ask(context: CheckContext, { method, path, body, parameters }: Op
 /** Checks which keys each endpoint accepts. */
 export const ACCESS_CHECKS: Check[] = [
   {
-    id: "concordance-v1/rest/keys",
+    id: "concordance/rest/keys",
     covers: ["CC-AUTH-1"],
     about: "Every endpoint that requires a key fails with UNAUTHORIZED without a key, and with an unknown one.",
     needs: {},
@@ -47,7 +47,7 @@ export const ACCESS_CHECKS: Check[] = [
     },
   },
   {
-    id: "concordance-v1/rest/read-only",
+    id: "concordance/rest/read-only",
     covers: ["CC-AUTH-2"],
     about: "With the agent key, every endpoint that changes data fails with READ_ONLY, and all others succeed.",
     needs: {},

@@ -9,7 +9,7 @@ const AT_ONCE = 40;
 /** Checks of the compaction of the change log. */
 export const CHANGE_LOG_CHECKS: Check[] = [
   {
-    id: "concordance-v1/changes/compacted",
+    id: "concordance/changes/compacted",
     covers: ["CC-REST-5", "CC-WATCH-3", "CC-WATCH-4"],
     about:
       "The change log keeps the number of changes in the spec. Older revisions fail with COMPACTED and the revision to continue from, and idle subscriptions receive progress.",

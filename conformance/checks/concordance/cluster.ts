@@ -63,7 +63,7 @@ class Watcher {
 /** Checks of a cluster whose nodes are killed. */
 export const CLUSTER_CHECKS: Check[] = [
   {
-    id: "concordance-v1/cluster/leader-killed",
+    id: "concordance/cluster/leader-killed",
     covers: ["CC-CLUSTER-5", "CC-WATCH-1", "CC-WATCH-2"],
     about:
       "After the leader is killed during writes, every acknowledged write is kept, and every watcher receives each change once and in order.",
@@ -101,7 +101,7 @@ export const CLUSTER_CHECKS: Check[] = [
     },
   },
   {
-    id: "concordance-v1/cluster/all-killed",
+    id: "concordance/cluster/all-killed",
     covers: ["CC-CLUSTER-5"],
     about: "After all nodes are killed during writes and restarted, every write that was acknowledged or reported to a watcher exists.",
     needs: { nodes: 3 },
@@ -128,7 +128,7 @@ export const CLUSTER_CHECKS: Check[] = [
     },
   },
   {
-    id: "concordance-v1/cluster/reads-after-writes",
+    id: "concordance/cluster/reads-after-writes",
     covers: ["CC-CLUSTER-6", "CC-CLUSTER-1"],
     about: "A linearizable read on any node returns the write that another node has just acknowledged.",
     needs: { nodes: 3 },
@@ -150,7 +150,7 @@ export const CLUSTER_CHECKS: Check[] = [
     },
   },
   {
-    id: "concordance-v1/cluster/leader-of-yesterday",
+    id: "concordance/cluster/leader-of-yesterday",
     covers: ["CC-CLUSTER-6"],
     about: "A leader that was suspended while another one was elected does not answer linearizable reads with stale data.",
     needs: { nodes: 3 },

@@ -11,7 +11,7 @@ const WRITES = 100;
 /** Checks of concurrent writers. */
 export const ENTRY_CHECKS: Check[] = [
   {
-    id: "concordance-v1/entries/cas-writers",
+    id: "concordance/entries/cas-writers",
     covers: ["CC-CAS-1", "CC-VERSION-1"],
     about: "Of concurrent writes with the same `cas` version, exactly one succeeds, on whichever node.",
     needs: { nodes: 3 },
@@ -44,7 +44,7 @@ export const ENTRY_CHECKS: Check[] = [
     },
   },
   {
-    id: "concordance-v1/entries/revisions",
+    id: "concordance/entries/revisions",
     covers: ["CC-REVISION-1"],
     about: "Concurrent writers receive unique revisions, which increase for each writer.",
     needs: {},
@@ -78,7 +78,7 @@ export const ENTRY_CHECKS: Check[] = [
     },
   },
   {
-    id: "concordance-v1/entries/expiry-on-every-node",
+    id: "concordance/entries/expiry-on-every-node",
     covers: ["CC-EXPIRY-1"],
     about: "No node returns an expired entry, even if it has not applied the expiry yet.",
     needs: { nodes: 3 },

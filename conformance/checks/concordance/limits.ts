@@ -43,7 +43,7 @@ function operationsOf(namespace: string, total: number, valueBytes: number): Jso
 /** Checks that all sizes are accepted at their limit and rejected one above it. */
 export const LIMIT_CHECKS: Check[] = [
   {
-    id: "concordance-v1/limits/names",
+    id: "concordance/limits/names",
     covers: [RULE],
     about: "Namespace, key, prefix and actor are accepted at their limit, in the units of the spec, and rejected one above it.",
     needs: {},
@@ -69,7 +69,7 @@ export const LIMIT_CHECKS: Check[] = [
     },
   },
   {
-    id: "concordance-v1/limits/values",
+    id: "concordance/limits/values",
     covers: [RULE],
     about: "The size of a value and the nesting of JSON are accepted at their limit and rejected above it.",
     needs: {},
@@ -97,7 +97,7 @@ export const LIMIT_CHECKS: Check[] = [
     },
   },
   {
-    id: "concordance-v1/limits/batches",
+    id: "concordance/limits/batches",
     covers: [RULE, "CC-REST-3"],
     about: "A batch is accepted with the maximum number of operations and bytes, and rejected with one more.",
     needs: {},
@@ -141,7 +141,7 @@ export const LIMIT_CHECKS: Check[] = [
     },
   },
   {
-    id: "concordance-v1/limits/frames",
+    id: "concordance/limits/frames",
     covers: [RULE],
     about: "A frame and a body are accepted at their limit; a larger body fails with 413, a larger frame closes the connection with 1009.",
     needs: {},
@@ -169,7 +169,7 @@ export const LIMIT_CHECKS: Check[] = [
     },
   },
   {
-    id: "concordance-v1/limits/pages",
+    id: "concordance/limits/pages",
     covers: [RULE, "CC-REST-2", "CC-REST-4"],
     about: "Pages of entries and changes respect their limits, and together contain everything.",
     needs: {},
@@ -206,7 +206,7 @@ export const LIMIT_CHECKS: Check[] = [
     },
   },
   {
-    id: "concordance-v1/limits/page-bytes",
+    id: "concordance/limits/page-bytes",
     covers: [RULE, "CC-REST-2"],
     about: "A page with large values ends before its item limit, and a read without pages is rejected if it is too large.",
     needs: {},

@@ -52,7 +52,7 @@ async function overload(context: CheckContext, count: number) {
 /** Checks of errors that occur only when nodes fail or are overloaded. */
 export const REJECTION_CHECKS: Check[] = [
   {
-    id: "concordance-v1/cluster/one-change-at-a-time",
+    id: "concordance/cluster/one-change-at-a-time",
     covers: ["CC-CLUSTER-4"],
     about: "While a membership change is not committed, another one fails with CHANGE_PENDING.",
     needs: { nodes: 3 },
@@ -71,7 +71,7 @@ export const REJECTION_CHECKS: Check[] = [
     },
   },
   {
-    id: "concordance-v1/cluster/outcome-unknown",
+    id: "concordance/cluster/outcome-unknown",
     covers: ["CC-ERROR-2", "CC-ERROR-1", "CC-CLUSTER-1"],
     about: "A write to a suspended leader fails with PROPOSAL_TIMEOUT in time. It takes effect at most once.",
     needs: { nodes: 3 },
@@ -103,7 +103,7 @@ export const REJECTION_CHECKS: Check[] = [
     },
   },
   {
-    id: "concordance-v1/cluster/overloaded",
+    id: "concordance/cluster/overloaded",
     covers: ["CC-ERROR-1"],
     about: "A write above the limit of pending proposals fails with OVERLOADED and has no effect.",
     // The leader must not step down before it has read all writes.
@@ -125,7 +125,7 @@ export const REJECTION_CHECKS: Check[] = [
     },
   },
   {
-    id: "concordance-v1/cluster/full-disk",
+    id: "concordance/cluster/full-disk",
     covers: ["CC-ERROR-1", "CC-HEALTH-1", "CC-CLUSTER-5"],
     about:
       "A node with a full disk stops serving and reports it. The other nodes continue, and after a restart it has all acknowledged writes.",
@@ -162,7 +162,7 @@ export const REJECTION_CHECKS: Check[] = [
     },
   },
   {
-    id: "concordance-v1/cluster/writes-at-shutdown",
+    id: "concordance/cluster/writes-at-shutdown",
     covers: ["CC-CLUSTER-5", "CC-ERROR-1"],
     about: "Writes in progress when a node is stopped are all answered, and the acknowledged ones are kept.",
     needs: { nodes: 1 },

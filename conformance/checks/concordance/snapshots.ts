@@ -44,7 +44,7 @@ async function contentsOf(file: string): Promise<string> {
 /** Checks of backups during writes. */
 export const SNAPSHOT_CHECKS: Check[] = [
   {
-    id: "concordance-v1/rest/snapshot-under-load",
+    id: "concordance/rest/snapshot-under-load",
     covers: [RULE],
     about: "A backup taken during writes is a valid SQLite file that contains no partial batch.",
     needs: { nodes: 1 },

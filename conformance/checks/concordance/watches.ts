@@ -20,7 +20,7 @@ async function valuesOf(connection: Connection, count: number, rule: string): Pr
 /** Checks of subscriptions during writes. */
 export const WATCH_CHECKS: Check[] = [
   {
-    id: "concordance-v1/watch/joined-midway",
+    id: "concordance/watch/joined-midway",
     covers: ["CC-WATCH-1", "CC-WATCH-2"],
     about: "A subscriber that joins during writes receives every change since its revision once and in order.",
     needs: {},
@@ -45,7 +45,7 @@ export const WATCH_CHECKS: Check[] = [
     },
   },
   {
-    id: "concordance-v1/watch/subscriptions-limit",
+    id: "concordance/watch/subscriptions-limit",
     covers: ["CC-WATCH-6"],
     about: "A connection can have the maximum number of subscriptions, and another one only after it has unsubscribed.",
     needs: {},
@@ -84,7 +84,7 @@ export const WATCH_CHECKS: Check[] = [
     },
   },
   {
-    id: "concordance-v1/watch/slow-reader",
+    id: "concordance/watch/slow-reader",
     covers: ["CC-WATCH-1", "CC-WATCH-2"],
     about: "A subscriber that does not read is closed with 4408, does not delay others, and resumes from its last revision without loss.",
     needs: { nodes: 1 },
@@ -118,7 +118,7 @@ export const WATCH_CHECKS: Check[] = [
     },
   },
   {
-    id: "concordance-v1/rest/long-poll",
+    id: "concordance/rest/long-poll",
     covers: ["CC-REST-4"],
     about: "A long poll returns when a change arrives, or at its timeout.",
     needs: {},

@@ -8,7 +8,7 @@ const SLACK_MS = 2000;
 /** Checks of the authentication timeout and the limit of attempts. */
 export const AUTHENTICATION_CHECKS: readonly Check[] = [
   {
-    id: "gateway-v1/authentication/timeout",
+    id: "gateway/authentication/timeout",
     covers: ["WS-AUTH-6"],
     about: "A connection can authenticate until the timeout, and is closed then.",
     needs: {},
@@ -30,7 +30,7 @@ export const AUTHENTICATION_CHECKS: readonly Check[] = [
     },
   },
   {
-    id: "gateway-v1/authentication/attempts",
+    id: "gateway/authentication/attempts",
     covers: ["WS-AUTH-8"],
     about: "Only failed attempts count, and the address can authenticate again after the window.",
     needs: {},

@@ -12,7 +12,7 @@ const RECOVERY_MS = 30_000;
 /** Checks of a server with a full disk. */
 export const FULL_DISK_CHECKS: readonly Check[] = [
   {
-    id: "gateway-v1/full-disk/refused-and-back",
+    id: "gateway/full-disk/refused-and-back",
     covers: ["WS-ERROR-1", "WS-LOG-2"],
     about:
       "On a full disk, writes fail with `INTERNAL` without details and everything else works; writes succeed again once there is space.",

@@ -44,7 +44,7 @@ async function* create(context: CheckContext, count: number): AsyncGenerator<str
 /** Checks of the number of sessions that a connection can join. */
 export const JOINED_SESSIONS_CHECKS: readonly Check[] = [
   {
-    id: "gateway-v1/joined-sessions/limit",
+    id: "gateway/joined-sessions/limit",
     covers: ["WS-JOIN-7"],
     about: "A connection can join the maximum number of sessions, and another one only after leaving one.",
     needs: { ownTenant: true },

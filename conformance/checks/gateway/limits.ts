@@ -32,7 +32,7 @@ async function settled(connection: Connection, withinMs: number): Promise<JsonOb
 /** Checks of limits on agent output. */
 export const LIMIT_CHECKS: readonly Check[] = [
   {
-    id: "gateway-v1/limits/event-bytes",
+    id: "gateway/limits/event-bytes",
     covers: ["WS-LOG-6"],
     about: "Text that fits into an event is complete; longer text is truncated with a note.",
     needs: {},
@@ -56,7 +56,7 @@ export const LIMIT_CHECKS: readonly Check[] = [
     },
   },
   {
-    id: "gateway-v1/limits/turn-bytes",
+    id: "gateway/limits/turn-bytes",
     covers: ["WS-AGENT-1"],
     about: "The output of an agent is throttled, and the turn fails when it exceeds the size limit.",
     needs: {},
@@ -98,7 +98,7 @@ export const LIMIT_CHECKS: readonly Check[] = [
     },
   },
   {
-    id: "gateway-v1/limits/agent-line",
+    id: "gateway/limits/agent-line",
     covers: ["WS-AGENT-1"],
     about: "A line of the maximum size is accepted from an agent; a longer one ends the turn.",
     needs: {},

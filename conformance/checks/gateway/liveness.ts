@@ -25,7 +25,7 @@ async function watchHeartbeats(connection: Connection, interval: number): Promis
 /** Checks of heartbeats and of the detection of dead connections. */
 export const LIVENESS_CHECKS: readonly Check[] = [
   {
-    id: "gateway-v1/liveness/heartbeats",
+    id: "gateway/liveness/heartbeats",
     covers: ["WS-BEAT-1"],
     about: "Every authenticated connection receives heartbeats on time.",
     needs: {},
@@ -36,7 +36,7 @@ export const LIVENESS_CHECKS: readonly Check[] = [
     },
   },
   {
-    id: "gateway-v1/liveness/silence",
+    id: "gateway/liveness/silence",
     covers: ["WS-BEAT-2"],
     about: "A silent connection is closed; one that only answers pings stays open.",
     needs: {},

@@ -63,7 +63,7 @@ async function visibleState(context: CheckContext, sessionId: string): Promise<u
 /** Checks of every message of the spec. */
 export const MESSAGE_CHECKS: readonly Check[] = [
   {
-    id: "gateway-v1/messages/answered-once",
+    id: "gateway/messages/answered-once",
     covers: ["WS-REPLY-1", "WS-REF-1", "WS-REF-2"],
     about: "Every message is answered exactly once, with and without a ref.",
     needs: {},
@@ -89,7 +89,7 @@ export const MESSAGE_CHECKS: readonly Check[] = [
     },
   },
   {
-    id: "gateway-v1/messages/before-authentication",
+    id: "gateway/messages/before-authentication",
     covers: ["WS-AUTH-4"],
     about: "Before authentication, only `authenticate` is accepted.",
     needs: {},
@@ -108,7 +108,7 @@ export const MESSAGE_CHECKS: readonly Check[] = [
     },
   },
   {
-    id: "gateway-v1/messages/unknown-session",
+    id: "gateway/messages/unknown-session",
     covers: ["WS-SESSION-8", "WS-TENANT-1"],
     about: "No message reaches a session of another tenant, or reveals that it exists.",
     needs: {},
@@ -136,7 +136,7 @@ export const MESSAGE_CHECKS: readonly Check[] = [
   },
   ...["owner", "admin", "billing_admin", "member", "viewer"].map(
     (role): Check => ({
-      id: `gateway-v1/messages/role-${role.replaceAll("_", "-")}`,
+      id: `gateway/messages/role-${role.replaceAll("_", "-")}`,
       covers: ["WS-ROLE-1", "WS-ROLE-2"],
       about: `The role "${role}" can send exactly the messages that the spec allows.`,
       needs: {},
@@ -202,7 +202,7 @@ function messageSamples(model: MessageModel, sessionId: string): MessageSample[]
 /** Checks of frames that a WebSocket library does not send. */
 export const FRAME_CHECKS: readonly Check[] = [
   {
-    id: "gateway-v1/frames/not-utf8",
+    id: "gateway/frames/not-utf8",
     covers: ["WS-FRAME-1"],
     about: "A text frame with invalid UTF-8 is rejected, and the connection stays open.",
     needs: {},

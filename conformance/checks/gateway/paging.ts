@@ -16,7 +16,7 @@ const bytesOf = (value: unknown) => Buffer.byteLength(JSON.stringify(value));
 /** Checks of lists with several pages. */
 export const PAGING_CHECKS: readonly Check[] = [
   {
-    id: "gateway-v1/paging/sessions",
+    id: "gateway/paging/sessions",
     covers: ["WS-SESSION-3"],
     about: "The pages of a long list of sessions have no gaps or overlaps.",
     needs: {},
@@ -54,7 +54,7 @@ export const PAGING_CHECKS: readonly Check[] = [
     },
   },
   {
-    id: "gateway-v1/paging/bytes",
+    id: "gateway/paging/bytes",
     covers: ["WS-EVENTS-1", "WS-HISTORY-1"],
     about: "Pages respect their size limit and omit nothing.",
     needs: {},

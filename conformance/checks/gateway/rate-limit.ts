@@ -20,7 +20,7 @@ async function burst(connection: Connection, count: number): Promise<number> {
 /** Checks of the message rate limit of a connection. */
 export const RATE_CHECKS: readonly Check[] = [
   {
-    id: "gateway-v1/rate-limit/window",
+    id: "gateway/rate-limit/window",
     covers: ["WS-RATE-1", "WS-RATE-2"],
     about: "Messages up to the limit per window are processed; the next one is rejected without effect, and succeeds after `retryAfterMs`.",
     needs: {},
@@ -46,7 +46,7 @@ export const RATE_CHECKS: readonly Check[] = [
     },
   },
   {
-    id: "gateway-v1/rate-limit/flood",
+    id: "gateway/rate-limit/flood",
     covers: ["WS-RATE-3", "WS-RATE-1"],
     about: "A client that exceeds the limit in many consecutive windows is disconnected; one that does so occasionally is not.",
     needs: {},

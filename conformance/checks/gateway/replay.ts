@@ -35,7 +35,7 @@ async function streaming(context: CheckContext): Promise<{ connection: Connectio
 /** Checks of live events and replays. */
 export const REPLAY_CHECKS: readonly Check[] = [
   {
-    id: "gateway-v1/replay/while-streaming",
+    id: "gateway/replay/while-streaming",
     covers: ["WS-JOIN-2", "WS-LOG-4"],
     about: "A client that joins during a turn receives every event after its cursor once and in order.",
     needs: {},
@@ -69,7 +69,7 @@ export const REPLAY_CHECKS: readonly Check[] = [
     },
   },
   {
-    id: "gateway-v1/replay/same-everywhere",
+    id: "gateway/replay/same-everywhere",
     covers: ["WS-LOG-4"],
     about: "An event is identical when received live, in a replay, in a page of the log and as a server-sent event.",
     needs: {},
@@ -97,7 +97,7 @@ export const REPLAY_CHECKS: readonly Check[] = [
     },
   },
   {
-    id: "gateway-v1/replay/one-order",
+    id: "gateway/replay/one-order",
     covers: ["WS-LOG-3", "WS-TURN-5"],
     about: "All clients of a session receive the same order of events, also when they act concurrently.",
     needs: {},
@@ -131,7 +131,7 @@ export const REPLAY_CHECKS: readonly Check[] = [
     },
   },
   {
-    id: "gateway-v1/replay/kill-under-load",
+    id: "gateway/replay/kill-under-load",
     covers: ["WS-LOG-2", "WS-LOG-1", "WS-TURN-2", "WS-TURN-3"],
     about: "All events that clients received, and all turns that were acknowledged, exist after `kill -9` under load.",
     needs: { restarts: true },

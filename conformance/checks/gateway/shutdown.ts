@@ -26,7 +26,7 @@ async function isTaken(context: CheckContext): Promise<boolean> {
 /** Checks of the shutdown of the server. */
 export const SHUTDOWN_CHECKS: readonly Check[] = [
   {
-    id: "gateway-v1/shutdown/in-order",
+    id: "gateway/shutdown/in-order",
     covers: ["WS-STOP-1", "WS-TURN-2"],
     about:
       "On SIGTERM the server notifies and closes all connections, rejects new ones, ends running turns, and exits in time with code 0.",
@@ -61,7 +61,7 @@ export const SHUTDOWN_CHECKS: readonly Check[] = [
     },
   },
   {
-    id: "gateway-v1/shutdown/messages-meanwhile",
+    id: "gateway/shutdown/messages-meanwhile",
     covers: ["WS-STOP-1"],
     about: "A message received during the shutdown is rejected or ignored.",
     needs: { restarts: true },
@@ -81,7 +81,7 @@ export const SHUTDOWN_CHECKS: readonly Check[] = [
     },
   },
   {
-    id: "gateway-v1/shutdown/second-signal",
+    id: "gateway/shutdown/second-signal",
     covers: ["WS-STOP-2"],
     about: "A second signal ends the server without waiting for agents.",
     needs: { restarts: true },

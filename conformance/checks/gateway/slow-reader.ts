@@ -38,7 +38,7 @@ async function readOn(connection: Connection, context: CheckContext, sessionId: 
 /** Checks of a client that does not read. */
 export const SLOW_READER_CHECKS: readonly Check[] = [
   {
-    id: "gateway-v1/slow-reader/closed-and-back",
+    id: "gateway/slow-reader/closed-and-back",
     covers: ["WS-SLOW-1", "WS-SLOW-2"],
     about: "A client that does not read is disconnected without delaying others, and misses no event after reconnecting.",
     needs: {},

@@ -19,7 +19,7 @@ const UNPACED_EVENTS = 3;
 /** Checks of how streamed text is merged into events. */
 export const COALESCING_CHECKS: readonly Check[] = [
   {
-    id: "gateway-v1/coalescing/bounds",
+    id: "gateway/coalescing/bounds",
     covers: ["WS-LOG-5"],
     about: "Text that arrives quickly is merged up to a maximum size; text that arrives slowly is not delayed.",
     needs: {},
@@ -65,7 +65,7 @@ export const COALESCING_CHECKS: readonly Check[] = [
 /** Checks of the rate at which progress bars write events. */
 export const REDRAW_CHECKS: readonly Check[] = [
   {
-    id: "gateway-v2/redraws/terminal",
+    id: "gateway/redraws/terminal",
     covers: ["WS-REDRAW-1"],
     about: "A command that redraws its line writes few events, which end with its last state.",
     needs: {},
@@ -76,7 +76,7 @@ export const REDRAW_CHECKS: readonly Check[] = [
     },
   },
   {
-    id: "gateway-v2/redraws/tool-call",
+    id: "gateway/redraws/tool-call",
     covers: ["WS-REDRAW-2"],
     about: "A tool call that keeps replacing its content writes few events.",
     needs: {},

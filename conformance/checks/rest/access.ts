@@ -16,7 +16,7 @@ const UNKNOWN_IDS: PathIds = {};
 /** Checks of authentication and permissions for every endpoint of the spec. */
 export const ACCESS_CHECKS: readonly Check[] = [
   {
-    id: "rest-v1/access/tokens",
+    id: "rest/access/tokens",
     covers: ["REST-AUTH-1"],
     about:
       "Every protected endpoint fails with UNAUTHENTICATED without a token and with AUTH_FAILED with a forged one; public endpoints need no token.",
@@ -41,7 +41,7 @@ export const ACCESS_CHECKS: readonly Check[] = [
     },
   },
   {
-    id: "rest-v1/access/roles",
+    id: "rest/access/roles",
     covers: ["REST-ROLE-1"],
     about: "For every role, endpoints without permission fail with FORBIDDEN and have no effect, and all others do not.",
     needs: {},
@@ -68,7 +68,7 @@ export const ACCESS_CHECKS: readonly Check[] = [
     },
   },
   {
-    id: "rest-v2/access/operators",
+    id: "rest/access/operators",
     covers: ["REST-OPERATOR-1"],
     about: "Every endpoint for operators fails with UNAUTHENTICATED without a token, and with FORBIDDEN for the owner of a tenant.",
     needs: {},
@@ -85,7 +85,7 @@ export const ACCESS_CHECKS: readonly Check[] = [
     },
   },
   {
-    id: "rest-v1/access/tenants",
+    id: "rest/access/tenants",
     covers: ["REST-TENANT-1"],
     about: "Every endpoint gives the owner of another tenant the same answer for existing and unknown resources.",
     needs: {},

@@ -7,7 +7,7 @@ const METADATA = '{"messageId":1234567890123456789}';
 /** Checks of integers that a double cannot represent. */
 export const INTEGER_CHECKS: readonly Check[] = [
   {
-    id: "rest-v4/long-integers",
+    id: "rest/long-integers",
     covers: ["REST-INTEGERS-1"],
     about: "A 64-bit integer in the metadata of a session keeps its digits.",
     needs: {},

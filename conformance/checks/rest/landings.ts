@@ -15,7 +15,7 @@ const TESTS = "REST-TESTS-1";
 /** Checks of landings and test runs, which need a git repository on the gateway's machine. */
 export const LANDING_CHECKS: readonly Check[] = [
   {
-    id: "rest-v4/repositories/landing",
+    id: "rest/repositories/landing",
     covers: [HOLD, STOP, MERGE, TESTS],
     about: "Work that fails its tests is held, and lands once it passes.",
     needs: {},

@@ -12,7 +12,7 @@ const TURNS = 6;
 /** Checks of long lists, and of event streams. */
 export const PAGE_CHECKS: readonly Check[] = [
   {
-    id: "rest-v1/pages/lists",
+    id: "rest/pages/lists",
     covers: ["REST-PAGE-1"],
     about: "The pages of sessions, projects and devices contain each item once, also if items are created or deleted in between.",
     needs: {},
@@ -42,7 +42,7 @@ export const PAGE_CHECKS: readonly Check[] = [
     },
   },
   {
-    id: "rest-v1/pages/foreign-cursors",
+    id: "rest/pages/foreign-cursors",
     covers: ["REST-PAGE-1"],
     about: "An invalid cursor fails with INVALID_MESSAGE on every list.",
     needs: {},
@@ -68,7 +68,7 @@ export const PAGE_CHECKS: readonly Check[] = [
     },
   },
   {
-    id: "rest-v1/pages/streams",
+    id: "rest/pages/streams",
     covers: ["REST-SSE-1", "REST-EVENTS-1"],
     about: "A stream started at any position during a turn contains every event once and in order, identical to the pages of the log.",
     needs: {},

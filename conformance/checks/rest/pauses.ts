@@ -5,7 +5,7 @@ import type { JsonObject } from "../../trace/format.ts";
 /** Checks of pauses and usage limits, as far as they need no provider. */
 export const PAUSE_CHECKS: readonly Check[] = [
   {
-    id: "rest-v4/no-pause",
+    id: "rest/no-pause",
     covers: ["REST-PAUSE-1"],
     about: "The pause of a session that is not paused can be neither resumed nor stopped.",
     needs: {},

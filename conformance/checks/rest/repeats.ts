@@ -13,7 +13,7 @@ const AT_ONCE = 12;
 /** Checks of repeated and concurrent requests. */
 export const REPEAT_CHECKS: readonly Check[] = [
   {
-    id: "rest-v1/repeats/at-once",
+    id: "rest/repeats/at-once",
     covers: ["REST-IDEMPOTENCY-1"],
     about: "Concurrent requests with the same idempotency key create one session, and every successful response names it.",
     needs: {},
@@ -36,7 +36,7 @@ export const REPEAT_CHECKS: readonly Check[] = [
     },
   },
   {
-    id: "rest-v1/repeats/restart",
+    id: "rest/repeats/restart",
     covers: ["REST-IDEMPOTENCY-1"],
     about: "After the server was killed, a repeated request with the same idempotency key is not executed again.",
     needs: { restarts: true },
@@ -51,7 +51,7 @@ export const REPEAT_CHECKS: readonly Check[] = [
     },
   },
   {
-    id: "rest-v1/repeats/changes-at-once",
+    id: "rest/repeats/changes-at-once",
     covers: ["REST-ETAG-1"],
     about: "Of concurrent changes based on the same version, exactly one succeeds, for sessions, projects and settings.",
     needs: {},

@@ -14,7 +14,7 @@ const SETUP = "REST-SETUP-1";
 /** Checks that need a git repository on the gateway's machine. */
 export const REPOSITORY_CHECKS: readonly Check[] = [
   {
-    id: "rest-v2/repositories/fork-and-compare",
+    id: "rest/repositories/fork-and-compare",
     covers: [FORK, FAILURES],
     about: "A fork gets a repository. In its comparisons, only tests that pass with their own code count against an attempt.",
     needs: {},
@@ -25,7 +25,7 @@ export const REPOSITORY_CHECKS: readonly Check[] = [
     },
   },
   {
-    id: "rest-v3/repositories/move",
+    id: "rest/repositories/move",
     covers: [MOVE],
     about: "A repository moves to another folder, but not to that of another repository.",
     needs: {},
@@ -41,7 +41,7 @@ export const REPOSITORY_CHECKS: readonly Check[] = [
     },
   },
   {
-    id: "rest-v3/repositories/setup",
+    id: "rest/repositories/setup",
     covers: [SETUP],
     about: "The set-up in a repository's file is only proposed, and needs a review again after a change.",
     needs: {},

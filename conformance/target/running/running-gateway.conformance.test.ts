@@ -22,8 +22,8 @@ import { probeGateway } from "./probe.ts";
 
 const MAIN = fileURLToPath(new URL("../../main.ts", import.meta.url));
 const LONG = { timeout: 300_000 };
-const ECHO = ["--only", "gateway-v1/turns/echo"];
-const SCRIPTED = ["--only", "gateway-v1/turns/scripted"];
+const ECHO = ["--only", "gateway/turns/echo"];
+const SCRIPTED = ["--only", "gateway/turns/scripted"];
 
 function suite(...args: string[]): Promise<{ status: unknown; output: string }> {
   return new Promise((resolve) => {
@@ -63,10 +63,10 @@ describe("a gateway in dev mode", async () => {
   });
 
   test("the report says what it offers and how to provide the rest", LONG, async () => {
-    const { status, output } = await suite("--url", url, ...ECHO, ...SCRIPTED, "--only", "gateway-v1/connection/hello");
+    const { status, output } = await suite("--url", url, ...ECHO, ...SCRIPTED, "--only", "gateway/connection/hello");
     expect(output).toMatch(/authentication +off\n +owner +user dev-user-001, owner of tenant dev/);
-    expect(output).toMatch(/AGENTS_FILE=agents.json.\n +gateway-v1\/turns\/scripted/);
-    expect(output).toMatch(/NODE_ENV=production.*\n +gateway-v1\/connection\/hello/);
+    expect(output).toMatch(/AGENTS_FILE=agents.json.\n +gateway\/turns\/scripted/);
+    expect(output).toMatch(/NODE_ENV=production.*\n +gateway\/connection\/hello/);
     expect([status, output.trim().split("\n").at(-1)]).toEqual([3, "1 passed, 0 failed, 2 skipped"]);
   });
 
@@ -94,7 +94,7 @@ describe("a gateway in dev mode", async () => {
   test("it is blamed if it violates a rule", LONG, async () => {
     const proxy = await MutantProxy.start(url, (MUTANTS.find(({ name }) => name === "pong-without-ts") as Mutant).begin());
     onTestFinished(() => proxy.end());
-    const { status, output } = await suite("--url", proxy.url, "--only", "gateway-v1/connection/ping", ...SCRIPTED);
+    const { status, output } = await suite("--url", proxy.url, "--only", "gateway/connection/ping", ...SCRIPTED);
     expect([status, output]).toEqual([1, expect.stringMatching(/rule +WS-PING-1/)]);
   });
 });
@@ -114,7 +114,7 @@ describe("a gateway with authentication and the test agents", async () => {
   afterAll(async () => void (await Promise.all([gateway.end(), issuer.end(), folder.remove()])));
 
   test("the tokens of its users take the parts of the identities", LONG, async () => {
-    const only = [...SCRIPTED, "--only", "gateway-v1/connection/hello", "--only", "gateway-v1/connection/authenticate-again"];
+    const only = [...SCRIPTED, "--only", "gateway/connection/hello", "--only", "gateway/connection/authenticate-again"];
     const { status, output } = await suite("--url", url, "--token", ada, "--token", `stranger=${ben}`, ...only);
     expect([status, output]).toEqual([0, expect.stringContaining("3 passed, 0 failed")]);
     expect(output).toMatch(/authentication +required/);

@@ -51,7 +51,7 @@ export async function expectUsable(installed: InstalledPackage, node: string): P
     expect(await answerTo(start("diminuendo", ["doctor"]))).toContain("The environment variables are valid.");
     expect(await answerTo(start("diminuendo", ["acp", "--url", url]), INITIALIZE)).toContain('"protocolVersion":1');
     expect(await answerTo(start("diminuendo", ["concordance", "--help"]))).toContain("--data-dir");
-    const conformance = start("diminuendo-conformance", ["--url", url, "--token", "any", "--only", "gateway-v1/connection/ping"]);
+    const conformance = start("diminuendo-conformance", ["--url", url, "--token", "any", "--only", "gateway/connection/ping"]);
     expect(await answerTo(conformance)).toContain("1 passed, 0 failed");
   } finally {
     const ended = once(gateway, "exit");

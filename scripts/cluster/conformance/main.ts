@@ -1,7 +1,9 @@
 import { appendFile, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
+import { loadChecks } from "../../../conformance/checks/load-checks.ts";
 import { outcomeText, summaryText } from "../../../conformance/runner/reports.ts";
+import { requireMatches, UnknownCheck } from "../../../conformance/runner/select-checks.ts";
 import { readSpec } from "../../../conformance/spec/spec.ts";
 import { TemporaryFolder } from "../../../conformance/target/cleanup.ts";
 import { startS3Server } from "../../../server/files/uploads/testing/s3-server.ts";
@@ -28,6 +30,8 @@ const print = (text: string) => void process.stdout.write(`${text}\n`);
 
 if (values.help) {
   print(USAGE);
+} else if (await hasUnknownPattern()) {
+  process.exitCode = 2;
 } else {
   // Exit through `process.exit`, so that its handlers end the servers.
   for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => process.exit(1));
@@ -63,5 +67,17 @@ if (values.help) {
     }
   } finally {
     await Promise.all([postgres.stop(), s3Server?.stop(), folder.remove()]);
+  }
+}
+
+/** Reports patterns of `--only` that match no check, before any server starts. */
+async function hasUnknownPattern(): Promise<boolean> {
+  try {
+    requireMatches(await loadChecks(), values.only);
+    return false;
+  } catch (error) {
+    if (!(error instanceof UnknownCheck)) throw error;
+    console.error(error.message);
+    return true;
   }
 }

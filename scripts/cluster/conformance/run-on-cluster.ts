@@ -32,7 +32,7 @@ export interface ClusterRun {
 const LAUNCHER = fileURLToPath(new URL("gateways.ts", import.meta.url));
 const EXPECTED = new URL("../../../conformance/expected-failures.json", import.meta.url);
 /** Checks that need a connection for longer than a gateway lives while they are replaced, beside those that mostly wait. */
-const OUTLASTING = ["acp-v1/http/idle"];
+const OUTLASTING = ["acp/http/idle"];
 /**
  * A drain rejects requests, closes connections, and ends idle agents and sign-ins. The repetition shows whether there was another cause.
  * `OUTCOME_UNKNOWN` does not indicate that: the spec reserves it for a gateway that fails.
@@ -43,7 +43,7 @@ const SIGNS_OF_DRAIN =
 /** Runs checks of the conformance suite with each connection to another of three gateways, or to the front of three workers. */
 export async function runOnCluster(run: ClusterRun): Promise<ReportedOutcome[]> {
   const { spec, postgresUrl, objectsUrl, only, replacements, takeoverTime, onResult, onRepeat } = run;
-  const profiles = spec.profiles.filter((profile) => !profile.startsWith("concordance"));
+  const profiles = spec.profiles.filter((profile) => profile !== "concordance");
   const expected = JSON.parse(await readFile(EXPECTED, "utf8")) as ExpectedFailure[];
   const replace = replacements === undefined ? [] : ["--replace", replacements];
   const bucket = objectsUrl === undefined ? [] : ["--bucket", objectsUrl];

@@ -5,21 +5,21 @@ import { runOnCluster } from "./run-on-cluster.ts";
 
 /** Checks that use several connections, and need no servers of their own. `npm run conformance:cluster` runs all checks. */
 const SAMPLE = [
-  "gateway-v1/connection/authentication-attempts",
-  "gateway-v1/sessions/announced",
-  "core-v1/recorded/python",
-  "core-v1/recorded/typescript",
-  "gateway-v2/activity/current-state",
-  "gateway-v2/activity/other-tenant",
-  "gateway-v2/activity/watched",
-  "rest-v1/errors/bodies",
-  "rest-v1/files/versions",
-  "rest-v1/log/events",
-  "rest-v1/log/export",
-  "rest-v1/log/fork",
-  "rest-v1/log/stream",
-  "rest-v1/log/stream-live",
-  "rest-v1/log/stream-refused",
+  "gateway/connection/authentication-attempts",
+  "gateway/sessions/announced",
+  "core/recorded/python",
+  "core/recorded/typescript",
+  "gateway/activity/current-state",
+  "gateway/activity/other-tenant",
+  "gateway/activity/watched",
+  "rest/errors/bodies",
+  "rest/files/versions",
+  "rest/log/events",
+  "rest/log/export",
+  "rest/log/fork",
+  "rest/log/stream",
+  "rest/log/stream-live",
+  "rest/log/stream-refused",
 ];
 
 test("a sample of the conformance suite passes with each connection to another of three gateways", async () => {

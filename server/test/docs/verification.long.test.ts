@@ -7,5 +7,5 @@ test("the conformance commands check a running server, and one that they start",
   const page = await Page.read("docs/internals/verification.md");
   const { stdout, stderr, code } = await page.runShell("conformance/diminuendo-conformance.js", url);
   expect([stderr, code]).toEqual(["", 0]);
-  expect(stdout).toMatch(/^The gateway offers:.*\n✓ gateway-v1\/connection\/ping .*1 passed, 0 failed.* 0 failed\n$/s);
+  expect(stdout).toMatch(/^The gateway offers:.*\n✓ gateway\/connection\/ping .*1 passed, 0 failed.* 0 failed\n$/s);
 });

@@ -268,7 +268,7 @@ export class SessionMethods {
 
 /** Returns the update with the agent's commands to send when a client opens a session. Null if there are none. */
 export function announcedCommands({ commands, hasDemoAgent }: SessionRuntime): object | null {
-  // The traces of `acp-v1` permit no update for an agent without commands, and no further command for a demo agent.
+  // The traces of `acp` permit no update for an agent without commands, and no further command for a demo agent.
   return commands.length === 0 ? null : commandsUpdate(hasDemoAgent ? commands : withClear(commands));
 }
 

@@ -13,7 +13,7 @@ enum Level {
 
 /**
  * Marks an enum of requirements for servers. The name of a member is the permanent id of the requirement, its doc comment is the
- * text. `profile` names the set of requirements that a server can claim to meet, for example `gateway-v1`.
+ * text. `profile` names the set of requirements that a server can claim to meet, for example `gateway`.
  */
 extern dec requirements(target: Enum, profile: valueof string);
 

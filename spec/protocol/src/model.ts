@@ -242,7 +242,7 @@ export interface OperationModel {
 export interface RequirementModel {
   /** Permanent id, never reused for another requirement. */
   id: string;
-  /** Set of requirements that it belongs to, for example `gateway-v1`. */
+  /** Set of requirements that it belongs to, for example `gateway`. */
   profile: string;
   /** Enum that contains it. */
   group: string;

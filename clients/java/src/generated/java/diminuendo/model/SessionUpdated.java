@@ -7,9 +7,9 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 /**
  * A field of a session has changed, for example its name, project, metadata or branch. That includes the automatic name that a session
  * gets from its first prompt.
- * <p>Two connections do not get the event for that first name, because the frozen profile {@code gateway-v1} forbids it: the one that sends the
- * prompt (trace {@code turns/echo}), and one that has left the session before (trace {@code log/leave}). They find the name with {@code list_sessions} after the
- * turn, or with {@code watch_sessions}. All connections get a later name that an agent or a model has chosen.
+ * <p>Two connections do not get the event for that first name: the one that sends the prompt, and one that has left the session before. They
+ * find the name with {@code list_sessions} after the turn, or with {@code watch_sessions}. All connections get a later name that an agent or a model
+ * has chosen.
  * @param ref The {@code ref} of the message that this event answers. Absent if that message had none, and in announcements. Optional.
  * @param session The session after the change.
  */
