@@ -23,7 +23,6 @@ type Services struct {
 	AutomationRuns         *AutomationRunsService
 	Automations            *AutomationsService
 	Billing                *BillingService
-	Checkouts              *CheckoutsService
 	Comparisons            *ComparisonsService
 	Credentials            *CredentialsService
 	Directories            *DirectoriesService
@@ -116,7 +115,6 @@ func (c *Client) addServices() {
 	c.AutomationRuns = &AutomationRunsService{c}
 	c.Automations = &AutomationsService{c}
 	c.Billing = &BillingService{c}
-	c.Checkouts = &CheckoutsService{c}
 	c.Comparisons = &ComparisonsService{c}
 	c.Credentials = &CredentialsService{c}
 	c.Directories = &DirectoriesService{c}
@@ -3849,26 +3847,6 @@ func (s *GithubService) PullRequestsAll(ctx context.Context, owner string, repos
 // `POST /api/v1/github/repositories/{owner}/{repository}/pull-requests`. Requires `session:write`.
 func (s *GithubService) CreatePullRequest(ctx context.Context, owner string, repository string, body NewGithubPullRequest, options ...CallOption) (*GithubPullRequest, error) {
 	return fetch[*GithubPullRequest](ctx, s.client, &call{route: "POST /api/v1/github/repositories/{owner}/{repository}/pull-requests", path: []any{owner, repository}, body: body, statuses: []int{201}, mode: modeKeyed, options: options})
-}
-
-// CheckoutsService has the endpoints of Client.Checkouts.
-type CheckoutsService struct{ client *Client }
-
-// Read returns the state of the repository in a session's workspace. Fails with `NOT_FOUND` if it has none.
-//
-// `GET /api/v1/sessions/{sessionId}/repository`. Requires `session:read`.
-func (s *CheckoutsService) Read(ctx context.Context, sessionID string, options ...CallOption) (*Checkout, error) {
-	return fetch[*Checkout](ctx, s.client, &call{route: "GET /api/v1/sessions/{sessionId}/repository", path: []any{sessionID}, statuses: []int{200}, options: options})
-}
-
-// CreatePullRequest pushes the latest commit of a session's workspace, and creates a pull request for it. Changes that the agent has not committed are not part
-// of it. The commit goes to the branch that is checked out if that is new at GitHub or the session has created it, and otherwise to the
-// session's branch `diminuendo/…`. An open pull request of that branch is updated and returned instead, unless `base` names another
-// base than it has. Fails with `INVALID_STATE` if there is nothing to push.
-//
-// `POST /api/v1/sessions/{sessionId}/pull-request`. Requires `session:write`.
-func (s *CheckoutsService) CreatePullRequest(ctx context.Context, sessionID string, body NewSessionPullRequest, options ...CallOption) (*GithubPullRequest, error) {
-	return fetch[*GithubPullRequest](ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/pull-request", path: []any{sessionID}, body: body, statuses: []int{201}, mode: modeSlow, options: options})
 }
 
 // PairedDevicesService has the endpoints of Client.PairedDevices.

@@ -1891,8 +1891,6 @@ type Session struct {
 	// Ignored folders of the original session that its fork lacks, wholly or in part, at most `rewindPreviewPaths`. Only the response to a
 	// fork has this field, and only if there are any.
 	MissingFolders []string `json:"missingFolders,omitzero"`
-	// Repository at GitHub that is in the workspace. Absent if the session began without one, or with `source`.
-	Repository *SessionRepository `json:"repository,omitzero"`
 	// Registered repository that is in the workspace. Absent if the session began without one.
 	Source *SessionSource `json:"source,omitzero"`
 	// Size of the changes against the merge base, as of the newest checkpoint. Absent if there is none.
@@ -1939,38 +1937,15 @@ type SessionUsage struct {
 	Cost *Cost `json:"cost"`
 }
 
-// SessionRepository: The repository that a session began with.
+// SessionSource: The registered repository that a session began with.
 //
-// Commits name the member who created the session. The gateway's git proxy adds the token of GitHub until the session is archived or
+// Commits name the member who created the session. The gateway's git proxy adds the repository's token until the session is archived or
 // deleted. It also serves SSH remotes, because SSH keys are not supported. Other repositories are reached without the token. Those of the
 // same owner are rejected if their names begin with the name of the session's repository.
 //
-// A session can push to, overwrite and delete the branches that it has created, and its own branch. That is `diminuendo/` and the first 8
-// characters of its ID, or a name from its task if the repository is registered. The gateway rejects the whole push if it has another
-// branch, the default branch, a tag, any other ref, push options, or more than 20 branches. A fork does not own the branches of its parent,
-// and an imported session does not own those that it created before the export.
-//
-// A pull request is made from the checked-out branch if that is new at GitHub or the session has created it, and otherwise from the
-// session's own branch. A session that began with a tag has to name a branch as `base`.
-type SessionRepository struct {
-	// Owner of a repository at GitHub: a user or an organization.
-	Owner string `json:"owner"`
-	// Name of a repository at GitHub.
-	Name string `json:"name"`
-	// Branch or tag that was checked out.
-	Ref string `json:"ref"`
-	// `cloning` until the workspace contains the repository. Turns can be sent before; the agent starts afterwards. If cloning has `failed`, the
-	// next turn tries again.
-	//
-	// Values: `cloning`, `ready`, `failed`.
-	State string `json:"state"`
-	// Progress of cloning in percent.
-	Progress *int64 `json:"progress,omitzero"`
-	// Reason why cloning has failed.
-	Message *string `json:"message,omitzero"`
-}
-
-// SessionSource: The registered repository that a session began with.
+// A session can push to, overwrite and delete its own `branch` and the branches that it has created. The gateway rejects the whole push if
+// it has another branch, the default branch, a tag, any other ref, push options, or more than 20 branches. A fork does not own the branches
+// of its parent, and an imported session does not own those that it created before the export.
 type SessionSource struct {
 	// ID of a registered repository, assigned by the gateway.
 	RepositoryID string `json:"repositoryId"`
@@ -2174,13 +2149,11 @@ type NewSession struct {
 	Visibility *SessionVisibility `json:"visibility,omitzero"`
 	// Project that the session belongs to.
 	ProjectID *string `json:"projectId,omitzero"`
-	// Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is
-	// not connected, and with `NOT_FOUND` if the repository does not exist.
+	// Short form of `source` for a repository at GitHub. By default the session has the repository of its project; null for none.
 	Repository Nullable[RepositoryReference] `json:"repository,omitzero"`
 	// Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project.
 	Source *SourceReference `json:"source,omitzero"`
-	// Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered
-	// repository has its own branch.
+	// Words for the name of the session's branch in place of `name`, such as the first ones of its task.
 	BranchHint *string `json:"branchHint,omitzero"`
 	// Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
 	// agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
@@ -2203,7 +2176,15 @@ type NewSession struct {
 	PrepareSetup *bool `json:"prepareSetup,omitzero"`
 }
 
-// RepositoryReference: A repository that a session begins with.
+// RepositoryReference: A repository at GitHub, as a short form of a `SourceReference`.
+//
+// The gateway looks it up through the tenant's GitHub integration, and registers it unless it is registered. That needs no
+// `integration:manage`. The new repository is named `owner/name`, has no credential and no commands, and is not trusted. The request fails
+// with `INTEGRATION_NOT_CONNECTED` if GitHub is not connected, with `NOT_FOUND` if the repository or `ref` does not exist, and with
+// `CONFLICT` if the tenant cannot register more `repositories`.
+//
+// A project or an import can name a repository before GitHub is connected. Its location then has the server `github.invalid`, until it is
+// used with a connection.
 type RepositoryReference struct {
 	// Owner of a repository at GitHub: a user or an organization.
 	Owner string `json:"owner"`
@@ -4741,13 +4722,11 @@ type TurnRequest struct {
 	Visibility *SessionVisibility `json:"visibility,omitzero"`
 	// Project that the session belongs to.
 	ProjectID *string `json:"projectId,omitzero"`
-	// Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is
-	// not connected, and with `NOT_FOUND` if the repository does not exist.
+	// Short form of `source` for a repository at GitHub. By default the session has the repository of its project; null for none.
 	Repository Nullable[RepositoryReference] `json:"repository,omitzero"`
 	// Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project.
 	Source *SourceReference `json:"source,omitzero"`
-	// Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered
-	// repository has its own branch.
+	// Words for the name of the session's branch in place of `name`, such as the first ones of its task.
 	BranchHint *string `json:"branchHint,omitzero"`
 	// Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
 	// agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
@@ -6124,8 +6103,8 @@ type PermissionRulePage struct {
 type PermissionRule struct {
 	// ID of the rule.
 	ID string `json:"id"`
-	// The registered repository. Absent for one of the GitHub integration.
-	RepositoryID *string `json:"repositoryId,omitzero"`
+	// ID of a registered repository, assigned by the gateway.
+	RepositoryID string `json:"repositoryId"`
 	// Name of the repository when the rule was created.
 	RepositoryName string `json:"repositoryName"`
 	// Agent type: the name of an entry in the agent catalogue.
@@ -8710,9 +8689,7 @@ type Project struct {
 	Metadata map[string]any `json:"metadata" zero:"{}"`
 	// Agent type of new sessions, unless they name another one.
 	AgentType *string `json:"agentType,omitzero"`
-	// Repository of new sessions, unless they name another one.
-	Repository *RepositoryReference `json:"repository,omitzero"`
-	// Registered repository of new sessions, unless they name another one. A project has this or `repository`.
+	// Registered repository of new sessions, unless they name another one.
 	Source *SourceReference `json:"source,omitzero"`
 	// Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names.
 	Settings *SettingValues `json:"settings,omitzero"`
@@ -8734,7 +8711,7 @@ type NewProject struct {
 	Metadata map[string]any `json:"metadata,omitzero"`
 	// Agent type of new sessions, unless they name another one. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.
 	AgentType *string `json:"agentType,omitzero"`
-	// Repository of new sessions, unless they name another one.
+	// Short form of `source` for a repository at GitHub.
 	Repository *RepositoryReference `json:"repository,omitzero"`
 	// Registered repository of new sessions, unless they name another one. Excludes `repository`.
 	Source *SourceReference `json:"source,omitzero"`
@@ -8752,9 +8729,9 @@ type ProjectPatch struct {
 	Metadata map[string]any `json:"metadata,omitzero"`
 	// New agent type of new sessions; null for none. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.
 	AgentType Nullable[string] `json:"agentType,omitzero"`
-	// New repository of new sessions; null for none.
+	// Short form of `source` for a repository at GitHub; null for none.
 	Repository Nullable[RepositoryReference] `json:"repository,omitzero"`
-	// New registered repository of new sessions; null for none. Setting this or `repository` removes the other one.
+	// New registered repository of new sessions; null for none. Excludes `repository`.
 	Source Nullable[SourceReference] `json:"source,omitzero"`
 	// New mode, model and other options of new sessions; null for none. Replaces the previous ones as a whole.
 	Settings Nullable[SettingValues] `json:"settings,omitzero"`
@@ -12010,32 +11987,6 @@ type NewGithubPullRequest struct {
 	Head string `json:"head"`
 	// Branch that the changes are for.
 	Base string `json:"base"`
-	// Whether it is not ready for review yet. Default: `false`.
-	Draft *bool `json:"draft,omitzero"`
-}
-
-// Checkout: State of the repository in a session's workspace.
-type Checkout struct {
-	// Owner of a repository at GitHub: a user or an organization.
-	Owner string `json:"owner"`
-	// Name of a repository at GitHub.
-	Name string `json:"name"`
-	// Branch or tag that the session began with.
-	Ref string `json:"ref"`
-	// Branch that is checked out. Absent if there is none.
-	Branch *string `json:"branch,omitzero"`
-	// Hash of the latest commit. Absent if there is none.
-	Commit *string `json:"commit,omitzero"`
-}
-
-// NewSessionPullRequest: Request body for creating a pull request from the workspace of a session.
-type NewSessionPullRequest struct {
-	// Title of an issue or pull request.
-	Title string `json:"title"`
-	// Text in Markdown. Default: `""`.
-	Body *string `json:"body,omitzero"`
-	// Branch that the changes are for. By default the one that the session began with.
-	Base *string `json:"base,omitzero"`
 	// Whether it is not ready for review yet. Default: `false`.
 	Draft *bool `json:"draft,omitzero"`
 }

@@ -74,7 +74,7 @@ function withOneRole(value: Fields, field: string): Fields {
   return field === "/customRole" ? { ...others, customRole } : { ...others, role };
 }
 
-/** A session or project has a repository of the GitHub integration or a registered one. */
+/** A request names its repository in the short or the long form. */
 function withOneRepository(value: Fields, field: string): Fields {
   if (!("repository" in value && "source" in value)) return value;
   const { repository, source, ...others } = value;

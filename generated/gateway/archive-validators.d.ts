@@ -6,7 +6,7 @@ export declare const Archive: Validator;
 export declare const ArchiveManifest: Validator;
 export declare const ArchivedSession: Validator;
 export declare const DurableEvent: Validator;
-export declare const Project: Validator;
+export declare const ArchivedProject: Validator;
 export declare const ArchivedRepository: Validator;
 export declare const ArchivedFile: Validator;
 export declare const ArchivedSkill: Validator;

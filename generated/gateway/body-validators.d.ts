@@ -112,5 +112,4 @@ export declare const ImportsCreate_body: Validator;
 export declare const GithubCreateIssue_body: Validator;
 export declare const GithubComment_body: Validator;
 export declare const GithubCreatePullRequest_body: Validator;
-export declare const CheckoutsCreatePullRequest_body: Validator;
 export declare const PairedDevicesCreateLink_body: Validator;

@@ -111,7 +111,6 @@ export const ImportsCreate_body = validate_whole_NewImport;
 export const GithubCreateIssue_body = validate_whole_NewGithubIssue;
 export const GithubComment_body = validate_whole_NewGithubComment;
 export const GithubCreatePullRequest_body = validate_whole_NewGithubPullRequest;
-export const CheckoutsCreatePullRequest_body = validate_whole_NewSessionPullRequest;
 export const PairedDevicesCreateLink_body = validate_whole_NewPairingLink;
 
 const func_0044e423799d = codePoints;
@@ -16716,122 +16715,6 @@ return false;
 }
 }
 validate_whole_NewSessionProcess.errors = vErrors;
-return errors === 0;
-}
-
-function validate_whole_NewSessionPullRequest(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.body === undefined){
-data.body = "";
-}
-if(data.draft === undefined){
-data.draft = false;
-}
-let missing0;
-if((data.title === undefined) && (missing0 = "title")){
-validate_whole_NewSessionPullRequest.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.title !== undefined){
-let data0 = data.title;
-const _errs1 = errors;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(data0.length > 256 && func_0044e423799d(data0) > 256){
-validate_whole_NewSessionPullRequest.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate_whole_NewSessionPullRequest.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate_whole_NewSessionPullRequest.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data1 = data.body;
-const _errs4 = errors;
-const _errs5 = errors;
-if(errors === _errs5){
-if(typeof data1 === "string"){
-if(data1.length > 65536 && func_0044e423799d(data1) > 65536){
-validate_whole_NewSessionPullRequest.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
-return false;
-}
-}
-else {
-validate_whole_NewSessionPullRequest.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs4 === errors;
-if(valid0){
-if(data.base !== undefined){
-let data2 = data.base;
-const _errs7 = errors;
-const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data2 === "string"){
-if(!pattern_59327812f6a0.test(data2)){
-validate_whole_NewSessionPullRequest.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
-return false;
-}
-else {
-if(data2.length > 250 && func_0044e423799d(data2) > 250){
-validate_whole_NewSessionPullRequest.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
-return false;
-}
-else {
-if(data2.length < 1){
-validate_whole_NewSessionPullRequest.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-else {
-validate_whole_NewSessionPullRequest.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs7 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-const _errs10 = errors;
-if(typeof data.draft !== "boolean"){
-validate_whole_NewSessionPullRequest.errors = [{instancePath:instancePath+"/draft",schemaPath:"#/properties/draft/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
-}
-var valid0 = _errs10 === errors;
-}
-}
-}
-}
-}
-else {
-validate_whole_NewSessionPullRequest.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate_whole_NewSessionPullRequest.errors = vErrors;
 return errors === 0;
 }
 

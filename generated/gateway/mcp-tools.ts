@@ -138,10 +138,10 @@ export const MCP_TOOLS: readonly McpTool[] = [
             "format": "uuid"
           },
           "repository": {
-            "description": "Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is\nnot connected, and with `NOT_FOUND` if the repository does not exist.",
+            "description": "Short form of `source` for a repository at GitHub. By default the session has the repository of its project; null for none.",
             "anyOf": [
               {
-                "description": "A repository that a session begins with.",
+                "description": "A repository at GitHub, as a short form of a `SourceReference`.\n\nThe gateway looks it up through the tenant's GitHub integration, and registers it unless it is registered. That needs no\n`integration:manage`. The new repository is named `owner/name`, has no credential and no commands, and is not trusted. The request fails\nwith `INTEGRATION_NOT_CONNECTED` if GitHub is not connected, with `NOT_FOUND` if the repository or `ref` does not exist, and with\n`CONFLICT` if the tenant cannot register more `repositories`.\n\nA project or an import can name a repository before GitHub is connected. Its location then has the server `github.invalid`, until it is\nused with a connection.",
                 "type": "object",
                 "properties": {
                   "owner": {
@@ -225,7 +225,7 @@ export const MCP_TOOLS: readonly McpTool[] = [
             ]
           },
           "branchHint": {
-            "description": "Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered\nrepository has its own branch.",
+            "description": "Words for the name of the session's branch in place of `name`, such as the first ones of its task.",
             "type": "string",
             "minLength": 1,
             "maxLength": 200
@@ -838,10 +838,10 @@ export const MCP_TOOLS: readonly McpTool[] = [
             "format": "uuid"
           },
           "repository": {
-            "description": "Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is\nnot connected, and with `NOT_FOUND` if the repository does not exist.",
+            "description": "Short form of `source` for a repository at GitHub. By default the session has the repository of its project; null for none.",
             "anyOf": [
               {
-                "description": "A repository that a session begins with.",
+                "description": "A repository at GitHub, as a short form of a `SourceReference`.\n\nThe gateway looks it up through the tenant's GitHub integration, and registers it unless it is registered. That needs no\n`integration:manage`. The new repository is named `owner/name`, has no credential and no commands, and is not trusted. The request fails\nwith `INTEGRATION_NOT_CONNECTED` if GitHub is not connected, with `NOT_FOUND` if the repository or `ref` does not exist, and with\n`CONFLICT` if the tenant cannot register more `repositories`.\n\nA project or an import can name a repository before GitHub is connected. Its location then has the server `github.invalid`, until it is\nused with a connection.",
                 "type": "object",
                 "properties": {
                   "owner": {
@@ -925,7 +925,7 @@ export const MCP_TOOLS: readonly McpTool[] = [
             ]
           },
           "branchHint": {
-            "description": "Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered\nrepository has its own branch.",
+            "description": "Words for the name of the session's branch in place of `name`, such as the first ones of its task.",
             "type": "string",
             "minLength": 1,
             "maxLength": 200

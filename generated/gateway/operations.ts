@@ -39,7 +39,6 @@ import type {
   Budget,
   ChangedFilePage,
   CheckSelection,
-  Checkout,
   CommitReceipt,
   ComparedFilePage,
   Comparison,
@@ -196,7 +195,6 @@ import type {
   NewSession,
   NewSessionPreview,
   NewSessionProcess,
-  NewSessionPullRequest,
   NewSignInProvider,
   NewTenant,
   NewTurn,
@@ -3872,30 +3870,6 @@ export interface GithubCreatePullRequestInput {
 
 export type GithubCreatePullRequestResult = { status: 201; body: GithubPullRequest; headers: { location: string } };
 
-export interface CheckoutsReadInput {
-  sessionId: SessionId;
-}
-
-export type CheckoutsReadResult = { status: 200; body: Checkout };
-
-export interface CheckoutsCreatePullRequestInput {
-  sessionId: SessionId;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
-   */
-  idempotencyKey?: string;
-  /**
-   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
-   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
-   */
-  prefer?: string;
-  body: WithDefaults<NewSessionPullRequest, "body" | "draft">;
-}
-
-export type CheckoutsCreatePullRequestResult = { status: 201; body: GithubPullRequest; headers: { location: string } };
-
 export interface PairedDevicesCreateLinkInput {
   body: NewPairingLink;
 }
@@ -6112,19 +6086,6 @@ export interface GithubOperations<Call> {
   readonly createPullRequest: (input: GithubCreatePullRequestInput, call: Call) => Promise<GithubCreatePullRequestResult>;
 }
 
-export interface CheckoutsOperations<Call> {
-  /** Returns the state of the repository in a session's workspace. Fails with `NOT_FOUND` if it has none. */
-  readonly read: (input: CheckoutsReadInput, call: Call) => Promise<CheckoutsReadResult>;
-
-  /**
-   * Pushes the latest commit of a session's workspace, and creates a pull request for it. Changes that the agent has not committed are not part
-   * of it. The commit goes to the branch that is checked out if that is new at GitHub or the session has created it, and otherwise to the
-   * session's branch `diminuendo/…`. An open pull request of that branch is updated and returned instead, unless `base` names another
-   * base than it has. Fails with `INVALID_STATE` if there is nothing to push.
-   */
-  readonly createPullRequest: (input: CheckoutsCreatePullRequestInput, call: Call) => Promise<CheckoutsCreatePullRequestResult>;
-}
-
 export interface PairedDevicesOperations<Call> {
   /**
    * Creates a link that pairs a device. Opens a second loopback port, which rejects every request without the cookie of a paired device.
@@ -6253,7 +6214,6 @@ export interface Operations<Call> {
   readonly exports: ExportsOperations<Call>;
   readonly imports: ImportsOperations<Call>;
   readonly github: GithubOperations<Call>;
-  readonly checkouts: CheckoutsOperations<Call>;
   readonly pairedDevices: PairedDevicesOperations<Call>;
   readonly operations: OperationsOperations<Call>;
 }

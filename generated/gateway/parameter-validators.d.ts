@@ -472,8 +472,5 @@ export declare const GithubPullRequests_path: Validator;
 export declare const GithubPullRequests_query: Validator;
 export declare const GithubCreatePullRequest_path: Validator;
 export declare const GithubCreatePullRequest_header: Validator;
-export declare const CheckoutsRead_path: Validator;
-export declare const CheckoutsCreatePullRequest_path: Validator;
-export declare const CheckoutsCreatePullRequest_header: Validator;
 export declare const PairedDevicesList_query: Validator;
 export declare const PairedDevicesDelete_path: Validator;

@@ -471,9 +471,6 @@ export const GithubPullRequests_path = validate_8faae36bfff6;
 export const GithubPullRequests_query = validate_fe600e577394;
 export const GithubCreatePullRequest_path = validate_8faae36bfff6;
 export const GithubCreatePullRequest_header = validate_8308e4d4dcc9;
-export const CheckoutsRead_path = validate_cf5f523dbbaa;
-export const CheckoutsCreatePullRequest_path = validate_cf5f523dbbaa;
-export const CheckoutsCreatePullRequest_header = validate_2764cfe11555;
 export const PairedDevicesList_query = validate_5e24f24b2cd1;
 export const PairedDevicesDelete_path = validate_3e9a3318995d;
 

@@ -344,8 +344,6 @@ export const PATHS = {
   "Github.comment": "/api/v1/github/repositories/{owner}/{repository}/issues/{number}/comments",
   "Github.pullRequests": "/api/v1/github/repositories/{owner}/{repository}/pull-requests",
   "Github.createPullRequest": "/api/v1/github/repositories/{owner}/{repository}/pull-requests",
-  "Checkouts.read": "/api/v1/sessions/{sessionId}/repository",
-  "Checkouts.createPullRequest": "/api/v1/sessions/{sessionId}/pull-request",
   "PairedDevices.createLink": "/api/v1/paired-devices/links",
   "PairedDevices.list": "/api/v1/paired-devices",
   "PairedDevices.delete": "/api/v1/paired-devices/{pairedDeviceId}",

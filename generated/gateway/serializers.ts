@@ -65,7 +65,6 @@ import type {
   ChangedTurn,
   ChangesDiscarded,
   ChangesRestored,
-  Checkout,
   CheckpointCreated,
   CheckpointFailed,
   ClaimCount,
@@ -292,7 +291,6 @@ import type {
   RepositoryBranch,
   RepositoryBranchPage,
   RepositoryPage,
-  RepositoryReference,
   RepositorySetup,
   RepositoryUpstream,
   RequestProgress,
@@ -360,7 +358,6 @@ import type {
   SessionProcess,
   SessionProcessList,
   SessionPullRequest,
-  SessionRepository,
   SessionRestrictions,
   SessionRewound,
   SessionSize,
@@ -740,7 +737,6 @@ export function serializeSession(value: Session): string {
   if (value.cwd !== undefined) json += ",\"cwd\":" + JSON.stringify(value.cwd);
   if (value.inPlace !== undefined) json += ",\"inPlace\":" + value.inPlace;
   if (value.missingFolders !== undefined) json += ",\"missingFolders\":" + (JSON.stringify(value.missingFolders) ?? "null");
-  if (value.repository !== undefined) json += ",\"repository\":" + serializeSessionRepository(value.repository);
   if (value.source !== undefined) json += ",\"source\":" + serializeSessionSource(value.source);
   if (value.changes !== undefined) json += ",\"changes\":" + serializeChangeTotals(value.changes);
   if (value.pullRequest !== undefined) json += ",\"pullRequest\":" + serializeSessionPullRequest(value.pullRequest);
@@ -1368,7 +1364,6 @@ export function serializeProjectPage(value: ProjectPage): string {
 export function serializeProject(value: Project): string {
   let json = "{\"id\":\"" + value.id + "\",\"name\":" + JSON.stringify(value.name) + ",\"description\":" + JSON.stringify(value.description) + ",\"metadata\":" + (JSON.stringify(value.metadata) ?? "null") + ",\"createdAt\":\"" + value.createdAt + "\",\"createdBy\":" + JSON.stringify(value.createdBy) + ",\"updatedAt\":\"" + value.updatedAt + "\"";
   if (value.agentType !== undefined) json += ",\"agentType\":" + JSON.stringify(value.agentType);
-  if (value.repository !== undefined) json += ",\"repository\":" + serializeRepositoryReference(value.repository);
   if (value.source !== undefined) json += ",\"source\":" + serializeSourceReference(value.source);
   if (value.settings !== undefined) json += ",\"settings\":" + serializeSettingValues(value.settings);
   return json + "}";
@@ -1808,13 +1803,6 @@ export function serializeGithubPullRequest(value: GithubPullRequest): string {
   return "{\"number\":" + jsonNumber(value.number) + ",\"title\":" + JSON.stringify(value.title) + ",\"body\":" + JSON.stringify(value.body) + ",\"author\":" + JSON.stringify(value.author) + ",\"createdAt\":" + JSON.stringify(value.createdAt) + ",\"url\":" + JSON.stringify(value.url) + ",\"state\":\"" + value.state + "\",\"draft\":" + value.draft + ",\"head\":" + JSON.stringify(value.head) + ",\"base\":" + JSON.stringify(value.base) + "}";
 }
 
-export function serializeCheckout(value: Checkout): string {
-  let json = "{\"owner\":" + JSON.stringify(value.owner) + ",\"name\":" + JSON.stringify(value.name) + ",\"ref\":" + JSON.stringify(value.ref);
-  if (value.branch !== undefined) json += ",\"branch\":" + JSON.stringify(value.branch);
-  if (value.commit !== undefined) json += ",\"commit\":" + JSON.stringify(value.commit);
-  return json + "}";
-}
-
 export function serializePairingLink(value: PairingLink): string {
   return "{\"link\":" + JSON.stringify(value.link) + ",\"expiresAt\":\"" + value.expiresAt + "\"}";
 }
@@ -2136,13 +2124,6 @@ export function serializeSessionRestrictions(value: SessionRestrictions): string
   return `{${json.slice(1)}}`;
 }
 
-export function serializeSessionRepository(value: SessionRepository): string {
-  let json = "{\"owner\":" + JSON.stringify(value.owner) + ",\"name\":" + JSON.stringify(value.name) + ",\"ref\":" + JSON.stringify(value.ref) + ",\"state\":\"" + value.state + "\"";
-  if (value.progress !== undefined) json += ",\"progress\":" + jsonNumber(value.progress);
-  if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
-  return json + "}";
-}
-
 export function serializeSessionSource(value: SessionSource): string {
   let json = "{\"repositoryId\":\"" + value.repositoryId + "\",\"kind\":" + (JSON.stringify(value.kind) ?? "null") + ",\"name\":" + JSON.stringify(value.name) + ",\"ref\":" + JSON.stringify(value.ref) + ",\"branch\":" + JSON.stringify(value.branch) + ",\"includeUncommitted\":" + value.includeUncommitted + ",\"state\":\"" + value.state + "\"";
   if (value.remote !== undefined) json += ",\"remote\":" + JSON.stringify(value.remote);
@@ -2239,9 +2220,7 @@ export function serializeSetupChoice(value: SetupChoice): string {
 }
 
 export function serializePermissionRule(value: PermissionRule): string {
-  let json = "{\"id\":\"" + value.id + "\",\"repositoryName\":" + JSON.stringify(value.repositoryName) + ",\"agentType\":" + JSON.stringify(value.agentType) + ",\"scope\":" + (JSON.stringify(value.scope) ?? "null") + ",\"pattern\":" + JSON.stringify(value.pattern) + ",\"createdAt\":\"" + value.createdAt + "\"";
-  if (value.repositoryId !== undefined) json += ",\"repositoryId\":\"" + value.repositoryId + "\"";
-  return json + "}";
+  return "{\"id\":\"" + value.id + "\",\"repositoryId\":\"" + value.repositoryId + "\",\"repositoryName\":" + JSON.stringify(value.repositoryName) + ",\"agentType\":" + JSON.stringify(value.agentType) + ",\"scope\":" + (JSON.stringify(value.scope) ?? "null") + ",\"pattern\":" + JSON.stringify(value.pattern) + ",\"createdAt\":\"" + value.createdAt + "\"}";
 }
 
 export function serializeChangedFile(value: ChangedFile): string {
@@ -2481,12 +2460,6 @@ export function serializeRetentionPolicy(value: RetentionPolicy): string {
 
 export function serializeExpiredSession(value: ExpiredSession): string {
   return "{\"id\":\"" + value.id + "\",\"name\":" + JSON.stringify(value.name) + ",\"action\":\"" + value.action + "\",\"lastUsedAt\":\"" + value.lastUsedAt + "\"}";
-}
-
-export function serializeRepositoryReference(value: RepositoryReference): string {
-  let json = "{\"owner\":" + JSON.stringify(value.owner) + ",\"name\":" + JSON.stringify(value.name);
-  if (value.ref !== undefined) json += ",\"ref\":" + JSON.stringify(value.ref);
-  return json + "}";
 }
 
 export function serializeSourceReference(value: SourceReference): string {

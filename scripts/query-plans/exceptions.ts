@@ -149,7 +149,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/features/integrations/conversations/conversation-store.ts: last_seq > shown_seq",
       "server/features/integrations/conversations/conversation-store.ts: DELETE FROM conversation_messages",
       "server/sessions/session-store.ts: 'cloning' OR",
-      "server/sessions/session-store.ts: WHERE repository LIKE",
+      "server/sessions/session-store.ts: WHERE source LIKE",
       "server/sessions/session-store.ts: GROUP BY source",
       "server/sessions/session-store.ts: WHERE agent_type = ? LIMIT 1",
       "server/sessions/api/sharing/attempt-access.ts: attempt.attempt_of IS NULL",

@@ -317,10 +317,8 @@ github:
     - Turns.run: { sessionId: "${sessionId}", text: Hello, until: { status: completed } }
     - SessionFiles.save: { path: notes.txt, ifNoneMatch: "*", bytes: One }
     - SessionChanges.list: { until: { to: { $is: text, as: to } } }
-    - SessionCommits.create: { message: Add notes, tree: "${to}" }
-    - Checkouts.read: { until: { commit: { $is: text, as: commit } } }
+    - SessionCommits.create: { message: Add notes, tree: "${to}", until: { commit: { $is: text, as: commit } } }
     - SessionPullRequests.push: { commit: "${commit}" }
-    - Checkouts.createPullRequest: { title: Notes }
     - SessionPullRequests.propose: { commit: "${commit}", title: Add notes, until: { number: { $is: any, as: pull } } }
     - a reviewer comments
     - SessionPullRequests.feedback: { until: { threads: [{ id: { $is: text, as: threadId } }] } }

@@ -38,6 +38,7 @@ import { DEVELOPER } from "../identity/people/auth/authenticator.ts";
 import { peopleModule } from "../identity/people/people-module.ts";
 import { comparisonsModule } from "../repositories/comparisons/comparisons-module.ts";
 import type { DraftHooks } from "../repositories/drafts/drafts-operations.ts";
+import { githubRepositoriesModule } from "../repositories/github-repositories-module.ts";
 import { landingsModule } from "../repositories/landings/landings-module.ts";
 import { leaverGrantsModule } from "../repositories/leaver-grants-module.ts";
 import { repositoriesModule } from "../repositories/repositories-module.ts";
@@ -133,11 +134,21 @@ export async function createModules(core: Core, port: number, connections: () =>
   const roomLogIds = (tenantId: string, roomIds: readonly string[]): Promise<(string | null)[]> => rooms.rooms.logIdsOf(tenantId, roomIds);
   const people = peopleModule(contextOf("people"), { parts, verifier, identity, roomLogIds });
   const recorder = new ConfigurationRecorder({ storage, logger });
-  const settings = settingsModule(contextOf("settings"), { parts, recorder, clusterStore: shared?.configStore ?? null });
   const integrations = integrationsModule(contextOf("integrations"));
+  const github = githubRepositoriesModule(contextOf("githubRepositories"), { integrations });
+  const githubRepositories = github.service;
+  const clusterStore = shared?.configStore ?? null;
+  const settings = settingsModule(contextOf("settings"), { parts, recorder, repositories: githubRepositories, clusterStore });
   const credentials = credentialsModule(contextOf("credentials"), { parts, people, settings });
   // Before skills and credentials, whose launch settings add to the files of the repository.
-  const repositories = repositoriesModule(contextOf("repositories"), { people, parts, integrations, credentials, hooks });
+  const repositories = repositoriesModule(contextOf("repositories"), {
+    people,
+    parts,
+    integrations,
+    githubRepositories,
+    credentials,
+    hooks,
+  });
   const skills = skillsModule(contextOf("skills"), { parts, settings });
   parts.launchSettings.add(credentials.provide);
   const agents = agentsModule(contextOf("agents"), { parts, credentials, billing });
@@ -185,6 +196,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     agents,
     credentials,
     integrations,
+    githubRepositories: github,
     repositories,
     conversations: conversationsModule(contextOf("conversations"), { sessions, people, settings, integrations, repositories }),
     billing,
@@ -235,6 +247,7 @@ export async function createModules(core: Core, port: number, connections: () =>
       rooms,
       skills,
       repositories,
+      githubRepositories,
       sharedStore: shared?.sessionStore ?? null,
     }),
     settings,

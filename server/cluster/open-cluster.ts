@@ -187,6 +187,7 @@ async function openStores(id: string, { config, hasAccounts = false, keys, dataD
   const migration = {
     conversion: convertSnapshots(join(dataDir, "copies"), logger),
     onWaiting: () => logger.info("waiting for another gateway to migrate the database"),
+    logger,
   };
   await database.persist(() => migrate(database, migration).catch((error: Error) => withMistake(error, databaseUrl)), START_MS);
   if (pending > 1) logger.warn("migrated the database; gateways of the previous version cannot start again");

@@ -60,7 +60,7 @@ test("a gateway or a command that is rejected leaves the tables of 0.2.0 alone, 
   expect(await cluster.query("SELECT version FROM cluster")).toEqual([{ version: 7 }]);
 });
 
-test("a gateway of 0.4.0 can start beside this version, imports get their time, and the doctor names the notes of each tenant", async () => {
+test("a gateway of 0.4.0 cannot start beside this version, imports get their time, and the doctor names the notes of each tenant", async () => {
   const cluster = await startTestCluster({ hasTables: false });
   const config = { dataDir: cluster.filesDir, cluster: readClusterOfCommand(cluster.env, []) };
   const notes = async () => (await checkUpgrade(config)).map(({ message }) => message);
@@ -81,5 +81,5 @@ test("a gateway of 0.4.0 can start beside this version, imports get their time, 
   expect(await notes()).toEqual([note]);
   const times = await cluster.query("SELECT imported_at::integer FROM registry_sessions ORDER BY id");
   expect(times).toEqual([{ imported_at: 7 }, { imported_at: null }]);
-  await expect(migrate(database, released)).resolves.toBeUndefined();
+  await expect(migrate(database, released)).rejects.toThrow("Use the newer version");
 });

@@ -8,6 +8,7 @@ import { UPLOAD_TABLES } from "../files/uploads/uploads-migration.ts";
 import { DIRECTORY_TABLES } from "../identity/people/directory/directory-migration.ts";
 import { UNVERIFIED_EMAIL_COLUMN } from "../identity/people/members/members-migration.ts";
 import { COMPARISON_TABLES } from "../repositories/comparisons/comparisons-migration.ts";
+import { GITHUB_SESSIONS } from "../repositories/github-sessions-migration.ts";
 import { LANDING_TABLES } from "../repositories/landings/landings-migration.ts";
 import { PERMISSION_RULE_TABLE } from "../repositories/permission-rules/permission-rules-migration.ts";
 import { SESSION_PUSHES_TABLE } from "../repositories/remotes/session-pushes-migration.ts";
@@ -51,6 +52,7 @@ export const MIGRATIONS = orderMigrations([
   COMPARISON_TABLES,
   DIRECTORY_TABLES,
   GITHUB_POST_COLUMN,
+  GITHUB_SESSIONS,
   IMPORT_TIME_COLUMN,
   INSTRUCTIONS_COLUMN,
   JOB_TABLES,

@@ -7,6 +7,9 @@ const SSH = /^(?:(?:git\+)?ssh:\/\/(?:[^@/]+@)?([\w.-]+)(?::\d+)?\/|[\w.-]+@([\w
 /** Numbers of the parts of a repository's path. GitLab has sub-groups, and servers other than GitHub may be below a path. */
 const PATH_PARTS = { git: [1, Infinity], github: [2, 2], gitlab: [2, Infinity], gitea: [2, Infinity] } as const;
 
+/** Server in the location of a repository that was registered while GitHub was not connected. The name never resolves. */
+export const UNKNOWN_GITHUB = "https://github.invalid";
+
 /** Returns the URL at which the repositories of an API are, without a trailing slash. Pure. */
 export function gitHostOf(apiUrl: string): string {
   // Installations of one's own have the API in a folder, those that GitHub runs have it on its own host.

@@ -5,7 +5,6 @@ import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
 import { namesIn } from "../core/util/files.ts";
 import type { LaunchSettingsSource } from "../sessions/agent/launch-settings.ts";
-import { isRegistered } from "../sessions/clone-source.ts";
 import { stampOf } from "../sessions/git/work-tree.ts";
 import { readSetup } from "../sessions/reduction/setup-record.ts";
 import type { SessionRuntime } from "../sessions/runtime/session-runtime.ts";
@@ -35,7 +34,7 @@ export interface PreparedClonesOptions extends Pick<ModuleContext, "storage" | "
 
 /** Informs an agent that starts before its task that the task may rename its branch. Claude Code keeps the name from its start. */
 export const provisionalBranch: LaunchSettingsSource = async ({ session: { source }, isPrepared }) => {
-  if (!isPrepared || !isRegistered(source)) return {};
+  if (!isPrepared || source === null) return {};
   const remedy = "Do not use that name unless `git branch --show-current` prints it.";
   return { instructions: `The git branch had the provisional name ${source.branch} when you started. ${remedy}` };
 };

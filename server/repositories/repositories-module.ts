@@ -15,12 +15,12 @@ import { DiscardsOperations } from "./discards/discards-operations.ts";
 import { type DraftHooks, DraftsOperations } from "./drafts/drafts-operations.ts";
 import type { FolderAccess } from "./folders/folder-access.ts";
 import { FoldersOperations } from "./folders/folders-operations.ts";
+import type { GithubRepositories } from "./github-repositories.ts";
 import type { GithubIntegration } from "./hosts/github/github-integration.ts";
 import { HostGrantStore } from "./network-grants/host-grant-store.ts";
 import { HostGrantsOperations, SessionHostGrantsOperations } from "./network-grants/host-grants-operations.ts";
 import { deleteRulesOf, PermissionRules } from "./permission-rules/permission-rules.ts";
 import { PreparedClones, provisionalBranch } from "./prepared-clones.ts";
-import { CheckoutsOperations } from "./pull-requests/checkouts-operations.ts";
 import { DeliveryWaysOperations } from "./pull-requests/delivery-ways.ts";
 import { FeedbackReader } from "./pull-requests/feedback/feedback-reader.ts";
 import { CodeHosts } from "./pull-requests/host-access/code-hosts.ts";
@@ -45,12 +45,13 @@ interface Needs {
   readonly people: People;
   readonly integrations: { readonly github: GithubIntegration };
   readonly credentials: { readonly store: Credentials };
+  readonly githubRepositories: GithubRepositories;
   readonly hooks: DraftHooks;
 }
 
 /** Serves the repositories of tenants, the clones of sessions, and the way back of their work. */
 export function repositoriesModule(context: ModuleContext, needs: Needs) {
-  const { parts, integrations } = needs;
+  const { parts, integrations, githubRepositories } = needs;
   const { directory, owners, git, launchSettings } = parts;
   const { storage, config } = context;
   const { devMode, integrationNetworks: networks } = config;
@@ -92,7 +93,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
 
   directory.keepWhile((sessionId) => pullRequests.isBusy(sessionId));
 
-  const clones = createClones(context, parts, { ...remoteParts, github, pullRequests, trust });
+  const clones = createClones(context, parts, { ...remoteParts, githubRepositories, pullRequests, trust });
   launchSettings.add(conventions.provide);
   launchSettings.add(provisionalBranch);
 
@@ -126,7 +127,6 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
       sessionBranch: branch,
       sessionBranchNames: names,
       sessionPullRequests: new PullRequestsOperations(pullRequests),
-      checkouts: new CheckoutsOperations(pullRequests, storage),
       sessionDeliveryWays: ways,
     },
     jobs: [watchJob(watching), searchJob(watching)],

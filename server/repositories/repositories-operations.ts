@@ -253,16 +253,20 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
 
   /** Also continues a mirror that a restart has interrupted, or waits for the gateway that creates it. */
   async #statusOf(remote: Remote): Promise<MirrorStatus> {
-    const { mirrors } = this.#options;
+    const { mirrors, remotes } = this.#options;
     const status = await mirrors.status(remote);
     const isGone = remote.kind === "folder" && (await lstat(remote.location).catch(() => null)) === null;
     if (status.state !== "mirroring" && !isGone) return status;
     const failure = await this.#failureOf(remote);
-    if (failure === null) mirrors.ready(remote).catch(ignore);
+    if (failure === null)
+      remotes
+        .checked(remote)
+        .then((usable) => mirrors.ready(usable))
+        .catch(ignore);
     return failure ?? status;
   }
 
-  /** Returns null unless the folder of a repository can no longer be used. */
+  /** Returns null unless the folder of a repository can no longer be used, or its server is unknown. */
   async #failureOf(remote: Remote): Promise<MirrorStatus | null> {
     try {
       await this.#options.remotes.checked(remote);

@@ -1,6 +1,5 @@
 import type { GrantFiles, Isolation } from "../agents/process/isolation.ts";
 import type { Layout } from "../core/storage/data-folder/layout.ts";
-import { isRegistered, unregisteredKey } from "./clone-source.ts";
 import { isUntrusted } from "./session-kinds.ts";
 import type { SessionRecord } from "./session-record.ts";
 
@@ -12,7 +11,7 @@ export function grantFiles(layout: Layout, tenantId: string, { id, source }: Gra
     bound: layout.grantableHosts,
     session: layout.sessionHostGrants(id),
     tenant: layout.repositoryHostGrants(tenantId),
-    repository: isRegistered(source) ? source.repositoryId : source && unregisteredKey(source),
+    repository: source?.repositoryId ?? null,
   };
 }
 

@@ -51,24 +51,19 @@ test("only the branch of another session is renamed", async () => {
   expect([await isRenamed(other), await isRenamed(other, null)]).toEqual([true, false]);
 });
 
-test("each repository of a tenant has its own mirror, whatever the case of its name", () => {
-  const at = (owner: string, name: string, tenantId = "acme") =>
-    sessionBase(new Layout("/data"), tenantId, stub({ source: { owner, name, ref: "v1" } }));
-  expect(at("a", "b")).toEqual({ mirror: expect.stringMatching(/^\/data\/tenants\/acme\/mirrors\/github-[0-9a-f]{32}$/), ref: "v1" });
-  expect(at("A", "B")).toEqual(at("a", "b"));
-  expect(new Set([at("a", "b"), at("a", "c"), at("c", "b"), at("a", "b", "globex")].map((base) => base?.mirror)).size).toBe(4);
+test("a session has the mirror of its repository, unless it names another one", () => {
+  const at = (source: object) => sessionBase(new Layout("/data"), "acme", stub({ source: { repositoryId: "id", ref: "v1", ...source } }));
+  expect(at({})).toEqual({ mirror: "/data/tenants/acme/mirrors/id", ref: "v1" });
+  expect(at({ mirror: "github-1" })?.mirror).toBe("/data/tenants/acme/mirrors/github-1");
 });
 
 test("the progress of a clone is announced but not stored", async () => {
   const record = newRecord("id", { agentType: "echo", name: "Test", projectId: null, metadata: {}, cwd: null, createdBy: "ada" }, 1);
   const [transact, announceEverywhere] = [vi.fn(), vi.fn()];
   const setFields = gitFieldSetter(stub({ transact }), stub({ find: async () => ({ record }) }), stub({ announceEverywhere }));
-  const [source, repository] = [
-    { repositoryId: "id", ref: "main", branch: "own" },
-    { owner: "acme", name: "shop", ref: "main" },
-  ];
+  const source = { repositoryId: "id", ref: "main", branch: "own" };
   await setFields("acme", "id", stub({ source: { ...source, state: "cloning", progress: 0 } }));
-  await setFields("acme", "id", stub({ source: { ...repository, state: "cloning", progress: 5 } }));
+  await setFields("acme", "id", stub({ source: { ...source, state: "cloning", progress: 5 } }));
   expect([transact.mock.calls.length, announceEverywhere.mock.calls.length]).toEqual([0, 2]);
   await setFields("acme", "id", stub({ source: { ...source, state: "ready" } }));
   expect([transact.mock.calls.length, announceEverywhere.mock.calls.length, record.source?.state]).toEqual([1, 3, "ready"]);

@@ -9,13 +9,19 @@ import type {
   Session,
   SessionPullRequest,
   SessionRestrictions,
+  SessionSource,
   SessionStatus,
   SessionVisibility,
 } from "../../generated/gateway/types.ts";
 import type { Layout } from "../core/storage/data-folder/layout.ts";
 import { omitNull, omitUndefined } from "../core/util/objects.ts";
 import { projectFolder } from "../files/workspace/project-folder.ts";
-import { type CloneSource, toSourceFields } from "./clone-source.ts";
+
+/** The repository that a session began with, and the state of its clone. */
+export interface StoredSource extends SessionSource {
+  /** Name of the mirror from which its clone and checkpoints borrow objects, if that is not the repository's own. Forks inherit it. */
+  readonly mirror?: string;
+}
 
 /**
  * Owner of the keys and sign-ins that a session's agent uses. `shared`: the tenant and the operator. `personal`: its creator before them.
@@ -56,7 +62,7 @@ export interface SessionRecord {
   /** Whether the agent is open in a terminal. Not stored. */
   isInTerminal?: boolean;
   /** The repository that the session began with; null if there is none. */
-  source: CloneSource | null;
+  source: StoredSource | null;
   changes: ChangeTotals | null;
   pullRequest: SessionPullRequest | null;
   /** State of the review that is running; null if none is. */
@@ -154,7 +160,7 @@ export function toSession(record: SessionRecord): Session {
     createdBy: record.createdBy,
     usage: { inputTokens: record.inputTokens, outputTokens: record.outputTokens, cost: record.cost },
     ...accessFields(record),
-    ...omitNull({ attemptOf, instructions, restrictions, cwd, ...toSourceFields(source), changes, pullRequest, failure }),
+    ...omitNull({ attemptOf, instructions, restrictions, cwd, source: source && withoutMirror(source), changes, pullRequest, failure }),
     ...omitNull({ reviewState, landing }),
     ...(record.inPlaceFolder === null ? {} : { inPlace: true }),
     ...(record.credentialScope === "personal" ? { isPersonal: true } : {}),
@@ -204,4 +210,8 @@ export function applyChange(record: SessionRecord, change: SessionChange, now: n
  */
 export function workspaceOf(layout: Layout, record: Pick<SessionRecord, "id" | "inPlaceFolder" | "isProjectDenied">): string {
   return projectFolder(record) ?? layout.workspace(record.id);
+}
+
+function withoutMirror({ mirror: _mirror, ...source }: StoredSource): SessionSource {
+  return source;
 }

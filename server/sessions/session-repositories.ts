@@ -1,11 +1,5 @@
-import type {
-  AgentType,
-  RepositoryReference,
-  SessionRepository,
-  SessionSource,
-  SettingValues,
-  SourceReference,
-} from "../../generated/gateway/types.ts";
+import type { AgentType, RepositoryReference, SessionSource, SettingValues, SourceReference } from "../../generated/gateway/types.ts";
+import type { Call } from "../core/request/call.ts";
 import { invalidField } from "../core/request/gateway-error.ts";
 import type { BranchNaming } from "./git/session-branch.ts";
 import type { SessionRuntime } from "./runtime/session-runtime.ts";
@@ -14,19 +8,14 @@ import type { SessionRecord } from "./session-record.ts";
 /** Defaults of a project for its new sessions. */
 export interface SessionDefaults {
   readonly agentType?: AgentType;
-  readonly repository?: RepositoryReference;
   readonly source?: SourceReference;
   readonly settings?: SettingValues;
 }
 
 /** Repositories that sessions begin with. */
 export interface SessionRepositories {
-  /**
-   * Finds a repository, and the branch or tag to check out.
-   *
-   * @throws GatewayError NOT_FOUND, INTEGRATION_NOT_CONNECTED, INTEGRATION_REFUSED, INTEGRATION_UNAVAILABLE
-   */
-  find(tenantId: string, reference: RepositoryReference): Promise<SessionRepository>;
+  /** Finds or registers a repository at GitHub. @throws GatewayError NOT_FOUND, CONFLICT; errors of GitHub */
+  expand(reference: RepositoryReference, call: Pick<Call, "membership" | "actor">): Promise<SourceReference>;
   /**
    * Finds a registered repository, and the branch or tag to begin from.
    *
@@ -65,20 +54,17 @@ export interface PreparedRepositories {
 }
 
 /** The two ways to name a repository. Null stands for none. */
-export interface RepositoryChoice {
+interface RepositoryChoice {
   readonly repository?: RepositoryReference | null | undefined;
   readonly source?: SourceReference | null | undefined;
 }
 
-/** @throws GatewayError INVALID_MESSAGE if both are given */
-export function checkRepositoryChoice({ repository, source }: RepositoryChoice): void {
-  if (repository == null || source == null) return;
+/** Returns the repository that a request names in either way; null for none, and undefined if it has neither field. Throws like `expand`. */
+export async function chosenSource(
+  { repository, source }: RepositoryChoice,
+  expand: (repository: RepositoryReference) => Promise<SourceReference>,
+): Promise<SourceReference | null | undefined> {
+  if (repository == null) return source === undefined ? repository : source;
+  if (source == null) return expand(repository);
   throw invalidField("/source", "must not be combined with repository", "Give either source or repository, not both.");
-}
-
-/** Returns the repository of a new session. Either field of the request replaces both of the project. @throws GatewayError INVALID_MESSAGE */
-export function chosenRepository(given: RepositoryChoice, defaults: SessionDefaults): RepositoryChoice {
-  checkRepositoryChoice(given);
-  if (given.repository !== undefined || given.source !== undefined) return given;
-  return defaults.source === undefined ? defaults : { source: defaults.source };
 }

@@ -5,7 +5,6 @@ import { suffixRanges } from "../core/storage/name-terms.ts";
 import type { SqlValue, Statement } from "../core/storage/requests.ts";
 import { IS_PREPARED, IS_VISIBLE } from "../core/storage/session-visibility.ts";
 import type { Storage } from "../core/storage/storage.ts";
-import { type CloneSource, toSourceFields } from "./clone-source.ts";
 import type { AccessState, Authorship, GitFields, ScopeState, SessionChange, SessionRecord } from "./session-record.ts";
 
 /* The table `sessions`. The status and the totals of a session follow from its log: `registry-projection.ts` writes them. */
@@ -32,9 +31,6 @@ const CHANGEABLE: Columns<Required<SessionChange>> = {
   members: json("members"),
 };
 
-const SOURCE = json<CloneSource | null>("source");
-const REPOSITORY = json<CloneSource | null>("repository");
-
 const RECORD: Columns<Omit<SessionRecord, "isProjectDenied" | "hasUnstoredFiles" | "isInTerminal">> = {
   ...CHANGEABLE,
   id: "id",
@@ -43,13 +39,7 @@ const RECORD: Columns<Omit<SessionRecord, "isProjectDenied" | "hasUnstoredFiles"
   restrictions: json("restrictions"),
   cwd: "cwd",
   inPlaceFolder: "in_place_folder",
-  source: {
-    read: (row) => SOURCE.read(row) ?? REPOSITORY.read(row),
-    write(value) {
-      const { repository, source } = toSourceFields(value);
-      return [...REPOSITORY.write(repository), ...SOURCE.write(source)];
-    },
-  },
+  source: json("source"),
   changes: json("changes"),
   pullRequest: json("pull_request"),
   reviewState: "review_state",
@@ -290,25 +280,23 @@ export async function liveSessions(storage: Reader, tenantId: string) {
 /** Lists the tenants that may have `sessionsUsingRepository` for the statuses with an agent. */
 export function tenantsUsingRepository(storage: Pick<Storage, "tenantsWhere">): Promise<string[]> {
   // `LIKE` as in the index `sessions_cloning` of PostgreSQL, which could not be restored from a dump if it called our functions.
-  return storage.tenantsWhere(`SELECT 1 FROM sessions WHERE repository LIKE '%"cloning"%' OR source LIKE '%"cloning"%'
-    UNION ALL SELECT 1 FROM sessions WHERE status NOT IN ('inactive', 'error') AND coalesce(repository, source) IS NOT NULL`);
+  return storage.tenantsWhere(`SELECT 1 FROM sessions WHERE source LIKE '%"cloning"%'
+    UNION ALL SELECT 1 FROM sessions WHERE status NOT IN ('inactive', 'error') AND source IS NOT NULL`);
 }
 
 /** Lists the sessions whose repositories are being cloned, and those with a repository and one of some statuses. */
 export async function sessionsUsingRepository(storage: Reader, tenantId: string, statuses: Iterable<SessionStatus>) {
-  const sql = `SELECT id, repository, source, restrictions FROM sessions
-    WHERE repository ->> 'state' = 'cloning' OR source ->> 'state' = 'cloning'
-      OR ((repository IS NOT NULL OR source IS NOT NULL) AND status IN (SELECT value FROM json_each(?)))`;
+  const sql = `SELECT id, source, restrictions FROM sessions
+    WHERE source ->> 'state' = 'cloning' OR (source IS NOT NULL AND status IN (SELECT value FROM json_each(?)))`;
   const rows = await query(storage, tenantId, sql, [JSON.stringify([...statuses])]);
   const { id, source, restrictions } = RECORD;
   return fromRows<Pick<SessionRecord, "id" | "source" | "restrictions">>({ id, source, restrictions }, rows);
 }
 
-/** Returns one session's `source` for each repository that sessions have begun with. */
+/** Returns one session's `source` for each mirror that sessions use. */
 export async function remotesOfSessions(storage: Reader, tenantId: string) {
-  const sql = `SELECT source, repository FROM sessions WHERE id IN (
-    SELECT min(id) FROM sessions WHERE source IS NOT NULL OR repository IS NOT NULL
-    GROUP BY source ->> 'repositoryId', repository ->> 'owner', repository ->> 'name')`;
+  const sql = `SELECT source FROM sessions WHERE id IN (
+    SELECT min(id) FROM sessions WHERE source IS NOT NULL GROUP BY source ->> 'repositoryId', source ->> 'mirror')`;
   return fromRows<Pick<SessionRecord, "source">>({ source: RECORD.source }, await query(storage, tenantId, sql, []));
 }
 

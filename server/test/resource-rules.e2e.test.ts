@@ -74,7 +74,7 @@ const isCreating = ({ responses }: Endpoint) => responses.some(({ status }) => s
 const hasUuid = ({ parameters }: Endpoint) => parameters.some((one) => one.in === "path" && resolved(one.schema).format === "uuid");
 const hasEtag = ({ responses }: Endpoint) => responses.some(({ status, headers }) => status < 300 && headers.includes("etag"));
 /** GitHub holds these resources. */
-const isOfGithub = ({ resource }: Endpoint) => resource === "Github" || resource === "Checkouts";
+const isOfGithub = ({ resource }: Endpoint) => resource === "Github";
 const upper = <Value>(value: Value): Value => JSON.parse(JSON.stringify(value).replace(UUID, (id) => id.toUpperCase()));
 
 const CONDITIONAL = endpointsWith("ifMatch");

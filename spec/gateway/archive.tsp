@@ -21,7 +21,7 @@ model Archive {
   events?: DurableEvent[];
 
   /** Projects. */
-  projects?: Project[];
+  projects?: ArchivedProject[];
 
   /** Registered repositories. */
   repositories?: ArchivedRepository[];
@@ -122,8 +122,8 @@ model ArchivedSession {
   @maxLength(4096)
   cwd?: string;
 
-  /** Repository in the workspace. */
-  repository?: SessionRepository;
+  /** Repository at GitHub that was not registered. An import registers it, and an export never has this field. */
+  repository?: ArchivedGithubRepository;
 
   /** Registered repository that the session began with. An import keeps it only if the tenant has that repository. */
   source?: SessionSource;
@@ -229,6 +229,26 @@ model ArchivedBaselineFile {
 
   /** Position of the content in the session's entry `baseline`; null if the content is not stored. */
   offset: Count | null;
+}
+
+/** A project in an archive. */
+model ArchivedProject {
+  ...Project;
+
+  /** Repository at GitHub that was not registered. An import registers it, and an export never has this field. */
+  repository?: RepositoryReference;
+}
+
+/** The repository at GitHub that a session in an archive began with. */
+model ArchivedGithubRepository {
+  owner: RepositoryOwner;
+  name: RepositoryName;
+
+  /** Branch or tag that was checked out. */
+  ref: GitReference;
+
+  /** Unless it is `ready`, the next turn clones the repository. */
+  state: "cloning" | "ready" | "failed";
 }
 
 /** A registered repository in an archive, without its mirror and its credential. */

@@ -102,7 +102,17 @@ model UpstreamBranch {
   message?: ErrorMessage;
 }
 
-/** The registered repository that a session began with. */
+/**
+ * The registered repository that a session began with.
+ *
+ * Commits name the member who created the session. The gateway's git proxy adds the repository's token until the session is archived or
+ * deleted. It also serves SSH remotes, because SSH keys are not supported. Other repositories are reached without the token. Those of the
+ * same owner are rejected if their names begin with the name of the session's repository.
+ *
+ * A session can push to, overwrite and delete its own `branch` and the branches that it has created. The gateway rejects the whole push if
+ * it has another branch, the default branch, a tag, any other ref, push options, or more than 20 branches. A fork does not own the branches
+ * of its parent, and an imported session does not own those that it created before the export.
+ */
 model SessionSource {
   repositoryId: RepositoryId;
   kind: RepositoryKind;

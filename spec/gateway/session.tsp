@@ -142,50 +142,23 @@ scalar RepositoryName extends string;
 @pattern("^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$")
 scalar GitReference extends string;
 
-/** A repository that a session begins with. */
+/**
+ * A repository at GitHub, as a short form of a `SourceReference`.
+ *
+ * The gateway looks it up through the tenant's GitHub integration, and registers it unless it is registered. That needs no
+ * `integration:manage`. The new repository is named `owner/name`, has no credential and no commands, and is not trusted. The request fails
+ * with `INTEGRATION_NOT_CONNECTED` if GitHub is not connected, with `NOT_FOUND` if the repository or `ref` does not exist, and with
+ * `CONFLICT` if the tenant cannot register more `repositories`.
+ *
+ * A project or an import can name a repository before GitHub is connected. Its location then has the server `github.invalid`, until it is
+ * used with a connection.
+ */
 model RepositoryReference {
   owner: RepositoryOwner;
   name: RepositoryName;
 
   /** Branch or tag to check out. By default the repository's default branch. */
   ref?: GitReference;
-}
-
-/**
- * The repository that a session began with.
- *
- * Commits name the member who created the session. The gateway's git proxy adds the token of GitHub until the session is archived or
- * deleted. It also serves SSH remotes, because SSH keys are not supported. Other repositories are reached without the token. Those of the
- * same owner are rejected if their names begin with the name of the session's repository.
- *
- * A session can push to, overwrite and delete the branches that it has created, and its own branch. That is `diminuendo/` and the first 8
- * characters of its ID, or a name from its task if the repository is registered. The gateway rejects the whole push if it has another
- * branch, the default branch, a tag, any other ref, push options, or more than 20 branches. A fork does not own the branches of its parent,
- * and an imported session does not own those that it created before the export.
- *
- * A pull request is made from the checked-out branch if that is new at GitHub or the session has created it, and otherwise from the
- * session's own branch. A session that began with a tag has to name a branch as `base`.
- */
-model SessionRepository {
-  owner: RepositoryOwner;
-  name: RepositoryName;
-
-  /** Branch or tag that was checked out. */
-  ref: GitReference;
-
-  /**
-   * `cloning` until the workspace contains the repository. Turns can be sent before; the agent starts afterwards. If cloning has `failed`, the
-   * next turn tries again.
-   */
-  state: "cloning" | "ready" | "failed";
-
-  /** Progress of cloning in percent. */
-  @minValue(0)
-  @maxValue(100)
-  progress?: int32;
-
-  /** Reason why cloning has failed. */
-  message?: ErrorMessage;
 }
 
 /** Instructions that the agent of a session receives. */
@@ -284,9 +257,6 @@ model Session {
    * fork has this field, and only if there are any.
    */
   missingFolders?: WorkspacePath[];
-
-  /** Repository at GitHub that is in the workspace. Absent if the session began without one, or with `source`. */
-  repository?: SessionRepository;
 
   /** Registered repository that is in the workspace. Absent if the session began without one. */
   source?: SessionSource;

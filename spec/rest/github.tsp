@@ -163,35 +163,6 @@ model NewGithubPullRequest {
   draft?: boolean = false;
 }
 
-/** Request body for creating a pull request from the workspace of a session. */
-model NewSessionPullRequest {
-  title: GithubTitle;
-
-  /** Text in Markdown. */
-  body?: GithubText = "";
-
-  /** Branch that the changes are for. By default the one that the session began with. */
-  base?: GitReference;
-
-  /** Whether it is not ready for review yet. */
-  draft?: boolean = false;
-}
-
-/** State of the repository in a session's workspace. */
-model Checkout {
-  owner: RepositoryOwner;
-  name: RepositoryName;
-
-  /** Branch or tag that the session began with. */
-  ref: GitReference;
-
-  /** Branch that is checked out. Absent if there is none. */
-  branch?: string;
-
-  /** Hash of the latest commit. Absent if there is none. */
-  commit?: string;
-}
-
 /** Something that was created at GitHub. */
 model CreatedAtGithub<T> {
   @statusCode _: 201;
@@ -312,38 +283,4 @@ interface Github {
     ...IdempotentRequest,
     @body body: NewGithubPullRequest,
   ): CreatedAtGithub<GithubPullRequest> | Problem;
-}
-
-@route("/api/v1/sessions/{sessionId}")
-@tag("GitHub")
-interface Checkouts {
-  /** Returns the state of the repository in a session's workspace. Fails with `NOT_FOUND` if it has none. */
-  @summary("Returns a session's checkout")
-  @get
-  @route("/repository")
-  @permission(Permission.sessionRead)
-  @sessionScoped
-  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND)
-  read(@path sessionId: SessionId): Checkout | Problem;
-
-  /**
-   * Pushes the latest commit of a session's workspace, and creates a pull request for it. Changes that the agent has not committed are not part
-   * of it. The commit goes to the branch that is checked out if that is new at GitHub or the session has created it, and otherwise to the
-   * session's branch `diminuendo/…`. An open pull request of that branch is updated and returned instead, unless `base` names another
-   * base than it has. Fails with `INVALID_STATE` if there is nothing to push.
-   */
-  @summary("Creates a checkout's pull request")
-  @post
-  @route("/pull-request")
-  @permission(Permission.sessionWrite)
-  @sessionScoped
-  @raises(
-    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.INVALID_STATE,
-    ErrorCode.CONFLICT, ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED, ErrorCode.INTEGRATION_UNAVAILABLE
-  )
-  createPullRequest(
-    @path sessionId: SessionId,
-    ...SlowRequest,
-    @body body: NewSessionPullRequest,
-  ): CreatedAtGithub<GithubPullRequest> | InProgress | Problem;
 }

@@ -24,8 +24,7 @@ model PermissionRule {
   /** ID of the rule. */
   id: Uuid;
 
-  /** The registered repository. Absent for one of the GitHub integration. */
-  repositoryId?: RepositoryId;
+  repositoryId: RepositoryId;
 
   /** Name of the repository when the rule was created. */
   repositoryName: string;

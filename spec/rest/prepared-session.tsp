@@ -31,7 +31,8 @@ interface PreparedSession {
   @permission(Permission.sessionCreate, Permission.sessionWrite)
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.AGENT_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.INVALID_STATE,
-    ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED, ErrorCode.INTEGRATION_UNAVAILABLE
+    ErrorCode.CONFLICT, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED,
+    ErrorCode.INTEGRATION_UNAVAILABLE
   )
   prepare(@body body: NewSession): PreparationAccepted | Problem;
 

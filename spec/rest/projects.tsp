@@ -25,10 +25,7 @@ model Project {
   /** Agent type of new sessions, unless they name another one. */
   agentType?: AgentType;
 
-  /** Repository of new sessions, unless they name another one. */
-  repository?: RepositoryReference;
-
-  /** Registered repository of new sessions, unless they name another one. A project has this or `repository`. */
+  /** Registered repository of new sessions, unless they name another one. */
   source?: SourceReference;
 
   /** Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names. */
@@ -62,7 +59,7 @@ model NewProject {
   /** Agent type of new sessions, unless they name another one. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it. */
   agentType?: AgentType;
 
-  /** Repository of new sessions, unless they name another one. */
+  /** Short form of `source` for a repository at GitHub. */
   repository?: RepositoryReference;
 
   /** Registered repository of new sessions, unless they name another one. Excludes `repository`. */
@@ -88,10 +85,10 @@ model ProjectPatch {
   /** New agent type of new sessions; null for none. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it. */
   agentType?: AgentType | null;
 
-  /** New repository of new sessions; null for none. */
+  /** Short form of `source` for a repository at GitHub; null for none. */
   repository?: RepositoryReference | null;
 
-  /** New registered repository of new sessions; null for none. Setting this or `repository` removes the other one. */
+  /** New registered repository of new sessions; null for none. Excludes `repository`. */
   source?: SourceReference | null;
 
   /** New mode, model and other options of new sessions; null for none. Replaces the previous ones as a whole. */
@@ -113,7 +110,8 @@ interface Projects {
   @post
   @permission(Permission.projectWrite)
   @raises(
-    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.AGENT_NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.CONFIG_UNAVAILABLE
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.AGENT_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT,
+    ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.INTEGRATION_REFUSED, ErrorCode.INTEGRATION_UNAVAILABLE
   )
   create(...IdempotentRequest, @body body: NewProject): Created<Project> | Problem;
 
@@ -130,7 +128,8 @@ interface Projects {
   @permission(Permission.projectWrite)
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.AGENT_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED,
-    ErrorCode.CONFIG_UNAVAILABLE
+    ErrorCode.CONFLICT, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.INTEGRATION_REFUSED,
+    ErrorCode.INTEGRATION_UNAVAILABLE
   )
   update(@path projectId: ProjectId, ...VersionedRequest, @body body: ProjectPatch): Versioned<Project> | Problem;
 

@@ -39,19 +39,13 @@ model NewSession {
   /** Project that the session belongs to. */
   projectId?: ProjectId;
 
-  /**
-   * Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is
-   * not connected, and with `NOT_FOUND` if the repository does not exist.
-   */
+  /** Short form of `source` for a repository at GitHub. By default the session has the repository of its project; null for none. */
   repository?: RepositoryReference | null;
 
   /** Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project. */
   source?: SourceReference;
 
-  /**
-   * Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered
-   * repository has its own branch.
-   */
+  /** Words for the name of the session's branch in place of `name`, such as the first ones of its task. */
   branchHint?: SessionName;
 
   /**

@@ -22,13 +22,13 @@ export function sessionTable(all: readonly SessionActivity[]): string {
 /** Formats sessions for a terminal. Each has two lines, because a name and a branch do not fit into one. */
 export function sessionList(all: readonly SessionActivity[], style: Style, width = 80): string {
   const lines = all.flatMap((activity) => {
-    const { id, source, repository, changes, agentType, updatedAt, archived, landing } = activity.session;
+    const { id, source, changes, agentType, updatedAt, archived, landing } = activity.session;
     const { kind, text } = trueStatus(activity);
     const status = archived || kind === "running" || kind === "failed" ? statusText(activity) : text || "idle";
     const time = localMinute(updatedAt);
     const room = Math.max(10, Math.min(width, 120) - `${INDENT}  ${status}  ${time}`.length);
     const size = changes?.files && `${counted(changes.files, "file")} +${changes.additions} −${changes.deletions}`;
-    const facts = [(source ?? repository)?.name, size, landing?.state === "landed" && "landed", source?.branch, agentType];
+    const facts = [source?.name, size, landing?.state === "landed" && "landed", source?.branch, agentType];
     return [
       `${shortId(id)}  ${style("bold", oneLine(titleOf(activity.session), room).padEnd(room))}  ${status}  ${style("dim", time)}`,
       INDENT + style("dim", oneLine(facts.filter(Boolean).join(" · "), width - INDENT.length)),

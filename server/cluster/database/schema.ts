@@ -1,6 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 import type { Database, Query } from "./database.ts";
+import { excludeOlderGateways } from "./older-gateways.ts";
 import { CHANGES_AS_NOTIFICATIONS, COMMIT_FUNCTIONS, COMMIT_TABLES } from "./tables/commits.ts";
 import { ATTEMPT_ACCESS_COLUMNS, COMPARISON_TABLES, REVIEW_TABLE } from "./tables/comparisons.ts";
 import { CONFIGURATION_TABLES } from "./tables/configuration.ts";
@@ -8,6 +10,7 @@ import { CORE_TABLES, LINEAGE_COLUMN } from "./tables/core.ts";
 import { COUNTER_TABLES } from "./tables/counters.ts";
 import { BUCKET_COLUMN } from "./tables/file-store.ts";
 import { firstStatistics } from "./tables/first-statistics.ts";
+import { GITHUB_SESSIONS } from "./tables/github-sessions.ts";
 import { IMPORT_TIME_COLUMN } from "./tables/import-time.ts";
 import { KEY_FILE_TABLE } from "./tables/key-files.ts";
 import { LANDING_TABLES } from "./tables/landings.ts";
@@ -35,7 +38,7 @@ import { UPLOAD_PIECE_TABLE } from "./tables/upload-pieces.ts";
 
 /**
  * Migrations of the database in PostgreSQL. Never change a released one. Gateways of the version before must work with each, because
- * they are replaced one by one.
+ * they are replaced one by one, unless it is in `NOT_ROLLING`.
  */
 export const MIGRATIONS: readonly string[] = [
   [CORE_TABLES, CONFIGURATION_TABLES, ROOM_TABLES].join("\n"),
@@ -63,7 +66,12 @@ export const MIGRATIONS: readonly string[] = [
   ),
   [TRUST_COLUMNS, STATUS_TABLES, LANDING_TABLES].join("\n"),
   [IMPORT_TIME_COLUMN, PROJECT_COLUMN].join("\n"),
+  // A step of its own, because gateways that write sessions without a `source` must reject the database.
+  GITHUB_SESSIONS,
 ];
+
+/** The migrations for which all gateways have to stop. */
+const NOT_ROLLING = [GITHUB_SESSIONS];
 
 /** SQL for the key of the advisory lock that gateways take while they migrate. Each schema has its own. */
 export const MIGRATION_LOCK = `${0x64696d69} # coalesce(hashtextextended(nullif(current_schema(), 'public'), 0), 0)`;
@@ -83,6 +91,8 @@ const CONVERSION_MS = 3_600_000;
 const POLL_MS = 100;
 const POLLS_PER_REPORT = 100;
 
+const SILENT = { info: () => undefined };
+
 /** Moves the snapshots of a database into tables, in the transaction that raises its version. */
 export type Conversion = (query: Query, applyMigrations: () => Promise<void>) => Promise<void>;
 
@@ -93,12 +103,13 @@ export interface MigrateOptions {
   readonly conversion?: Conversion;
   /** Called every few seconds while another program migrates. */
   readonly onWaiting?: () => void;
+  readonly logger?: Pick<Logger, "info">;
 }
 
 /**
  * Creates the tables, or applies the missing migrations. Waits for as long as another program does so.
  *
- * @throws StorageError if the database is more than one migration ahead, or its tables stay in use
+ * @throws StorageError if the database is more than one migration ahead, its tables stay in use, or older gateways have to stop
  */
 export async function migrate(database: Database, { attempts = ATTEMPTS, ...options }: MigrateOptions = {}): Promise<void> {
   for (let attempt = 1; ; attempt++) {
@@ -127,12 +138,15 @@ export async function pendingMigrations(query: Query): Promise<number> {
 }
 
 /** Polls for the lock, because a statement that waits for it would run into time limits. */
-async function migrateInTurn(database: Database, { migrations = MIGRATIONS, conversion, onWaiting }: MigrateOptions): Promise<void> {
+async function migrateInTurn(
+  database: Database,
+  { migrations = MIGRATIONS, conversion, onWaiting, logger = SILENT }: MigrateOptions,
+): Promise<void> {
   for (let polls = 1; ; polls++) {
-    let outcome = await database.transaction((query) => applyMissing(query, migrations));
+    let outcome = await database.transaction((query) => applyMissing(query, migrations, logger));
     if (outcome === "has snapshots") {
       if (conversion === undefined) throw new StorageError("failed", "An older version has used this database. Name an empty one.");
-      outcome = await database.transaction((query) => applyMissing(query, migrations, conversion), { answerMs: CONVERSION_MS });
+      outcome = await database.transaction((query) => applyMissing(query, migrations, logger, conversion), { answerMs: CONVERSION_MS });
     }
     if (outcome === "done") return;
     if (polls % POLLS_PER_REPORT === 0) onWaiting?.();
@@ -143,6 +157,7 @@ async function migrateInTurn(database: Database, { migrations = MIGRATIONS, conv
 async function applyMissing(
   query: Query,
   migrations: readonly string[],
+  logger: Pick<Logger, "info">,
   conversion?: Conversion,
 ): Promise<"done" | "busy" | "has snapshots"> {
   const [server] = await query<{ hasLock: boolean }>(`SELECT pg_try_advisory_xact_lock(${MIGRATION_LOCK}) AS "hasLock"`);
@@ -160,6 +175,8 @@ async function applyMissing(
     for (const step of migrations.slice(version)) await query(step);
     await query("UPDATE cluster SET version = $1", [migrations.length]);
   };
+  if (version > WITH_SNAPSHOTS && migrations.slice(version).some((step) => NOT_ROLLING.includes(step)))
+    await excludeOlderGateways(query, logger);
   if (version === 0 || version > WITH_SNAPSHOTS) await applyMigrations();
   else if (conversion === undefined) return "has snapshots";
   else {

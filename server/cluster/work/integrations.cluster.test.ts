@@ -64,7 +64,7 @@ test("a clone continues where its session does, and hooks of Linear arrive at an
   await expect.poll(() => github.arrived.some(({ path }) => path.endsWith("/info/refs")), PATIENT).toBe(true);
   await owner.close();
   cloning.resolve();
-  await expect.poll(async () => (await ask<Session>(worker, "GET", `/sessions/${id}`)).repository?.state, PATIENT).toBe("ready");
+  await expect.poll(async () => (await ask<Session>(worker, "GET", `/sessions/${id}`)).source?.state, PATIENT).toBe("ready");
   expect((await readdir(worker.cluster.storage.layout.workspace(id))).sort()).toEqual([".git", "README.md"]);
 
   await ask(worker, "PUT", "/integrations/linear", { token: "lin_api_1", signingSecret: "secret", agentType: "echo", url: linear.url });

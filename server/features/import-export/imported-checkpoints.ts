@@ -1,9 +1,10 @@
 import { createReadStream, existsSync } from "node:fs";
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { ArchivedCheckpoints } from "../../../generated/gateway/types.ts";
+import type { ArchivedCheckpoints, SessionSource } from "../../../generated/gateway/types.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
-import { isRegistered } from "../../sessions/clone-source.ts";
+import { ownBranchOf } from "../../repositories/remotes/session-branches.ts";
 import { limited } from "../../sessions/git/checkpoints.ts";
 import { type Git, GitError, returnGitError } from "../../sessions/git/git.ts";
 import { objectHeaders, readObjects } from "../../sessions/git/read-objects.ts";
@@ -12,6 +13,7 @@ import { resolveRevisions } from "../../sessions/git/store-queries.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import { sessionEntries, waitingPack } from "./archive/archive-format.ts";
 import { hasDiskSpace } from "./archive/disk-space.ts";
+import { sourceAtRest } from "./archive/session-export.ts";
 import type { ReadSession } from "./archive/session-source.ts";
 import type { ImportContext } from "./parts/archive-part.ts";
 import { restoreRefs, tipsOf } from "./repository-refs.ts";
@@ -28,25 +30,41 @@ const OBJECT_ID_BYTES = 20;
 const MAX_TREE_DEPTH = 1000;
 
 /** Drops the source of an imported session unless the tenant has that repository. Gives the session its own branch. */
-export async function withOwnSource(
-  session: ReadSession,
-  { repositories, clones, tenantId, tally, repositoryIds }: ImportContext,
-): Promise<ReadSession> {
+export async function withOwnSource(session: ReadSession, context: ImportContext): Promise<ReadSession> {
+  const { repositories, clones, tenantId, tally, repositoryIds } = context;
   const { record, originalId } = session;
-  if (record === null || !isRegistered(record.source)) return session;
-  const repositoryId = repositoryIds.get(record.source.repositoryId) ?? record.source.repositoryId;
+  if (record === null) return session;
+  const archived = record.source ?? (await githubSource(session, context));
+  if (archived === null) return session;
+  const repositoryId = repositoryIds.get(archived.repositoryId) ?? archived.repositoryId;
   const repository = await repositories.store.read(tenantId, repositoryId);
   if (repository === null) {
     const message = "The repository of the session is not registered here. The session keeps its history, but cannot push or deliver it.";
     tally.warn({ entry: sessionEntries(originalId ?? record.id).session }, message);
     return { ...session, record: { ...record, source: null } };
   }
-  const { isRenamed, ...source } = { ...record.source, repositoryId, kind: repository.kind };
+  const { isRenamed, ...source } = { ...archived, repositoryId, kind: repository.kind };
   // A name gives no right to a branch at the server. But a copy must not share that of its original.
   const isOwn = (originalId ?? record.id) === record.id && isBranchNameFor(record.id, source.branch) && source.branch !== source.ref;
   if (isOwn) return { ...session, record: { ...record, source: { ...source, ...(isRenamed && { isRenamed }) } } };
   const branch = sessionBranch(record.name, record.id, await clones.branchNaming(tenantId, repositoryId, record.createdBy));
   return { ...session, record: { ...record, source: { ...source, branch } } };
+}
+
+/** Registers the repository at GitHub that a session names in place of a source. Returns null if it names none, or at the limit. */
+async function githubSource({ id, originalId, repository }: ReadSession, context: ImportContext): Promise<SessionSource | null> {
+  if (repository === undefined) return null;
+  const { githubRepositories, tenantId, by, tally } = context;
+  const { owner, name, ref, state } = repository;
+  try {
+    const { repositoryId } = await githubRepositories.register(repository, { tenantId, userId: by.userId, actor: by.origin });
+    const branch = ownBranchOf({ id, source: null });
+    return sourceAtRest({ repositoryId, kind: "github", name: `${owner}/${name}`, ref, branch, includeUncommitted: false, state });
+  } catch (error) {
+    if (!(error instanceof GatewayError) || error.code !== "CONFLICT") throw error;
+    tally.warn({ entry: sessionEntries(originalId ?? id).session }, `The session cannot push or deliver its work. ${error.message}`);
+    return null;
+  }
 }
 
 /** Restores the repository of an imported session whose folder is in place. Its next turn sets the clone up. Reports a bad pack. */

@@ -7,6 +7,7 @@ import type { Uploads } from "../../files/uploads/uploads.ts";
 import type { ApiKeyDirectory } from "../../identity/people/api-keys/api-key-directory.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import type { RoleStore } from "../../identity/people/roles/role-store.ts";
+import type { GithubRepositories } from "../../repositories/github-repositories.ts";
 import type { RepositoryRegistry } from "../../repositories/registration.ts";
 import type { Approvers } from "../../sessions/approvers.ts";
 import type { SessionOperation } from "../../sessions/directory/owner-calls.ts";
@@ -51,6 +52,7 @@ export interface TransferServices extends Pick<ModuleContext, "storage" | "gatew
   readonly rooms: RoomTransfer;
   readonly skills: Pick<SkillsService, "list" | "archiveOf" | "create" | "enable">;
   readonly repositories: RepositoryRegistry;
+  readonly githubRepositories: GithubRepositories;
   readonly clones: Pick<SessionRepositories, "findSource" | "branchNaming">;
   readonly automations: Pick<Automations["stores"], "automations" | "webhooks">;
 }

@@ -2,6 +2,7 @@ import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import { expireFile } from "../../files/uploads/file-rows.ts";
 import type { Uploads } from "../../files/uploads/uploads.ts";
 import type { People } from "../../identity/people/people-module.ts";
+import type { GithubRepositories } from "../../repositories/github-repositories.ts";
 import type { RepositoryRegistry } from "../../repositories/registration.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { SessionRepositories } from "../../sessions/session-repositories.ts";
@@ -25,6 +26,7 @@ interface Needs {
   readonly automations: { readonly automations: Automations };
   readonly rooms: { readonly rooms: RoomDirectory };
   readonly skills: { readonly skills: SkillsService };
+  readonly githubRepositories: GithubRepositories;
   readonly repositories: { readonly registry: RepositoryRegistry; readonly repositories: SessionRepositories };
   /** Loads the store of the cluster's sessions; null without a cluster. */
   readonly sharedStore: (() => Promise<SessionStore>) | null;
@@ -54,6 +56,7 @@ export function transfersModule({ storage, gateways, now }: ModuleContext, needs
     rooms: new RoomTransfer(gateways, needs.rooms.rooms),
     skills: needs.skills.skills,
     repositories: registry,
+    githubRepositories: needs.githubRepositories,
     clones,
     automations: needs.automations.automations.stores,
     now,

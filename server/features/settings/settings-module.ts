@@ -10,8 +10,9 @@ import { ConfigurationService } from "./configuration-service.ts";
 import { eraseUser } from "./devices/erase-user.ts";
 import { MeOperations } from "./devices/me-operations.ts";
 import { hasProject } from "./projects/project-checks.ts";
-import { projectDefaults } from "./projects/project-defaults.ts";
+import { projectAgent, projectDefaults } from "./projects/project-defaults.ts";
 import { ProjectsOperations } from "./projects/projects-operations.ts";
+import type { ProjectRepositories } from "./projects/stored-project.ts";
 import type { ChangeRecorder, ConnectStore } from "./store-connection.ts";
 import { SessionValuesOperations } from "./values/session-values-operations.ts";
 import { approverLists, defaultVisibilities, fileQuotas } from "./values/setting-readers.ts";
@@ -22,7 +23,7 @@ export interface Settings extends Pick<ApproverSources, "approversOf">, Pick<Upl
   readonly configStore: ConfigStore;
   readonly configuration: ConfigurationService;
   /** Returns the defaults of a project for its sessions. @throws GatewayError CONFIG_UNAVAILABLE */
-  readonly defaultsOf: (tenantId: string, projectId: string) => Promise<Pick<Project, "agentType" | "repository" | "source" | "settings">>;
+  readonly defaultsOf: (tenantId: string, projectId: string) => Promise<Pick<Project, "agentType" | "source" | "settings">>;
   /** Returns the audience of new sessions that name none. */
   readonly defaultVisibility: (tenantId: string) => Promise<SessionVisibility>;
   readonly defaultAgent: (tenantId: string, projectId: string) => Promise<string | undefined>;
@@ -32,12 +33,13 @@ export interface Settings extends Pick<ApproverSources, "approversOf">, Pick<Upl
 interface Needs {
   readonly parts: SessionParts;
   readonly recorder: ChangeRecorder;
+  readonly repositories: ProjectRepositories;
   /** Loads the store of the cluster; null without one. */
   readonly clusterStore: (() => Promise<ConnectStore>) | null;
 }
 
 /** The store is Concordance at `CONCORDANCE_URL`, the database of the cluster, or the embedded Concordance. */
-export function settingsModule(context: ModuleContext, { parts, recorder, clusterStore }: Needs) {
+export function settingsModule(context: ModuleContext, { parts, recorder, repositories, clusterStore }: Needs) {
   const { storage, config, logger, now } = context;
   const { records, catalogues, approvers, broadcaster } = parts;
   const store = new ConfigStore({ ...context, clusterStore, recorder });
@@ -49,14 +51,14 @@ export function settingsModule(context: ModuleContext, { parts, recorder, cluste
     approversOf: approverLists(store),
     quotaOf: fileQuotas(store, config.maxFileQuota),
     defaultVisibility: defaultVisibilities(store),
-    defaultsOf: (tenantId, projectId) => projectDefaults(store, tenantId, projectId),
-    defaultAgent: async (tenantId, projectId) => (await projectDefaults(store, tenantId, projectId)).agentType,
+    defaultsOf: (tenantId, projectId) => projectDefaults(store, tenantId, projectId, repositories),
+    defaultAgent: (tenantId, projectId) => projectAgent(store, tenantId, projectId),
     hasProject: async (tenantId, projectId) => hasProject(await store.tenant(tenantId), tenantId, projectId),
     operations: {
       me: new MeOperations({ store, now }),
       tenantSettings: new TenantSettingsOperations(store),
       sessionValues: new SessionValuesOperations(store),
-      projects: new ProjectsOperations({ store, catalogues, approvers, now }),
+      projects: new ProjectsOperations({ store, catalogues, approvers, repositories, now }),
     },
     onMemberErasure: (tenantId, userId) => eraseUser(store, tenantId, userId).then(() => []),
     purge: {

@@ -60,7 +60,7 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
       const { checkpoints } = this.#options.git;
       const { checkpoint, warnings } = await this.#options.diffs.current(call.membership.tenantId, call.session, takeCheckpoint);
       const { head } = checkpoint;
-      const { tips, lastPush } = await this.#tipsOf(call, checkpoint, mayFetch);
+      const { tips, lastPush } = await this.#tipsOf(call, mayFetch);
       // The fetch may have created the mirror, from which the store borrows.
       const store = await checkpoints.storeOf(call.membership.tenantId, record);
       const [base, folder, pushed] = await Promise.all(SIDES.map((side) => this.#compare(store, checkpoint, tips, side)));
@@ -117,7 +117,7 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
       throw actionError(isStart ? "An earlier operation of git is unfinished. Continue or abort it first." : "No operation is unfinished.");
     }
     if (isStart) reportStep("Fetching");
-    const { tips } = await this.#tipsOf(call, checkpoint, isStart && base === undefined);
+    const { tips } = await this.#tipsOf(call, isStart && base === undefined);
     reportStep("Updating the branch");
     const update = new BranchUpdate({
       record: session.record,
@@ -144,9 +144,9 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
     return receipt;
   }
 
-  async #tipsOf({ session, membership }: SessionCall, { branch }: Checkpoint, isForced: boolean) {
+  async #tipsOf({ session, membership }: SessionCall, isForced: boolean) {
     const [lastPush] = await this.#history.delivered(session, "push");
-    return { lastPush, tips: await this.#tips.of(membership.tenantId, session.record, { branch, isForced, lastPush }) };
+    return { lastPush, tips: await this.#tips.of(membership.tenantId, session.record, { isForced, lastPush }) };
   }
 
   async #compare(store: CheckpointStore, checkpoint: Checkpoint, tips: Tips, side: Side): Promise<BranchComparison | undefined> {

@@ -3,7 +3,6 @@ import { waitAtMost } from "../../../packages/async/timeout.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { BoundedMap } from "../../core/util/bounded-map.ts";
-import { isRegistered } from "../../sessions/clone-source.ts";
 import { OBJECT_ID } from "../../sessions/git/checkpoint.ts";
 import { GitError } from "../../sessions/git/git.ts";
 import { existingMirror, mirroredRef } from "../../sessions/git/session-base.ts";
@@ -39,8 +38,6 @@ export interface BranchTipsOptions extends Pick<ModuleContext, "storage" | "logg
 }
 
 interface TipsRequest {
-  /** The branch that is checked out. */
-  readonly branch: string | null;
   readonly isForced: boolean;
   /** Changes with each push of the session. */
   readonly lastPush: string | undefined;
@@ -76,7 +73,7 @@ export class BranchTips {
   }
 
   /** If the repository cannot be reached, returns what was last fetched. */
-  async of(tenantId: string, record: SessionRecord, { branch, isForced, lastPush }: TipsRequest): Promise<Tips> {
+  async of(tenantId: string, record: SessionRecord, { isForced, lastPush }: TipsRequest): Promise<Tips> {
     const { remotes, storage } = this.#options;
     const mark = [lastPush, record.pullRequest?.commit, record.pullRequest?.state].join("");
     const isDue = isForced || mark !== (this.#marks.use(record.id) ?? "");
@@ -98,7 +95,7 @@ export class BranchTips {
     const results = await Promise.all(fetches.map((fetch) => waitAtMost(fetch, isForced ? WAIT_MS.forced : WAIT_MS.usual)));
     const mirror = await existingMirror(storage.layout, tenantId, record);
     return {
-      ...(mirror !== null && (await readTips(mirror, record, servers, await this.#ownNames(record, branch)))),
+      ...(mirror !== null && (await readTips(mirror, record, servers, await this.#ownNames(record)))),
       method: isEnabled(settings, "pull.rebase") ? "rebase" : "merge",
       ownFolder,
       isFetching: results.includes(undefined),
@@ -107,14 +104,10 @@ export class BranchTips {
   }
 
   /** Returns the names that the session's branch may have at the server. A name that it has only chosen can be a colleague's there. */
-  async #ownNames(record: SessionRecord, checkedOut: string | null): Promise<string[]> {
+  async #ownNames(record: SessionRecord): Promise<string[]> {
     const { id, source, pullRequest } = record;
     const names: string[] = [];
-    for (const name of [
-      pullRequest?.state === "open" ? pullRequest.head : null,
-      isRegistered(source) ? null : checkedOut,
-      ownBranchOf(record),
-    ]) {
+    for (const name of [pullRequest?.state === "open" ? pullRequest.head : null, ownBranchOf(record)]) {
       if (name !== null && (await this.#options.branches.hasCreated(id, name))) names.push(name);
     }
     return source?.head === undefined || source.head === source.ref ? names : [...names, source.head];

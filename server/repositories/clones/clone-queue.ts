@@ -7,7 +7,6 @@ import { safeMessage } from "../../core/security/error-message.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import { OwnedElsewhereError } from "../../core/util/gateways.ts";
-import { type CloneSource, isRegistered } from "../../sessions/clone-source.ts";
 import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";
 import { GitError } from "../../sessions/git/git.ts";
 import type { SessionGit } from "../../sessions/session-git.ts";
@@ -92,7 +91,7 @@ export class CloneQueue {
    * @throws GitError
    */
   async renameBranch(tenantId: string, record: SessionRecord, branch: string): Promise<void> {
-    if (!isRegistered(record.source)) return;
+    if (record.source === null) return;
     if (record.source.state === "ready") await this.#moveBranch(tenantId, record, record.source.branch, branch);
     record.source = { ...record.source, branch };
   }
@@ -133,8 +132,7 @@ export class CloneQueue {
       // A clone that is ready is never made again.
       await session.workspace.storeFolder();
       // Directly before the report, from which on `renameBranch` changes the clone itself.
-      if (isRegistered(record.source) && record.source.branch !== first)
-        await this.#moveBranch(tenantId, record, first, record.source.branch);
+      if (record.source !== null && record.source.branch !== first) await this.#moveBranch(tenantId, record, first, record.source.branch);
       if (signal.aborted) return CANCELLED;
       await report({ state: "ready", ...start, ...(notes.length > 0 && { message: safeMessage(notes.join("\n")) }) });
       const used = [layout.uncommitted(sessionId), layout.pendingSetup(sessionId)];
@@ -163,5 +161,5 @@ export async function needsClone(layout: Layout, { id, source }: SessionRecord):
 function withState({ source }: SessionRecord, next: CloneState): GitFields {
   if (source === null) return {};
   const { progress: _progress, message: _message, ...kept } = source;
-  return { source: { ...kept, ...next } as CloneSource };
+  return { source: { ...kept, ...next } };
 }

@@ -131,8 +131,8 @@ test("a clone begins with a branch rather than a tag of its name, and has its ow
     const { source } = atGithub("cloning");
     return (await fill(ref, { source: source && { ...source, ref } })).checkout;
   };
-  expect(await ofGithub("trunk")).toEqual({ head, branch: "trunk" });
-  expect(await ofGithub("v1")).toEqual({ head: await git(folder, "rev-parse", "HEAD~"), branch: null });
+  expect(await ofGithub("trunk")).toEqual({ head, branch: "work" });
+  expect(await ofGithub("v1")).toEqual({ head: await git(folder, "rev-parse", "HEAD~"), branch: "work" });
 });
 
 test("outside of development mode a clone has none of the user's settings, and it outlives its origin", async () => {

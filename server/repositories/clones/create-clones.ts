@@ -13,7 +13,7 @@ import { WorkspaceFiller, type WorkspaceFillerOptions } from "./workspace-filler
 export function createClones(
   { storage, gateways, config, logger }: ModuleContext,
   { directory, owners, launchSettings, catalogues, git }: SessionParts,
-  given: { readonly trust: RepositoryTrust } & Pick<SessionClonesOptions, "remotes" | "mirrors" | "gitAccess" | "github"> &
+  given: { readonly trust: RepositoryTrust } & Pick<SessionClonesOptions, "remotes" | "mirrors" | "gitAccess" | "githubRepositories"> &
     Pick<WorkspaceFillerOptions, "store" | "pullRequests">,
 ) {
   const [{ layout }, { devMode }] = [storage, config];

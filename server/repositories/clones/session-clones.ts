@@ -2,14 +2,14 @@ import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { LIVE_SESSION_STATUS } from "../../../generated/gateway/state-machines.ts";
-import type { RepositoryReference, SessionRepository, SessionSource, SourceReference } from "../../../generated/gateway/types.ts";
+import type { RepositoryReference, SessionSource, SourceReference } from "../../../generated/gateway/types.ts";
 import { untilAborted } from "../../../packages/async/timeout.ts";
 import { AgentError, type AgentEvent, type AgentLaunchSettings } from "../../agents/runtime/agent-runtime.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
+import type { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { LaunchSettingsSource, StartingSession } from "../../sessions/agent/launch-settings.ts";
 import { reportingGitErrors } from "../../sessions/changes/diffs.ts";
-import { isRegistered } from "../../sessions/clone-source.ts";
 import type { SessionKey } from "../../sessions/directory/owner-calls.ts";
 import { existingMirror } from "../../sessions/git/session-base.ts";
 import type { BranchNaming } from "../../sessions/git/session-branch.ts";
@@ -19,8 +19,6 @@ import type { SessionRecord } from "../../sessions/session-record.ts";
 import type { SessionRepositories } from "../../sessions/session-repositories.ts";
 import { sessionsUsingRepository } from "../../sessions/session-store.ts";
 import { orElse } from "../failures.ts";
-import { findRepository } from "../hosts/github/find-repository.ts";
-import type { GithubIntegration } from "../hosts/github/github-integration.ts";
 import type { GitAccess } from "../remotes/git-access.ts";
 import { headOf } from "../remotes/mirror-git.ts";
 import type { Mirrors } from "../remotes/mirrors.ts";
@@ -42,7 +40,7 @@ export interface SessionClonesOptions extends Pick<ModuleContext, "storage" | "l
   readonly gitAccess: GitAccess;
   readonly queue: CloneQueue;
   readonly setups: SetupCommands;
-  readonly github: Pick<GithubIntegration, "ask">;
+  readonly githubRepositories: Pick<SessionRepositories, "expand">;
   /** Whether the folders of repositories belong to the person who creates sessions. */
   readonly devMode: boolean;
   /** Calls `continueClone` on the gateway that owns a session. Absent if the gateway is alone. */
@@ -65,8 +63,8 @@ export class SessionClones implements SessionRepositories {
     this.#options = options;
   }
 
-  find(tenantId: string, reference: RepositoryReference): Promise<SessionRepository> {
-    return findRepository(this.#options.github, tenantId, reference);
+  expand(reference: RepositoryReference, call: Pick<Call, "membership" | "actor">): Promise<SourceReference> {
+    return this.#options.githubRepositories.expand(reference, call);
   }
 
   findSource(tenantId: string, reference: SourceReference, branch: string): Promise<SessionSource> {
@@ -147,12 +145,12 @@ export class SessionClones implements SessionRepositories {
     }
     if (access === null) return {};
     const { environment, secrets, gitProxy } = access;
-    return { environment, secrets, gitProxy, ...(isRegistered(session.source) && "GH_REPO" in environment && { instructions: GH_HEAD }) };
+    return { environment, secrets, gitProxy, ...("GH_REPO" in environment && { instructions: GH_HEAD }) };
   }
 
   /** Names the folder that the session's clone is from, while its repository is registered. */
   readonly provideFolder: LaunchSettingsSource = async ({ tenantId, session }) => {
-    if (!isRegistered(session.source) || isUntrusted(session)) return {};
+    if (session.source === null || isUntrusted(session)) return {};
     const remote = await this.#options.remotes.ofSession(tenantId, session).catch(orElse(null));
     return remote?.kind === "folder" ? { sourceFolder: remote.location } : {};
   };

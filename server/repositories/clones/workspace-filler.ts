@@ -88,7 +88,7 @@ export class WorkspaceFiller {
       notes.push(error.message);
       return null;
     });
-    const saved = remote?.id ? await this.#options.store.read(tenantId, remote.id) : null;
+    const saved = remote && (await this.#options.store.read(tenantId, remote.id));
     let start: StartPoint = { ref: base.ref, notes: [] };
     if (remote !== null && !isRestored) {
       await mirrors.refresh(remote, { signal, onProgress: (percent) => onProgress(Math.floor(percent * MIRROR_SHARE)) });

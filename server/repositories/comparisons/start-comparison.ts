@@ -2,7 +2,6 @@ import { randomUUID } from "node:crypto";
 import type { NewAttempt, NewComparison } from "../../../generated/gateway/types.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { requesterOf } from "../../sessions/api/background/member-call.ts";
-import { isRegistered } from "../../sessions/clone-source.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { promptTitle } from "../../sessions/session-naming.ts";
 import type { TestSettings } from "../test-runs/test-settings.ts";
@@ -54,7 +53,7 @@ export function newComparison(
     id: randomUUID(),
     sessionId,
     state: "running",
-    task: { name: promptTitle(text) ?? name, text, permissions, ...(isRegistered(source) && { repositoryId: source.repositoryId }) },
+    task: { name: promptTitle(text) ?? name, text, permissions, ...(source && { repositoryId: source.repositoryId }) },
     progress: { round: 1, seq, settings, base: null, attempts, runs: [], isStopped: false, keptSessionId: null },
     createdBy: membership.userId,
     createdAt: now,

@@ -6,7 +6,6 @@ import { reportStep } from "../../core/request/progress.ts";
 import { projectFolder } from "../../files/workspace/project-folder.ts";
 import { CheckpointHistory } from "../../sessions/changes/checkpoint-history.ts";
 import { expectCloned, reportingGitErrors } from "../../sessions/changes/diffs.ts";
-import { isRegistered } from "../../sessions/clone-source.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import { expectAccepted } from "../folders/folder-programs.ts";
@@ -67,7 +66,7 @@ export class CommitsOperations implements rest.SessionCommitsOperations<SessionC
     const { source, inPlaceFolder } = session.record;
     if (inPlaceFolder !== null) throw new GatewayError("INVALID_STATE", "The session works in your folder, so its work is already there.");
     const remote = await this.#remoteOf(call);
-    if (!isRegistered(source) || remote === null) {
+    if (source === null || remote === null) {
       throw new GatewayError("INVALID_STATE", "The session did not begin with a folder. Push its work, or download the patch.");
     }
     expectCloned(session);

@@ -10,6 +10,7 @@ import type { Storage } from "../../core/storage/storage.ts";
 import { replaceFile } from "../../core/util/durable-files.ts";
 import type { Queue } from "../../core/util/queues.ts";
 import { ON_DISK } from "../../core/util/small-files.ts";
+import type { Repository } from "../hosts/github/github-login.ts";
 
 /** A session, or without one the repositories of a tenant. */
 interface GrantOwner {
@@ -87,6 +88,19 @@ export class HostGrantStore {
     return this.#change({ tenantId }, async (all) => {
       const kept = all.filter(({ repository }) => repository !== repositoryId);
       if (kept.length < all.length) await this.#write({ tenantId }, kept);
+    });
+  }
+
+  /** Gives the grants that name a repository at GitHub as `owner/name` to the registered one. @param idOf finds or registers it */
+  async convert(tenantId: string, idOf: (repository: Repository, userId: string) => Promise<string>): Promise<void> {
+    if (!(await this.read({ tenantId })).some(({ repository }) => repository?.includes("/"))) return;
+    await this.#change({ tenantId }, async (all) => {
+      const converted: StoredGrant[] = [];
+      for (const grant of all) {
+        const [owner = "", name] = grant.repository?.split("/") ?? [];
+        converted.push(name === undefined ? grant : { ...grant, repository: await idOf({ owner, name }, grant.createdBy) });
+      }
+      await this.#write({ tenantId }, converted);
     });
   }
 

@@ -13,7 +13,6 @@ import { GatewayError, invalidField } from "../../core/request/gateway-error.ts"
 import { listed, pageByKey } from "../../core/request/paging.ts";
 import { HostRules } from "../../core/security/host-rules.ts";
 import { PROXIED_LOOKUP_MS } from "../../core/security/proxied-lookup.ts";
-import { isRegistered } from "../../sessions/clone-source.ts";
 import { grantFiles, whyWithoutGrants } from "../../sessions/grant-files.ts";
 import { replanFailedSetup } from "../../sessions/reduction/setup-record.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
@@ -91,14 +90,10 @@ export class SessionHostGrantsOperations implements rest.SessionHostGrantsOperat
 
   /** Returns the fields of a grant for the session's repository. @throws GatewayError FORBIDDEN, INVALID_STATE */
   async #requireRepository({ membership, session: { record } }: SessionCall): Promise<Pick<StoredGrant, "repository" | "repositoryName">> {
-    const { storage, store } = this.#options;
     requirePermission(membership, "integration:manage");
-    const { repository } = grantFiles(storage.layout, membership.tenantId, record);
-    const repositoryName = isRegistered(record.source)
-      ? (await store.read(membership.tenantId, record.source.repositoryId))?.name
-      : repository;
-    if (!repository || !repositoryName) throw new GatewayError("INVALID_STATE", "The session has no repository.");
-    return { repository, repositoryName };
+    const repository = record.source && (await this.#options.store.read(membership.tenantId, record.source.repositoryId));
+    if (!repository) throw new GatewayError("INVALID_STATE", "The session has no repository.");
+    return { repository: repository.id, repositoryName: repository.name };
   }
 
   async #whyExcluded({ session: { record } }: SessionCall, host: string | undefined): Promise<string | null> {

@@ -14,15 +14,13 @@ import type { Statement } from "../../core/storage/requests.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { transactAsMember } from "../../identity/people/members/holdings.ts";
 import type { StandingApprovals } from "../../sessions/approvers.ts";
-import { isRegistered, unregisteredKey } from "../../sessions/clone-source.ts";
 import { isUnattended } from "../../sessions/session-kinds.ts";
 import { type SessionRecord, workspaceOf } from "../../sessions/session-record.ts";
 import { allows, type Grant, grantsOf } from "./grants.ts";
 
 /** The sessions to which a rule applies. */
 interface RuleTarget {
-  /** Null for a repository of the GitHub integration, which its name identifies. */
-  readonly repositoryId: string | null;
+  readonly repositoryId: string;
   readonly repositoryName: string;
   readonly agentType: string;
 }
@@ -97,7 +95,7 @@ export class PermissionRules implements StandingApprovals, rest.PermissionRulesO
     const page = await pageNewestFirst(request, (before, limit) => this.#read(membership, before, limit));
     return listed(page, ({ id, repositoryId, repositoryName, agentType, scope, pattern, createdAt }) => ({
       id,
-      ...(repositoryId !== null && { repositoryId }),
+      repositoryId,
       repositoryName,
       agentType,
       scope,
@@ -143,13 +141,11 @@ export function deleteRulesIn(repositoryId: string): Statement {
 function targetOf(record: SessionRecord): RuleTarget | null {
   const { source, agentType, restrictions, inPlaceFolder } = record;
   if (inPlaceFolder !== null || restrictions !== null || isUnattended(record)) return null;
-  if (isRegistered(source)) return { repositoryId: source.repositoryId, repositoryName: source.name, agentType };
-  return source && { repositoryId: null, repositoryName: unregisteredKey(source), agentType };
+  return source && { repositoryId: source.repositoryId, repositoryName: source.name, agentType };
 }
 
-function appliesTo(rule: RuleTarget, { repositoryId, repositoryName, agentType }: RuleTarget): boolean {
-  const isSame = rule.repositoryId === repositoryId && (repositoryId !== null || rule.repositoryName === repositoryName);
-  return isSame && rule.agentType === agentType;
+function appliesTo(rule: RuleTarget, { repositoryId, agentType }: RuleTarget): boolean {
+  return rule.repositoryId === repositoryId && rule.agentType === agentType;
 }
 
 /** The journal omits the pattern, because it may come from a private session. */

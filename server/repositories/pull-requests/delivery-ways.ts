@@ -1,7 +1,6 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { DeliveryWays, LandingWay } from "../../../generated/gateway/types.ts";
 import { omitNull } from "../../core/util/objects.ts";
-import { isRegistered } from "../../sessions/clone-source.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { isReviewer } from "../../sessions/session-kinds.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
@@ -71,7 +70,7 @@ export class DeliveryWaysOperations implements rest.SessionDeliveryWaysOperation
 /** The token of a host with pull requests could bypass its rules, so it never pushes to the base. Pure. */
 function landingWaysOf(record: SessionRecord, { ways }: DeliveryWays): LandingWay[] {
   const { source } = record;
-  if (!isRegistered(source) || source.pullRequest !== undefined || isReviewer(record)) return [];
+  if (source === null || source.pullRequest !== undefined || isReviewer(record)) return [];
   const proposed = ways.filter((way) => way === "pull_request");
   const folder = ways.includes("merge") ? (["folder"] as const) : [];
   const remote = ways.includes("push") && (source.kind === "folder" || proposed.length === 0) ? (["remote"] as const) : [];

@@ -1,18 +1,13 @@
 import { expect, test, vi } from "vitest";
 import { LaterError } from "../../core/jobs/job.ts";
-import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
 import { memberWithout, outcomeOf, stub } from "../../core/request/testing/access-checks.ts";
-import { writeWorkspaceFile } from "../../files/workspace/workspace.ts";
-import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import type { HostedPullRequest } from "../hosts/code-host.ts";
-import { CheckoutsOperations } from "./checkouts-operations.ts";
 import { lastingProblem, readCurrentState, withChecks } from "./pull-request-state.ts";
 import { searchJob, watch, watchJob } from "./pull-request-watch.ts";
 import { PullRequestsOperations } from "./pull-requests-operations.ts";
 import { hosted, KNOWN, NEW, OLD, prepared } from "./testing/test-pull-requests.ts";
 import { unattendedProposals } from "./unattended-proposals.ts";
-
-const OF_GITHUB = { source: { owner: "acme", name: "shop", ref: "main" } };
 
 test.each([
   ["is archived", { archived: true }, "SESSION_ARCHIVED"],
@@ -112,10 +107,11 @@ test("a proposal changes only the fields that it names, and is recorded", async 
   const current = hosted({ body: "Why", draft: true, base: "next" });
   const { service, call, host, push, statements, effects } = prepared({ pullRequest: { ...KNOWN, base: "next" } }, [current]);
   const propose = (fields: object) => service.propose({ commit: OLD, title: "Title", ...fields }, stub(call));
-  expect(await propose({})).toMatchObject({ hosted: current, isNew: false });
+  expect(await propose({})).toMatchObject({ pullRequest: { number: 1, base: "next", draft: true }, isNew: false });
   expect([host.update.mock.calls, push.mock.lastCall?.[0].base, effects()]).toEqual([[], "next", ["pull_request.updated", "job.added"]]);
   const changed = { title: "Other", body: "", draft: false, base: "main" };
-  expect((await propose({ ...changed, commit: NEW })).hosted).toEqual({ ...current, ...changed });
+  await propose({ ...changed, commit: NEW });
+  expect(await host.update.mock.results[0]?.value).toEqual({ ...current, ...changed });
   expect([...new Set(effects())]).toEqual(["commit.delivered", "pull_request.updated", "job.due", "job.added"]);
   await new PullRequestsOperations(service).propose(stub({ body: { commit: NEW, title: "Title" } }), stub(call));
   const data = JSON.stringify({ number: 1, commit: NEW, head: "own", base: "next", isNew: false });
@@ -131,9 +127,9 @@ test("a pull request that is merged during a proposal is not reported as merged 
 
 test("a proposal updates the pull request for its base, else the known one, else the first", async () => {
   const open = ["one", "two", "three"].map((base, index) => hosted({ number: index + 1, base }));
-  const chosen = async (known: object | null, base?: string, checkedOut?: { branch: string }) => {
+  const chosen = async (known: object | null, base?: string) => {
     const { service, call } = prepared({ pullRequest: known && { ...KNOWN, ...known } }, open);
-    const { pullRequest, isNew } = await service.propose({ commit: NEW, title: "Title", ...(base && { base }) }, stub(call), checkedOut);
+    const { pullRequest, isNew } = await service.propose({ commit: NEW, title: "Title", ...(base && { base }) }, stub(call));
     return `${pullRequest.number} ${pullRequest.base} ${isNew}`;
   };
   expect(await chosen({ number: 2 }, "three")).toBe("3 three false");
@@ -141,58 +137,16 @@ test("a proposal updates the pull request for its base, else the known one, else
   expect(await chosen(null)).toBe("1 one false");
   expect(await chosen({ number: 7, base: "three" })).toBe("3 three false");
   expect(await chosen({ number: 7, base: "three", state: "closed" })).toBe("1 one false");
-  expect(await chosen({ number: 7, base: "three" }, undefined, { branch: "own" })).toBe("1 one false");
-  expect(await chosen({ number: 2 }, "four", { branch: "own" })).toBe("9 four true");
 });
-
-async function checkedOut(head: string, fields: object = {}, open: HostedPullRequest[] = []) {
-  const root = await temporaryFolder();
-  const parts = prepared({ ...OF_GITHUB, ...fields }, open, root);
-  for (const [path, content] of Object.entries({ HEAD: head, "refs/heads/fix": NEW })) {
-    await writeWorkspaceFile(root, `sessions/id/workspace/.git/${path}`, content);
-  }
-  const operations = new CheckoutsOperations(parts.service, stub(parts.storage));
-  const read = async () => (await operations.read(stub({}), stub(parts.call))).body;
-  return {
-    ...parts,
-    read,
-    create: () => operations.createPullRequest(stub({ body: { title: "New", body: "", draft: false } }), stub(parts.call)),
-  };
-}
 
 test.each([
   ["open", "own"],
-  ["closed", "fix"],
-])("a session of GitHub whose pull request is %s prefers the branch %s", async (state, preferred) => {
-  const { service, call, push } = await checkedOut("ref: refs/heads/fix", { pullRequest: { ...KNOWN, state } });
+  ["closed", null],
+])("a session whose pull request is %s prefers the branch %s", async (state, preferred) => {
+  const { service, call, push } = prepared({ pullRequest: { ...KNOWN, state } }, []);
   await service.push({ commit: NEW }, stub(call));
   await service.propose({ commit: NEW, title: "Title" }, stub(call));
   expect(push.mock.calls.map(([request]) => request.preferred)).toEqual([preferred, preferred]);
-});
-
-test("the older endpoint proposes what is checked out, keeps body and draft, and reports no field that it lacks", async () => {
-  const { read, create, push, statements } = await checkedOut("ref: refs/heads/fix", {}, [hosted({ body: "Why", draft: true })]);
-  expect(await read()).toEqual({ ...OF_GITHUB.source, branch: "fix", commit: NEW });
-  const { body } = await create();
-  expect(body).toEqual({ ...hosted({ title: "New", body: "Why", draft: true }), commit: undefined });
-  expect(push.mock.lastCall?.[0]).toMatchObject({ commit: NEW, preferred: "fix", base: "main" });
-  expect(statements.at(-1)?.notification).toMatchObject({ entryType: "pull_request.proposed" });
-  for (const [error, code] of [
-    [new GatewayError("CONFLICT", ""), "INVALID_STATE"],
-    [invalidField("/commit", ""), "INVALID_STATE"],
-    [invalidField("/base", ""), "INVALID_MESSAGE"],
-  ] as const) {
-    push.mockRejectedValueOnce(error);
-    await expect(create()).rejects.toMatchObject({ code });
-  }
-  const detached = await checkedOut(NEW);
-  expect(await detached.read()).toEqual({ ...OF_GITHUB.source, commit: NEW });
-  await detached.create();
-  expect(detached.statements.at(-1)?.notification).toMatchObject({ entryType: "pull_request.created" });
-  await expect((await checkedOut("ref: refs/heads/unborn")).create()).rejects.toThrow("no commit yet");
-  await expect((await checkedOut(NEW, { archived: true })).create()).rejects.toMatchObject({ code: "INVALID_STATE" });
-  await expect((await checkedOut(NEW, { source: null })).read()).rejects.toThrow("without a repository");
-  await expect((await checkedOut(NEW, { source: { repositoryId: "shop" } })).read()).rejects.toThrow("registered repository");
 });
 
 test("checks are sorted, and the known ones of the same commit stay if they cannot be read", async () => {

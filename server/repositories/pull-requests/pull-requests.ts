@@ -16,10 +16,8 @@ import { BoundedMap } from "../../core/util/bounded-map.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { expectCloned, reportingGitErrors } from "../../sessions/changes/diffs.ts";
-import { isRegistered } from "../../sessions/clone-source.ts";
 import { sessionArchived, sessionNotFound } from "../../sessions/errors.ts";
 import { OBJECT_ID } from "../../sessions/git/checkpoint.ts";
-import { readHead } from "../../sessions/git/read-head.ts";
 import { isReservedFor } from "../../sessions/git/session-branch.ts";
 import { isAncestor } from "../../sessions/git/store-queries.ts";
 import type { RepositoryPlan } from "../../sessions/restoring/repository-plan.ts";
@@ -81,7 +79,6 @@ export interface PullRequestsOptions extends Pick<ModuleContext, "storage" | "no
 
 interface Proposed {
   readonly pullRequest: SessionPullRequest;
-  readonly hosted: HostedPullRequest;
   readonly isNew: boolean;
 }
 
@@ -109,7 +106,7 @@ export class PullRequests {
     return this.#alone(session, async () => {
       const remote = await this.#writableRemote(call);
       const back = request.pushBack && { to: await sourceBranch(remote, session.record) };
-      return this.#push(request, remote, call, { preferred: await this.#preferredBranch(session.record), ...back });
+      return this.#push(request, remote, call, { preferred: preferredBranch(session.record), ...back });
     }).finally(() => session.log.whenPersisted());
   }
 
@@ -153,12 +150,8 @@ export class PullRequests {
     return url && url.origin + url.pathname.replace(/(\.git)?\/?$/, "");
   }
 
-  /**
-   * Pushes a commit, and updates the open pull request of its branch or creates one.
-   *
-   * @param checkedOut set by the older endpoint, for which each branch and base has its own pull request
-   */
-  propose(proposal: PullRequestProposal, call: SessionCall, checkedOut?: { readonly branch: string | null }): Promise<Proposed> {
+  /** Pushes a commit, and updates the open pull request of its branch or creates one. */
+  propose(proposal: PullRequestProposal, call: SessionCall): Promise<Proposed> {
     const { session, membership } = call;
     const { record } = session;
     return this.#alone(session, async () => {
@@ -166,13 +159,12 @@ export class PullRequests {
       const { host, baseUrl, pushRemote } = await this.#hostOf(remote, record);
       const known = record.pullRequest;
       const ref = record.source?.ref ?? "";
-      const base = proposal.base ?? (known?.state === "open" && checkedOut === undefined ? known.base : ref);
-      const preferred = checkedOut === undefined ? await this.#preferredBranch(record) : checkedOut.branch;
+      const base = proposal.base ?? (known?.state === "open" ? known.base : ref);
+      const preferred = preferredBranch(record);
       const { commit, branch: head } = await this.#push(proposal, remote, call, { preferred, base, baseUrl });
 
       const open = await host.openFor(head);
-      const others = checkedOut !== undefined && proposal.base !== undefined ? [] : open;
-      const current = open.find((each) => each.base === base) ?? others.find(({ number }) => number === known?.number) ?? others[0];
+      const current = open.find((each) => each.base === base) ?? open.find(({ number }) => number === known?.number) ?? open[0];
       const fields: PullRequestFields = {
         title: proposal.title,
         body: proposal.body ?? current?.body ?? "",
@@ -190,7 +182,7 @@ export class PullRequests {
       }
       await this.#store(membership.tenantId, session, pullRequest);
       await this.#watch(membership.tenantId, record, false);
-      return { pullRequest, hosted, isNew: current === undefined };
+      return { pullRequest, isNew: current === undefined };
     }).finally(() => session.log.whenPersisted());
   }
 
@@ -450,7 +442,7 @@ export class PullRequests {
   async #searchedBranch(tenantId: string, session: SessionRuntime): Promise<string | undefined> {
     const { record } = session;
     const name = ownBranchOf(record);
-    if (!isRegistered(record.source) || isReservedFor(record.id, name)) return name;
+    if (isReservedFor(record.id, name)) return name;
     if (name === record.pullRequest?.head) return undefined;
     return (await this.#hasCreated(tenantId, session, name)) ? name : undefined;
   }
@@ -465,14 +457,6 @@ export class PullRequests {
     return lacksFolder
       ? storage.files.sessions.read(tenantId, record.id, (layout) => branches.hasCreated(record.id, name, layout), ["branches"])
       : branches.hasCreated(record.id, name);
-  }
-
-  /** Returns the branch that a session would rather push to than its own. */
-  async #preferredBranch({ id, source, pullRequest }: SessionRecord): Promise<string | null> {
-    // Only `pushBack` writes the branch of the pull request that it began from.
-    if (pullRequest?.state === "open" && pullRequest.number !== source?.pullRequest) return pullRequest.head;
-    if (source === null || isRegistered(source)) return null;
-    return (await readHead(this.#options.storage.layout.workspace(id)))?.branch ?? null;
   }
 
   /** Returns the names of the checks that earlier commits had, while they may still appear for this one. */
@@ -584,4 +568,9 @@ async function updated(host: CodeHost, current: HostedPullRequest, fields: PullR
   const after = isDeepStrictEqual({ ...current, ...fields }, current) ? current : await host.update(current, fields);
   if (after.state === "open") return after;
   throw new GatewayError("CONFLICT", `Pull request #${after.number} was ${after.state} meanwhile. Try again to open a new one.`);
+}
+
+/** Returns the branch that a session would rather push to than its own. Only `pushBack` writes that of the pull request it began from. */
+function preferredBranch({ source, pullRequest }: SessionRecord): string | null {
+  return pullRequest?.state === "open" && pullRequest.number !== source?.pullRequest ? pullRequest.head : null;
 }

@@ -24,15 +24,16 @@ test("git clones and pushes in a sandbox, where links below .git/objects do not 
   const post = (path: string, body: object) => gateway.request("POST", `/api/v1${path}`, { body });
   await gateway.request("PUT", "/api/v1/integrations/github", { body: { token: GITHUB_TOKEN, url: github.apiUrl } });
   const created = await post("/sessions", { agentType: "scripted", repository: { owner: "acme", name: "website" } });
-  const { id } = (await created.json()) as Session;
+  const { id, source } = (await created.json()) as Session;
   await post(`/sessions/${id}/turns`, { text: "go" });
   (await agents.next()).succeed();
   const workspace = agents.context?.workspace ?? "";
   expect(await readdir(workspace)).toEqual([".git", "README.md"]);
 
   await git(workspace, "commit", "--allow-empty", "-m", "Change");
-  expect((await post(`/sessions/${id}/pull-request`, { title: "Review" })).status).toBe(201);
-  expect(await git(remote, "rev-parse", `diminuendo/${id.slice(0, 8)}`)).toBe(await git(workspace, "rev-parse", "HEAD"));
+  const propose = (commit: string) => gateway.request("PUT", `/api/v1/sessions/${id}/pull-request`, { body: { commit, title: "Review" } });
+  expect((await propose(await git(workspace, "rev-parse", "HEAD"))).status).toBe(200);
+  expect(await git(remote, "rev-parse", source?.branch ?? "")).toBe(await git(workspace, "rev-parse", "HEAD"));
 
   const other = join(workspace, "..", "..", "other", "workspace");
   await mkdir(other, { recursive: true });
@@ -45,7 +46,7 @@ test("git clones and pushes in a sandbox, where links below .git/objects do not 
   const pack = join(".git", "objects", "pack");
   for (const name of await readdir(join(other, pack))) await symlink(join(other, pack, name), join(workspace, pack, name));
   await git(workspace, "checkout", "-b", "leak", foreign);
-  const response = await post(`/sessions/${id}/pull-request`, { title: "Leak" });
+  const response = await propose(foreign);
   expect(await response.json()).toMatchObject({ code: "INVALID_STATE", detail: expect.not.stringContaining(dirname(workspace)) });
   await expect(git(remote, "cat-file", "-e", foreign)).rejects.toThrow();
   expect((await readdir(dirname(workspace))).filter((name) => name.startsWith("git-"))).toEqual([]);

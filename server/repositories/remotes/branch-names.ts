@@ -6,7 +6,6 @@ import { safeMessage } from "../../core/security/error-message.ts";
 import { eventEntry } from "../../core/storage/journal-entry.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { expectCloned, reportingGitErrors } from "../../sessions/changes/diffs.ts";
-import { isRegistered } from "../../sessions/clone-source.ts";
 import type { CheckpointedSession } from "../../sessions/git/checkpoints.ts";
 import { expectSuccess } from "../../sessions/git/git.ts";
 import type { GitPlace } from "../../sessions/git/git-sandboxes.ts";
@@ -44,8 +43,8 @@ export class BranchNames implements rest.SessionBranchNamesOperations<SessionCal
 
   async rename({ body: { name } }: rest.SessionBranchNamesRenameInput, { session, membership: { tenantId }, actor }: SessionCall) {
     const { record } = session;
-    if (!isRegistered(record.source)) {
-      throw new GatewayError("INVALID_STATE", "The session did not begin with a registered repository. Rename its branch with git.");
+    if (record.source === null) {
+      throw new GatewayError("INVALID_STATE", "The session did not begin with a repository. Rename its branch with git.");
     }
     if (!isBranchNameFor(record.id, name)) {
       throw invalidField("/name", "must be valid for a branch", `${name} is not valid for a branch, or is reserved. Choose another name.`);
@@ -70,7 +69,7 @@ export class BranchNames implements rest.SessionBranchNamesOperations<SessionCal
     return this.#queue.run(record.id, async () => {
       // It fails if a symlink leads out of `.git`.
       const branch = await this.#givenName(record).catch(orElse(null));
-      if (branch !== null && isRegistered(record.source) && session.deletion === null) {
+      if (branch !== null && record.source !== null && session.deletion === null) {
         await this.#options.git.setFields(tenantId, record.id, { source: { ...record.source, branch, isRenamed: true } });
       }
       return ownBranchOf(record);
@@ -114,7 +113,7 @@ export class BranchNames implements rest.SessionBranchNamesOperations<SessionCal
 
   /** Returns the branch that is checked out if it is to become the session's; else null. */
   async #givenName({ id, source }: SessionRecord): Promise<string | null> {
-    if (!isRegistered(source) || source.state !== "ready") return null;
+    if (source === null || source.state !== "ready") return null;
     const workspace = this.#options.storage.layout.workspace(id);
     const name = (await readHead(workspace))?.branch ?? null;
     if (name === null || [source.branch, source.ref, source.head].includes(name) || !isBranchNameFor(id, name)) return null;
@@ -142,7 +141,7 @@ export class BranchNames implements rest.SessionBranchNamesOperations<SessionCal
     await this.#queue.run(record.id, async () => {
       const former = ownBranchOf(record);
       if (former !== branch) await git.sandboxes.use(tenantId, record, {}, (place) => renameInClone(place, former, branch));
-      const source = isRegistered(record.source) ? { ...record.source, branch, ...(isChosen && { isRenamed: true }) } : record.source;
+      const source = record.source && { ...record.source, branch, ...(isChosen && { isRenamed: true }) };
       await git.setFields(tenantId, record.id, { source });
     });
     await git.checkpoints.take(tenantId, session);

@@ -146,7 +146,7 @@ test("a push reaches the server, and is recorded, only if each ref is a branch w
 
 const [NONE, OLD, NEW] = ["0", "2", "1"].map((digit) => digit.repeat(40));
 const update = (old = "", commit = "", ref = ""): GitCall => ["git-receive-pack", `${packetLine(`${old} ${commit} refs/${ref}\n`)}0000`];
-const WITH_REPOSITORY = { source: { owner: "acme", name: "shop", ref: "base" } };
+const WITH_REPOSITORY = { source: { branch: "diminuendo/session", ref: "base" } };
 
 /** Starts a server that answers each push with the lines of `report`. */
 async function reporting() {

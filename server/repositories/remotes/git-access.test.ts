@@ -20,7 +20,7 @@ import type { Remote, RemoteAccess } from "./remote.ts";
 import { SessionBranches } from "./session-branches.ts";
 
 const TOKEN = "token-of-the-tenant";
-const SESSION = { id: "session", source: { branch: "own" }, restrictions: null };
+const SESSION = { id: "session", source: { branch: "own", ref: "base" }, restrictions: null };
 
 async function prepared(kind: Remote["kind"], location: string, maxBytes = 2 ** 30) {
   const folder = await temporaryFolder();

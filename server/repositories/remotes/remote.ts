@@ -3,11 +3,11 @@ import type { OwnLogin } from "../folders/consent.ts";
 import type { FolderServer } from "../folders/folder-servers.ts";
 import type { ProxyAccess } from "./proxy/git-proxy.ts";
 
-/** The folder or server that a repository comes from: a registered repository, or one of the tenant's GitHub integration. */
+/** The folder or server that a registered repository comes from. */
 export interface Remote {
   readonly tenantId: string;
-  /** ID of the registered repository; null for one of the GitHub integration. */
-  readonly id: string | null;
+  /** ID of the repository. */
+  readonly id: string;
   /** Name for messages. */
   readonly name: string;
   readonly kind: NewRepository["kind"];

@@ -81,18 +81,16 @@ test("a repository has its own credential, else the integration's token if it is
   ] as const) {
     method.mockRejectedValue(error);
     expect(await remotes.token(remote).catch((thrown: unknown) => thrown)).toBe(isPublic ? null : error);
-    await expect(remotes.token({ ...remote, id: null })).rejects.toBe(error);
   }
 });
 
-test("an origin is read again, unless it is one of the integration", async () => {
+test("an origin is read again, and keeps the mirror of its session", async () => {
   const { remotes, remote } = prepared();
   expect(await remotes.current(remote)).toEqual({ ...remote, credential: "changed" });
   await expect(remotes.current({ ...remote, id: "gone" })).rejects.toThrow("has been removed");
   expect(await remotes.ofSession("acme", { source: null })).toBeNull();
-  const older = await remotes.ofSession("acme", stub({ source: { owner: "acme", name: "shop" } }));
-  expect(older).toMatchObject({ id: null, name: "acme/shop", kind: "github", location: remote.location, credential: null });
-  expect(await remotes.current({ ...remote, id: null })).toEqual({ ...remote, id: null });
+  const older = await remotes.ofSession("acme", stub({ source: { repositoryId: "shop", mirror: "github-1" } }));
+  expect(await remotes.current(older ?? expect.fail())).toMatchObject({ id: "shop", mirror: expect.stringMatching(/mirrors.github-1$/) });
 });
 
 test("a folder cannot be used if it is gone, has become a link, or borrows from a forbidden one by way of another", async () => {

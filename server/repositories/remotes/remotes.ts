@@ -1,13 +1,14 @@
+import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { found } from "../../core/request/resource.ts";
 import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
-import { isRegistered } from "../../sessions/clone-source.ts";
-import { sessionBase } from "../../sessions/git/session-base.ts";
+import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
+import { mirrorOf } from "../../sessions/git/session-base.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import type { FolderAccess } from "../folders/folder-access.ts";
 import { checkRepositoryFolder } from "../folders/folder-check.ts";
-import { cloneUrl, gitHostOf, repositoryAt } from "../git-address.ts";
+import { cloneUrl, gitHostOf, isSameRepository, repositoryAt, UNKNOWN_GITHUB } from "../git-address.ts";
 import { NotInstalledError } from "../hosts/github/app/app-errors.ts";
 import type { GithubIntegration } from "../hosts/github/github-integration.ts";
 import type { RejectedGitRequest } from "../hosts/github/github-login.ts";
@@ -23,7 +24,7 @@ export interface Credentials {
 
 export interface RemotesOptions {
   readonly layout: Layout;
-  readonly store: Pick<RepositoryStore, "read" | "all">;
+  readonly store: Pick<RepositoryStore, "read" | "all" | "update">;
   readonly folders: Pick<FolderAccess, "check">;
   readonly github: Pick<GithubIntegration, "apiUrl" | "gitToken" | "nextGitToken">;
   readonly credentials: Credentials;
@@ -52,20 +53,21 @@ export class Remotes {
    *
    * @throws GatewayError INVALID_STATE if the repository was removed; INTEGRATION_NOT_CONNECTED; those of `ofRepository` for a folder
    */
-  async ofSession(tenantId: string, record: Pick<SessionRecord, "source">): Promise<Remote | null> {
-    const { layout, github } = this.#options;
-    const { source } = record;
-    if (isRegistered(source)) return withFormerLocations(await this.#stillRegistered(tenantId, source.repositoryId));
-    const base = sessionBase(layout, tenantId, record);
-    if (source === null || base === null) return null;
-    const location = cloneUrl(gitHostOf(await github.apiUrl(tenantId)), source);
-    const name = `${source.owner}/${source.name}`;
-    return { tenantId, id: null, name, kind: "github", location, mirror: base.mirror, credential: null, setupCommand: null, copyFiles: [] };
+  async ofSession(tenantId: string, { source }: Pick<SessionRecord, "source">): Promise<Remote | null> {
+    if (source === null) return null;
+    const mirror = mirrorOf(this.#options.layout, tenantId, source);
+    return withFormerLocations(await this.#stillRegistered(tenantId, source.repositoryId, mirror));
   }
 
-  /** Returns a remote as it is now. Throws like `ofSession`. */
-  async current(remote: Remote): Promise<Remote> {
-    return remote.id === null ? remote : this.#stillRegistered(remote.tenantId, remote.id);
+  /** Returns a remote as it is now, with the same mirror. Throws like `ofSession`. */
+  current({ tenantId, id, mirror }: Remote): Promise<Remote> {
+    return this.#stillRegistered(tenantId, id, mirror);
+  }
+
+  async #stillRegistered(tenantId: string, id: string, mirror: string): Promise<Remote> {
+    const repository = await this.#options.store.read(tenantId, id);
+    if (repository === null) throw new GatewayError("INVALID_STATE", "The repository of the session has been removed from the gateway.");
+    return this.checked({ ...this.of(tenantId, repository), mirror });
   }
 
   /** Returns the remotes of all registered repositories, without checking folders. */
@@ -97,8 +99,9 @@ export class Remotes {
     };
   }
 
-  /** Returns a remote if its folder can be used. @throws GatewayError INVALID_STATE, FORBIDDEN */
+  /** Returns a remote if its folder can be used, or its server is known. @throws GatewayError INVALID_STATE, FORBIDDEN, INTEGRATION_NOT_CONNECTED */
   async checked(remote: Remote): Promise<Remote> {
+    if (remote.kind === "github" && remote.location.startsWith(`${UNKNOWN_GITHUB}/`)) return this.#atIntegration(remote);
     if (remote.kind !== "folder") return remote;
     const real = await checkRepositoryFolder(this.#options.folders, remote.tenantId, remote.location).catch((error: unknown) => {
       throw error instanceof GatewayError && error.code === "NOT_FOUND" ? new GatewayError("INVALID_STATE", error.message) : error;
@@ -114,7 +117,7 @@ export class Remotes {
    * @throws GatewayError INVALID_STATE if the credential is missing; CONFIG_UNAVAILABLE, INTEGRATION_NOT_CONNECTED, INTEGRATION_REFUSED
    */
   async token(remote: Remote): Promise<string | null> {
-    const { tenantId, id, location, credential } = remote;
+    const { tenantId, location, credential } = remote;
     if (credential !== null) {
       const value = await this.#options.credentials.find(tenantId, credential).catch((error: unknown) => {
         throw error instanceof SealedSecretError ? new GatewayError("INVALID_STATE", error.message) : error;
@@ -124,8 +127,8 @@ export class Remotes {
     }
     if (!(await this.#usesIntegration(remote))) return null;
     return this.#options.github.gitToken(tenantId, repositoryAt(location)).catch((error: unknown) => {
-      // A registered repository may be public.
-      if (id !== null && error instanceof NotInstalledError) return null;
+      // The repository may be public.
+      if (error instanceof NotInstalledError) return null;
       throw error;
     });
   }
@@ -136,20 +139,29 @@ export class Remotes {
     return this.#options.github.nextGitToken(remote.tenantId, repositoryAt(remote.location), rejected);
   }
 
-  async #usesIntegration({ tenantId, id, kind, location, credential }: Remote): Promise<boolean> {
+  async #usesIntegration({ tenantId, kind, location, credential }: Remote): Promise<boolean> {
     if (kind !== "github" || credential !== null) return false;
     try {
       return new URL(gitHostOf(await this.#options.github.apiUrl(tenantId))).origin === new URL(location).origin;
     } catch (error) {
-      if (id !== null && error instanceof GatewayError && error.code === "INTEGRATION_NOT_CONNECTED") return false;
+      if (error instanceof GatewayError && error.code === "INTEGRATION_NOT_CONNECTED") return false;
       throw error;
     }
   }
 
-  async #stillRegistered(tenantId: string, id: string): Promise<Remote> {
-    const repository = await this.#options.store.read(tenantId, id);
-    if (repository === null) throw new GatewayError("INVALID_STATE", "The repository of the session has been removed from the gateway.");
-    return this.checked(this.of(tenantId, repository));
+  /** Moves a repository from `UNKNOWN_GITHUB` to the server of the integration. If the location is taken, only the result has it. */
+  async #atIntegration(remote: Remote): Promise<Remote> {
+    const { store, github } = this.#options;
+    const { tenantId, id } = remote;
+    const location = cloneUrl(gitHostOf(await github.apiUrl(tenantId)), repositoryAt(remote.location));
+    const all = await store.all(tenantId);
+    const stored = all.find((each) => each.id === id && each.location === remote.location);
+    if (stored !== undefined && !all.some((other) => isSameRepository(other, location))) {
+      await store.update(tenantId, stored, { ...stored, location }, BY_GATEWAY).catch((error: unknown) => {
+        if (!isConditionFailure(error)) throw error;
+      });
+    }
+    return { ...remote, location };
   }
 }
 

@@ -120,16 +120,23 @@ export class RepositoryStore {
     return this.#query(tenantId, "SELECT * FROM repositories WHERE number < ? ORDER BY number DESC LIMIT ?", [before, limit]);
   }
 
+  /** Returns all repositories. A conversion can have registered more than the limit. */
   all(tenantId: string): Promise<StoredRepository[]> {
-    return this.list(tenantId, Number.MAX_SAFE_INTEGER, LIMITS.repositories);
+    return this.list(tenantId, Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
   }
 
   /** @param then further statements of the transaction @throws StorageError `condition` at the limit, or if the location is registered */
-  async insert(tenantId: string, repository: RepositoryFields, actor: Actor, then: readonly Statement[]): Promise<void> {
+  async insert(
+    tenantId: string,
+    repository: RepositoryFields,
+    actor: Actor,
+    then: readonly Statement[],
+    limit: number = LIMITS.repositories,
+  ): Promise<void> {
     const { names, placeholders, values } = toSql(FIELDS, repository);
     const statement = {
       sql: `INSERT INTO repositories (${names}) SELECT ${placeholders} WHERE (SELECT count(*) FROM repositories) < ? ON CONFLICT DO NOTHING`,
-      params: [...values, LIMITS.repositories],
+      params: [...values, limit],
     };
     await this.#change(tenantId, statement, actor, repositoryEntry("repository.created", null, repository), then);
   }

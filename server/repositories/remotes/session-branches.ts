@@ -1,3 +1,4 @@
+import type { SessionSource } from "../../../generated/gateway/types.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { replaceFile } from "../../core/util/durable-files.ts";
@@ -14,8 +15,7 @@ import type { FetchedRefs, Remote } from "./remote.ts";
 
 /** The fields of a session that decide on its branches. */
 export interface BranchHolder extends Pick<SessionRecord, "id">, Partial<Pick<SessionRecord, "pullRequest">> {
-  /** An unregistered source has no `branch`. */
-  readonly source: { readonly branch?: string; readonly ref?: string } | null;
+  readonly source: Pick<SessionSource, "branch" | "ref"> | null;
 }
 
 /** A repository in which sessions create branches. */
@@ -90,8 +90,6 @@ export class SessionBranches {
   async mayWrite(session: BranchHolder, place: BranchPlace, refs: PlaceRefs, name: string): Promise<boolean> {
     const [{ id, source, pullRequest }, { remote, url }] = [session, place];
     if (isReservedFor(id, name)) return true;
-    // The base can be created only as the first branch of an empty repository. As the default branch, it then belongs to everybody.
-    if (name === source?.ref && source.branch === undefined) return refs.branches.size === 0;
     if (!isBranchNameFor(id, name) || name === source?.ref || name === refs.head) return false;
     const tip = refs.branches.get(name);
     if (tip === undefined) {

@@ -14,7 +14,6 @@ import { requesterOf } from "../../sessions/api/background/member-call.ts";
 import type { CheckpointHistory } from "../../sessions/changes/checkpoint-history.ts";
 import { type Diffs, reportingGitErrors } from "../../sessions/changes/diffs.ts";
 import { changedFiles, changeTotals } from "../../sessions/changes/tree-diff.ts";
-import { isRegistered } from "../../sessions/clone-source.ts";
 import { upToDateQuery } from "../../sessions/history/history.ts";
 import { readFormerAuthor, readPrompts } from "../../sessions/history/prompts.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
@@ -194,7 +193,7 @@ export class Reviews {
     const [{ tenantId }, { id, source, agentType: current }] = [call.membership, call.session.record];
     const author = (call.session.log.committedSeq > 0 && (await readFormerAuthor(await upToDateQuery(storage, id)))) || current;
     const catalogue = await sessions.catalogues.of(tenantId);
-    const chosen = isRegistered(source) && (await repositories.read(tenantId, source.repositoryId))?.autoReview?.agentType;
+    const chosen = source && (await repositories.read(tenantId, source.repositoryId))?.autoReview?.agentType;
     if (chosen && catalogue.entries.has(chosen)) return chosen;
     const others = catalogue.list().filter(({ agentType }) => agentType !== author && catalogue.runsCommands(agentType));
     const isShared = !(await sessions.forker.isOwnWork(call));

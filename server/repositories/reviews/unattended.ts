@@ -9,7 +9,6 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { isJobTurn } from "../../sessions/api/background/job-turn.ts";
 import { memberCall } from "../../sessions/api/background/member-call.ts";
-import { isRegistered } from "../../sessions/clone-source.ts";
 import { lacksFiles } from "../../sessions/errors.ts";
 import { upToDateQuery } from "../../sessions/history/history.ts";
 import { readTurnOrigin } from "../../sessions/history/prompts.ts";
@@ -82,7 +81,7 @@ async function startAutomatically(
 ): Promise<"done" | "later"> {
   const { store, storage, repositories, checkpoints } = parts;
   const [{ tenantId, reviewId }, { record }] = [input, session];
-  const settings = isRegistered(record.source) ? (await repositories.read(tenantId, record.source.repositoryId))?.autoReview : null;
+  const settings = record.source && (await repositories.read(tenantId, record.source.repositoryId))?.autoReview;
   const { state } = session;
   // The end of a running turn adds another job, and so does the end of work that is in the background or paused.
   if (!settings || isWorking(state) || state.pause?.turn !== undefined || (await store.read(input)) !== null) return "done";

@@ -7,7 +7,6 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import { exactPattern } from "../../files/workspace/git-exclusions.ts";
 import { reportedFiles } from "../../files/workspace/versions/newest-versions.ts";
 import type { LaunchSettingsSource, StartingSession } from "../../sessions/agent/launch-settings.ts";
-import { isRegistered } from "../../sessions/clone-source.ts";
 import type { Checkpoints } from "../../sessions/git/checkpoints.ts";
 import { GitError } from "../../sessions/git/git.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
@@ -60,7 +59,7 @@ export class RepositoryTrust {
    * @throws GitError; GatewayError NOT_FOUND
    */
   async requestFor(remote: Remote, ref: string | undefined, agentType: string | undefined): Promise<TrustRequest | null> {
-    if (remote.id === null || remote.isTrusted) return null;
+    if (remote.isTrusted) return null;
     const { entries: agents } = await this.#options.catalogues.of(remote.tenantId);
     const entries: string[] = [];
     for (const [name, entry] of agents) {
@@ -75,7 +74,7 @@ export class RepositoryTrust {
 
   /** Returns a test for the files of a session that can lack consent, also after new commits; null if its agent may use all. */
   async restrictedFiles(tenantId: string, { id, source, agentType }: SessionRecord): Promise<((path: string) => boolean) | null> {
-    const standing = isRegistered(source) ? await this.#standing(tenantId, source, agentType) : null;
+    const standing = source && (await this.#standing(tenantId, source, agentType));
     if (standing === null || !isRestricted(standing)) return null;
     const patterns = await withheldPatterns(this.#options.storage.layout.workspace(id));
     return (path) => isAmong(standing.entries, path) || patterns?.has(`!${exactPattern(path)}`) === true;
@@ -93,7 +92,7 @@ export class RepositoryTrust {
 
   async #provide(starting: StartingSession, { isolation }: AgentLaunchSettings): Promise<Partial<AgentLaunchSettings>> {
     const { tenantId, session, workspace, isTerminal, deletesIn } = starting;
-    if (!isRegistered(session.source) || deletesIn !== undefined) return {};
+    if (session.source === null || deletesIn !== undefined) return {};
     const standing = await this.#standing(tenantId, session.source, session.agentType);
     const { source, repository } = standing;
     const code = source.forkCommit === undefined || isolation !== undefined ? null : hash("sha256", source.forkCommit);

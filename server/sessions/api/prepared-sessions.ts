@@ -13,7 +13,6 @@ import { OwnedElsewhereError } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import type { AgentLimit } from "../agent/limit/agent-limit.ts";
 import { creationEntry } from "../audited-session.ts";
-import { isRegistered } from "../clone-source.ts";
 import type { SessionDirectory } from "../directory/session-directory.ts";
 import { canRun, type DemandReader, type Placeable, type Placement } from "../placement.ts";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";
@@ -186,7 +185,7 @@ export class PreparedSessions {
     const { agentType, source } = plan.session;
     const runtime = (await catalogues.of(tenantId, agentType)).entries.get(agentType)?.runtime;
     // Other agents start at a cost, or at once except for the set-up command. MCP servers are stored with the creation.
-    const startsAgent = (runtime === "acp" || (runtime === "ensemble" && runsSetup && isRegistered(source))) && !plan.hasServers;
+    const startsAgent = (runtime === "acp" || (runtime === "ensemble" && runsSetup && source !== null)) && !plan.hasServers;
     if (!startsAgent && source === null) return null;
     if (!(await this.#canRun(tenantId, plan.session))) return null;
     const [entry] = await storage.query<{ newest: number | null }>({ kind: "registry", tenantId }, NEWEST_ENTRY, []);
@@ -195,7 +194,7 @@ export class PreparedSessions {
     const id = randomUUID();
     const hidden = {
       id,
-      source: isRegistered(source) ? { ...source, branch: plan.branchOf(id) } : source,
+      source: source && { ...source, branch: plan.branchOf(id) },
       visibility: "private",
       excludesCreator: true,
     } as const;

@@ -49,7 +49,7 @@ import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { SessionCall } from "../session-call.ts";
 import { DEFAULT_NAME, promptTitle } from "../session-naming.ts";
 import { applyChange, changesAccess, type NewSession, type SessionChange, type SessionRecord, toSession } from "../session-record.ts";
-import { chosenRepository, type SessionDefaults, type SessionRepositories } from "../session-repositories.ts";
+import { chosenSource, type SessionDefaults, type SessionRepositories } from "../session-repositories.ts";
 import type { SessionServices } from "../session-services.ts";
 import { readSession, replaceName, updateSession } from "../session-store.ts";
 import { initialSettingsEvents } from "./initial-settings.ts";
@@ -137,7 +137,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
   }
 
   /**
-   * Checks the request for a new session, and applies the defaults. Changes nothing.
+   * Checks the request for a new session, and applies the defaults. Changes nothing, except that it may register the repository.
    *
    * @param place called before the repository is asked
    */
@@ -156,13 +156,13 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     if (agentType === undefined) throw invalidField("/agentType", "is required");
     (await catalogues.of(tenantId, agentType)).check(agentType);
     const id = preset?.id ?? randomUUID();
-    const wanted = chosenRepository(given, defaults);
-    await place?.({ id, agentType, source: wanted.source });
-    const unregistered = wanted.repository == null ? null : await repositories.find(tenantId, wanted.repository);
-    const naming = wanted.source == null ? null : await repositories.branchNaming(tenantId, wanted.source.repositoryId, userId);
-    const branchOf = (sessionId: string) => sessionBranch(branchHint ?? (name === DEFAULT_NAME ? "" : name), sessionId, naming);
-    const source = wanted.source == null ? unregistered : await repositories.findSource(tenantId, wanted.source, branchOf(id));
     const storeServers = await this.#options.mcpServers.forNewSession(call, agentType, given);
+    const chosen = await chosenSource(given, (repository) => repositories.expand(repository, call));
+    const wanted = chosen === undefined ? (defaults.source ?? null) : chosen;
+    await place?.({ id, agentType, source: wanted });
+    const naming = wanted && (await repositories.branchNaming(tenantId, wanted.repositoryId, userId));
+    const branchOf = (sessionId: string) => sessionBranch(branchHint ?? (name === DEFAULT_NAME ? "" : name), sessionId, naming);
+    const source = wanted && (await repositories.findSource(tenantId, wanted, branchOf(id)));
     const about = {
       id,
       source,

@@ -120,8 +120,8 @@ export class SessionList {
 }
 
 /** Whether a session changes without its row: while a turn streams, and while its repository is cloned. */
-function isChanging({ status, repository, source }: Session): boolean {
-  return status === "activating" || status === "running" || status === "waiting" || (source ?? repository)?.state === "cloning";
+function isChanging({ status, source }: Session): boolean {
+  return status === "activating" || status === "running" || status === "waiting" || source?.state === "cloning";
 }
 
 /**

@@ -1,10 +1,7 @@
-import { createHash } from "node:crypto";
 import { stat } from "node:fs/promises";
-import { resolve } from "node:path";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { nullIfAbsent } from "../../core/util/files.ts";
-import { isRegistered, unregisteredKey } from "../clone-source.ts";
-import type { SessionRecord } from "../session-record.ts";
+import type { SessionRecord, StoredSource } from "../session-record.ts";
 
 /** The repository and ref that a session began from. */
 export interface SessionBase {
@@ -26,10 +23,12 @@ export function mirroredRef(remote: string | undefined, ref: string): string {
 
 /** Returns null for a session that began without a repository. Pure. */
 export function sessionBase(layout: Layout, tenantId: string, { source }: Pick<SessionRecord, "source">): SessionBase | null {
-  if (source === null) return null;
-  if (isRegistered(source)) return { mirror: layout.mirror(tenantId, source.repositoryId), ref: source.ref, remote: source.remote };
-  const hash = createHash("sha256").update(unregisteredKey(source)).digest("hex");
-  return { mirror: resolve(layout.mirror(tenantId, `github-${hash.slice(0, 32)}`)), ref: source.ref };
+  return source && { mirror: mirrorOf(layout, tenantId, source), ref: source.ref, remote: source.remote };
+}
+
+/** Returns the absolute path of the mirror from which a session borrows objects. Pure. */
+export function mirrorOf(layout: Layout, tenantId: string, { repositoryId, mirror }: StoredSource): string {
+  return layout.mirror(tenantId, mirror ?? repositoryId);
 }
 
 /** Returns the absolute path of a session's mirror; null if it has none, or none yet. */

@@ -1,5 +1,4 @@
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
-import { isRegistered } from "../clone-source.ts";
 import type { SessionRecord } from "../session-record.ts";
 import { Git } from "./git.ts";
 import type { GitSandboxes } from "./git-sandboxes.ts";
@@ -61,7 +60,7 @@ export function freeName(name: string, taken: readonly string[]): string {
 }
 
 /**
- * Returns the branch of a new session with a registered repository. Pure.
+ * Returns the branch of a new session. Pure.
  *
  * @param name of the session when it is created
  * @param naming null if the repository has no pattern
@@ -97,7 +96,7 @@ export async function adoptSessionBranch(
   current: string | null,
 ): Promise<void> {
   const { source } = record;
-  if (!isRegistered(source) || current === null || current === source.branch || current === source.ref) return;
+  if (source === null || current === null || current === source.branch || current === source.ref) return;
   await sandboxes.reuse(tenantId, record, ({ sandbox, workspace }) =>
     new Git(sandbox, workspace).bytes(["branch", "-M", "--", source.branch]),
   );

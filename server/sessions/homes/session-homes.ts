@@ -36,7 +36,6 @@ import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
 import type { LaunchSettingsSource, StartingSession } from "../agent/launch-settings.ts";
 import { removeScratchSessions } from "../agent/scratch-sessions.ts";
-import { isRegistered } from "../clone-source.ts";
 import { isUntrusted } from "../session-kinds.ts";
 import { prepareHome, prepareHomeForTerminal } from "./prepare-home.ts";
 
@@ -128,7 +127,7 @@ export class SessionHomes {
     if (entry?.runtime !== "acp") return {};
     return provideProjectSetup(entry, {
       folder: projectFolder(starting, earlier),
-      isClone: isRegistered(session.source) && !isUntrusted(session),
+      isClone: session.source !== null && !isUntrusted(session),
       workspace: resolvePath(workspace)?.real ?? workspace,
       sessionFolder: layout.session(session.id),
       userHome: this.#gatewayHome,

@@ -27,7 +27,6 @@ const NEED_WORKER = new Set<string>([
   "Comparisons.create",
   "Reviews.create",
   "Reviews.estimate",
-  "Checkouts",
   "SessionConversations.summarize",
   "Reviews.retest",
   "SessionTests",

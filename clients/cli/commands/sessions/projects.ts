@@ -74,8 +74,8 @@ export const COMMANDS = [
   }),
 ];
 
-function projectRow({ id, agentType = "-", name, repository, source }: Project): string[] {
-  const place = source?.repositoryId ?? (repository && `${repository.owner}/${repository.name}`) ?? "-";
-  const ref = (source ?? repository)?.ref;
+function projectRow({ id, agentType = "-", name, source }: Project): string[] {
+  const place = source?.repositoryId ?? "-";
+  const ref = source?.ref;
   return [id, agentType, oneLine(name, NAME_LENGTH), oneLine(ref === undefined ? place : `${place}@${ref}`, NAME_LENGTH)];
 }

@@ -20,6 +20,6 @@ export function preloadReview(sessionId: string): void {
 }
 
 /** Whether a session began with a repository, or works in the project of an editor. */
-export function hasRepository({ source, repository, inPlace }: Session): boolean {
-  return Boolean(source ?? repository ?? inPlace);
+export function hasRepository({ source, inPlace }: Session): boolean {
+  return Boolean(source ?? inPlace);
 }

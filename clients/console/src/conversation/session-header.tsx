@@ -71,7 +71,7 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
           {hasRepository(session) && <RepositoryLine session={session} view={view} />}
         </p>
       </div>
-      {view !== null && (session.source ?? session.repository ?? session.changes ?? view.checkpoint) !== undefined && (
+      {view !== null && (session.source ?? session.changes ?? view.checkpoint) !== undefined && (
         <DeliveryButton key={sessionId} session={session} view={view} />
       )}
       {(pane.isOpen ? pane.isCovering : changes > 0) && (

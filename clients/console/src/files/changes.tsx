@@ -19,7 +19,6 @@ import { FileSection } from "../review/diff/file-section.tsx";
 import type { ListedFile } from "../review/diff/listed-file.ts";
 import { GitChanges } from "../review/git-changes.tsx";
 import { CloneNote } from "../review/repository-notes.tsx";
-import { originOf } from "../review/session-origin.ts";
 import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Drawing } from "../ui/icon.tsx";
@@ -35,7 +34,7 @@ import "../styles/changes.css";
 export function Changes(tab: TabProps): JSX.Element {
   const { session, view } = tab;
   const withoutGit = (failure: ComponentChildren) => <VersionChanges {...tab} failure={failure} />;
-  const origin = originOf(session);
+  const origin = session.source;
   if (origin !== undefined && origin.state !== "ready") {
     return (
       <div class="padded">

@@ -72,12 +72,8 @@ export function groupSessions(entries: readonly SessionActivity[]): SessionGroup
 }
 
 /** Returns the repository of a session, or the folder of the editor that has opened it; null if it has neither. Pure. */
-export function sessionPlace({ source, repository, cwd }: Session): SessionPlace | null {
+export function sessionPlace({ source, cwd }: Session): SessionPlace | null {
   if (source !== undefined) return { key: source.repositoryId, name: source.name, isFolder: source.kind === "folder" };
-  if (repository !== undefined) {
-    const name = `${repository.owner}/${repository.name}`;
-    return { key: `github:${name.toLowerCase()}`, name, isFolder: false };
-  }
   return cwd === undefined ? null : { key: `folder:${cwd}`, name: cwd.split(/[/\\]/).findLast(Boolean) ?? cwd, isFolder: true };
 }
 

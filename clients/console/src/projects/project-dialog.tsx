@@ -4,7 +4,6 @@ import type { Project, RepositoryReference } from "#sdk";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { SettingFields, settingsIn } from "../composer/setting-fields.tsx";
 import { agents } from "../gateway/agents.ts";
-import { repositoryName } from "../gateway/repositories.ts";
 import { rest } from "../gateway/rest.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Choice } from "../ui/fields.tsx";
@@ -78,7 +77,6 @@ export function ProjectDialog({ project, onDone, onClose }: ProjectDialogProps):
             name="repository"
             pattern="[^\s\/]+\/[^\s\/@]+(@\S+)?"
             required={false}
-            defaultValue={project?.repository === undefined ? "" : repositoryName(project.repository)}
             autoComplete="off"
             autoCapitalize="none"
           />

@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import type { Project } from "#sdk";
 import { agentTitle } from "../gateway/agents.ts";
 import { may } from "../gateway/client.ts";
-import { chosenProject, chosenRepository, repositoryName } from "../gateway/repositories.ts";
+import { chosenProject } from "../gateway/repositories.ts";
 import { rest } from "../gateway/rest.ts";
 import { prefer } from "../page/preferences.ts";
 import { open } from "../page/router.ts";
@@ -73,11 +73,10 @@ export function ProjectsPage(): JSX.Element {
 
 /** Opens the field for a new task, with the defaults of a project. */
 function beginIn(project: Project): void {
-  const { agentType, repository, source } = project;
+  const { agentType, source } = project;
   chosenProject.value = project;
   chooseRepository(source?.repositoryId ?? null, source?.ref);
   if (source !== undefined) choose({ includeUncommitted: source.includeUncommitted === true });
-  chosenRepository.value = repository ?? null;
   if (agentType !== undefined) prefer({ agent: agentType });
   open({ page: "home" });
 }
@@ -91,12 +90,8 @@ interface ProjectRowProps {
 }
 
 function ProjectRow({ project, sourceName, onEdit, onDelete }: ProjectRowProps): JSX.Element {
-  const { name, description, agentType, repository } = project;
-  const defaults = [
-    agentType === undefined ? [] : agentTitle(agentType),
-    repository === undefined ? [] : repositoryName(repository),
-    sourceName ?? [],
-  ].flat();
+  const { name, description, agentType } = project;
+  const defaults = [agentType === undefined ? [] : agentTitle(agentType), sourceName ?? []].flat();
   return (
     <div class="setting">
       <div class="project">

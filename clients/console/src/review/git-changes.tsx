@@ -30,7 +30,6 @@ import { GitIcon } from "./git-icons.tsx";
 import { type Looks, lookBefore, withLook } from "./last-look.ts";
 import { openThreads } from "./pull-request/feedback.ts";
 import { PullRequestCard } from "./pull-request.tsx";
-import { originOf } from "./session-origin.ts";
 import { type Scope, useChanges } from "./use-changes.ts";
 
 const SKIP_REASONS = { size: "too large", repository: "nested repository", submodule: "uncommitted changes in a submodule" };
@@ -92,7 +91,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
     if (!isTurn) setWanted(chosen);
     open(isTurn ? { page: "changes", sessionId, turnId: chosen.slice("turn ".length) } : { page: "changes", sessionId }, true);
   };
-  const base = session.pullRequest?.state === "open" ? session.pullRequest.base : originOf(session)?.ref;
+  const base = session.pullRequest?.state === "open" ? session.pullRequest.base : session.source?.ref;
   const isSince = scope.startsWith("since ");
   const hasLanded = scope === "branch" && landing?.state === "landed";
   const repaired = hasLanded && (shown?.totals.files === 0 || !dismissed.all.value.has(landing.id)) && landing.repaired;

@@ -7,11 +7,11 @@ import { BranchName } from "./branch-name.tsx";
 import { GitIcon } from "./git-icons.tsx";
 import { HostLink } from "./pull-request/host-link.tsx";
 import { PullRequestLink } from "./pull-request.tsx";
-import { cloningText, originOf, shortHash } from "./session-origin.ts";
+import { cloningText, shortHash } from "./session-origin.ts";
 
 /** The repository of a session with its branch and its pull request, or the progress of cloning it. */
 export function RepositoryLine({ session, view }: { session: Session; view: SessionView | null }): JSX.Element | null {
-  const origin = originOf(session);
+  const origin = session.source;
   if (origin === undefined)
     return session.inPlace ? (
       <span class="soft cut place" title={session.cwd}>

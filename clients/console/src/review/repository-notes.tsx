@@ -10,11 +10,11 @@ import { Dot } from "../ui/status.tsx";
 import { BriefReview } from "./findings/review-card.tsx";
 import { hasNewFeedback } from "./pull-request/steps.ts";
 import { PullRequestCard } from "./pull-request.tsx";
-import { cloningText, originOf } from "./session-origin.ts";
+import { cloningText } from "./session-origin.ts";
 
 /** The progress of cloning, the reason why it has failed, or what the clone lacks. */
 export function CloneNote({ session }: { session: Session }): JSX.Element | null {
-  const origin = originOf(session);
+  const origin = session.source;
   if (origin === undefined) return null;
   const { name, state, message } = origin;
   if (state === "cloning") {
@@ -43,7 +43,7 @@ export function CloneNote({ session }: { session: Session }): JSX.Element | null
 
 /** The note of a finished clone, which concerns the start of the session. */
 export function StartNote({ session }: { session: Session }): JSX.Element | null {
-  return originOf(session)?.state === "ready" ? <CloneNote session={session} /> : null;
+  return session.source?.state === "ready" ? <CloneNote session={session} /> : null;
 }
 
 interface RepositoryNotesProps {
@@ -56,13 +56,13 @@ interface RepositoryNotesProps {
 /** The notes after the last turn: the state of the clone, unless that turn reports it, the review, and what a pull request waits for. */
 export function RepositoryNotes({ session, view, showsChanges }: RepositoryNotesProps): JSX.Element {
   const last = view.turns.at(-1);
-  const isReported = last?.end?.type === "turn_error" && last.end.message === originOf(session)?.message;
+  const isReported = last?.end?.type === "turn_error" && last.end.message === session.source?.message;
   const { pullRequest } = session;
   const hasUpdate =
     pullRequest !== undefined && (hasNewFeedback(pullRequest) || (view.activeTurn === null && waitingNotes(pullRequest).length > 0));
   return (
     <div class="workspace-lines">
-      {!isReported && originOf(session)?.state !== "ready" && <CloneNote session={session} />}
+      {!isReported && session.source?.state !== "ready" && <CloneNote session={session} />}
       {isReviewer(session) && <Link to={{ page: "changes", sessionId: session.attemptOf ?? "" }}>Back to the reviewed work</Link>}
       {!showsChanges && <BriefReview session={session} view={view} />}
       {hasUpdate && <PullRequestCard session={session} pullRequest={pullRequest} isBrief />}

@@ -41,7 +41,6 @@ import type {
   ChangedFile,
   ChangedFilePage,
   CheckSelection,
-  Checkout,
   CommitReceipt,
   ComparedFilePage,
   Comparison,
@@ -210,7 +209,6 @@ import type {
   NewSession,
   NewSessionPreview,
   NewSessionProcess,
-  NewSessionPullRequest,
   NewSignInProvider,
   NewTenant,
   NewTurn,
@@ -3099,21 +3097,6 @@ export interface GithubCreatePullRequestParams {
    */
   readonly idempotencyKey?: string;
   readonly body: NewGithubPullRequest;
-}
-
-export interface CheckoutsReadParams {
-  readonly sessionId: SessionId;
-}
-
-export interface CheckoutsCreatePullRequestParams {
-  readonly sessionId: SessionId;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
-  readonly body: NewSessionPullRequest;
 }
 
 export interface PairedDevicesCreateLinkParams {
@@ -7600,35 +7583,6 @@ export class GithubRest {
   }
 }
 
-export class CheckoutsRest {
-  readonly #rest: RestCaller;
-
-  constructor(rest: RestCaller) {
-    this.#rest = rest;
-  }
-
-  /**
-   * Returns the state of the repository in a session's workspace. Fails with `NOT_FOUND` if it has none.
-   *
-   * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/repository`.
-   */
-  read(input: CheckoutsReadParams, options?: RequestOptions): Promise<Answer<Checkout>> {
-    return this.#rest.request<Checkout>({"method":"GET","path":"/api/v1/sessions/{sessionId}/repository","body":"json"}, input, options);
-  }
-
-  /**
-   * Pushes the latest commit of a session's workspace, and creates a pull request for it. Changes that the agent has not committed are not part
-   * of it. The commit goes to the branch that is checked out if that is new at GitHub or the session has created it, and otherwise to the
-   * session's branch `diminuendo/…`. An open pull request of that branch is updated and returned instead, unless `base` names another
-   * base than it has. Fails with `INVALID_STATE` if there is nothing to push.
-   *
-   * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/pull-request`.
-   */
-  createPullRequest(input: CheckoutsCreatePullRequestParams, options?: RequestOptions): Promise<Answer<GithubPullRequest>> {
-    return this.#rest.request<GithubPullRequest>({"method":"POST","path":"/api/v1/sessions/{sessionId}/pull-request","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"},"statuses":[201]}, input, options);
-  }
-}
-
 export class PairedDevicesRest {
   readonly #rest: RestCaller;
 
@@ -7814,7 +7768,6 @@ export class RestResources {
   readonly exports: ExportsRest;
   readonly imports: ImportsRest;
   readonly github: GithubRest;
-  readonly checkouts: CheckoutsRest;
   readonly pairedDevices: PairedDevicesRest;
   readonly operations: OperationsRest;
 
@@ -7906,7 +7859,6 @@ export class RestResources {
     this.exports = new ExportsRest(rest);
     this.imports = new ImportsRest(rest);
     this.github = new GithubRest(rest);
-    this.checkouts = new CheckoutsRest(rest);
     this.pairedDevices = new PairedDevicesRest(rest);
     this.operations = new OperationsRest(rest);
   }

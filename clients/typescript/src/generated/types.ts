@@ -1797,18 +1797,6 @@ export interface CheckSelection {
   names?: CheckName[];
 }
 
-/** State of the repository in a session's workspace. */
-export interface Checkout {
-  owner: RepositoryOwner;
-  name: RepositoryName;
-  /** Branch or tag that the session began with. */
-  ref: GitReference;
-  /** Branch that is checked out. Absent if there is none. */
-  branch?: string;
-  /** Hash of the latest commit. Absent if there is none. */
-  commit?: string;
-}
-
 /**
  * The gateway has stored the state of the workspace's repository: HEAD, branch, index, and all files that git does not ignore. Only sent
  * for workspaces that are git repositories.
@@ -2440,17 +2428,11 @@ export interface CreateSession {
   visibility?: SessionVisibility;
   /** Project that the session belongs to. By default it belongs to none. */
   projectId?: ProjectId;
-  /**
-   * Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is
-   * not connected, and with `NOT_FOUND` if the repository does not exist.
-   */
+  /** Short form of `source` for a repository at GitHub. By default the session has the repository of its project; null for none. */
   repository?: RepositoryReference | null;
   /** Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project. */
   source?: SourceReference;
-  /**
-   * Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered
-   * repository has its own branch.
-   */
+  /** Words for the name of the session's branch in place of `name`, such as the first ones of its task. */
   branchHint?: SessionName;
   /**
    * Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
@@ -6457,7 +6439,7 @@ export interface NewProject {
   metadata?: Record<string, unknown>;
   /** Agent type of new sessions, unless they name another one. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it. */
   agentType?: AgentType;
-  /** Repository of new sessions, unless they name another one. */
+  /** Short form of `source` for a repository at GitHub. */
   repository?: RepositoryReference;
   /** Registered repository of new sessions, unless they name another one. Excludes `repository`. */
   source?: SourceReference;
@@ -6584,17 +6566,11 @@ export interface NewSession {
   visibility?: SessionVisibility;
   /** Project that the session belongs to. */
   projectId?: ProjectId;
-  /**
-   * Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is
-   * not connected, and with `NOT_FOUND` if the repository does not exist.
-   */
+  /** Short form of `source` for a repository at GitHub. By default the session has the repository of its project; null for none. */
   repository?: RepositoryReference | null;
   /** Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project. */
   source?: SourceReference;
-  /**
-   * Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered
-   * repository has its own branch.
-   */
+  /** Words for the name of the session's branch in place of `name`, such as the first ones of its task. */
   branchHint?: SessionName;
   /**
    * Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
@@ -6662,17 +6638,6 @@ export interface NewSessionProcess {
   isAgent?: boolean;
   columns?: TerminalColumns;
   rows?: TerminalRows;
-}
-
-/** Request body for creating a pull request from the workspace of a session. */
-export interface NewSessionPullRequest {
-  title: GithubTitle;
-  /** Text in Markdown. */
-  body?: GithubText;
-  /** Branch that the changes are for. By default the one that the session began with. */
-  base?: GitReference;
-  /** Whether it is not ready for review yet. */
-  draft?: boolean;
 }
 
 /** Request body for creating or replacing a single sign-on provider. */
@@ -6961,8 +6926,7 @@ export interface PermissionRequested {
 export interface PermissionRule {
   /** ID of the rule. */
   id: Uuid;
-  /** The registered repository. Absent for one of the GitHub integration. */
-  repositoryId?: RepositoryId;
+  repositoryId: RepositoryId;
   /** Name of the repository when the rule was created. */
   repositoryName: string;
   agentType: AgentType;
@@ -7265,9 +7229,7 @@ export interface Project {
   metadata: Record<string, unknown>;
   /** Agent type of new sessions, unless they name another one. */
   agentType?: AgentType;
-  /** Repository of new sessions, unless they name another one. */
-  repository?: RepositoryReference;
-  /** Registered repository of new sessions, unless they name another one. A project has this or `repository`. */
+  /** Registered repository of new sessions, unless they name another one. */
   source?: SourceReference;
   /** Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names. */
   settings?: SettingValues;
@@ -7302,9 +7264,9 @@ export interface ProjectPatch {
   metadata?: Record<string, unknown>;
   /** New agent type of new sessions; null for none. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it. */
   agentType?: AgentType | null;
-  /** New repository of new sessions; null for none. */
+  /** Short form of `source` for a repository at GitHub; null for none. */
   repository?: RepositoryReference | null;
-  /** New registered repository of new sessions; null for none. Setting this or `repository` removes the other one. */
+  /** New registered repository of new sessions; null for none. Excludes `repository`. */
   source?: SourceReference | null;
   /** New mode, model and other options of new sessions; null for none. Replaces the previous ones as a whole. */
   settings?: SettingValues | null;
@@ -7921,7 +7883,17 @@ export interface RepositoryPatch {
   acceptedVersions?: AcceptedVersions;
 }
 
-/** A repository that a session begins with. */
+/**
+ * A repository at GitHub, as a short form of a `SourceReference`.
+ *
+ * The gateway looks it up through the tenant's GitHub integration, and registers it unless it is registered. That needs no
+ * `integration:manage`. The new repository is named `owner/name`, has no credential and no commands, and is not trusted. The request fails
+ * with `INTEGRATION_NOT_CONNECTED` if GitHub is not connected, with `NOT_FOUND` if the repository or `ref` does not exist, and with
+ * `CONFLICT` if the tenant cannot register more `repositories`.
+ *
+ * A project or an import can name a repository before GitHub is connected. Its location then has the server `github.invalid`, until it is
+ * used with a connection.
+ */
 export interface RepositoryReference {
   owner: RepositoryOwner;
   name: RepositoryName;
@@ -9088,8 +9060,6 @@ export interface Session {
    * fork has this field, and only if there are any.
    */
   missingFolders?: WorkspacePath[];
-  /** Repository at GitHub that is in the workspace. Absent if the session began without one, or with `source`. */
-  repository?: SessionRepository;
   /** Registered repository that is in the workspace. Absent if the session began without one. */
   source?: SessionSource;
   /** Size of the changes against the merge base, as of the newest checkpoint. Absent if there is none. */
@@ -9385,37 +9355,6 @@ export interface SessionPullRequest {
   merge?: MergeStatus;
 }
 
-/**
- * The repository that a session began with.
- *
- * Commits name the member who created the session. The gateway's git proxy adds the token of GitHub until the session is archived or
- * deleted. It also serves SSH remotes, because SSH keys are not supported. Other repositories are reached without the token. Those of the
- * same owner are rejected if their names begin with the name of the session's repository.
- *
- * A session can push to, overwrite and delete the branches that it has created, and its own branch. That is `diminuendo/` and the first 8
- * characters of its ID, or a name from its task if the repository is registered. The gateway rejects the whole push if it has another
- * branch, the default branch, a tag, any other ref, push options, or more than 20 branches. A fork does not own the branches of its parent,
- * and an imported session does not own those that it created before the export.
- *
- * A pull request is made from the checked-out branch if that is new at GitHub or the session has created it, and otherwise from the
- * session's own branch. A session that began with a tag has to name a branch as `base`.
- */
-export interface SessionRepository {
-  owner: RepositoryOwner;
-  name: RepositoryName;
-  /** Branch or tag that was checked out. */
-  ref: GitReference;
-  /**
-   * `cloning` until the workspace contains the repository. Turns can be sent before; the agent starts afterwards. If cloning has `failed`, the
-   * next turn tries again.
-   */
-  state: "cloning" | "ready" | "failed";
-  /** Progress of cloning in percent. */
-  progress?: number;
-  /** Reason why cloning has failed. */
-  message?: ErrorMessage;
-}
-
 /** Limits that an automation or a review has set for a session. They cannot be changed, and forks inherit them. */
 export interface SessionRestrictions {
   /** Present if the session's programs can fetch, but not push. */
@@ -9473,7 +9412,17 @@ export interface SessionSize {
   state: WorkspaceState;
 }
 
-/** The registered repository that a session began with. */
+/**
+ * The registered repository that a session began with.
+ *
+ * Commits name the member who created the session. The gateway's git proxy adds the repository's token until the session is archived or
+ * deleted. It also serves SSH remotes, because SSH keys are not supported. Other repositories are reached without the token. Those of the
+ * same owner are rejected if their names begin with the name of the session's repository.
+ *
+ * A session can push to, overwrite and delete its own `branch` and the branches that it has created. The gateway rejects the whole push if
+ * it has another branch, the default branch, a tag, any other ref, push options, or more than 20 branches. A fork does not own the branches
+ * of its parent, and an imported session does not own those that it created before the export.
+ */
 export interface SessionSource {
   repositoryId: RepositoryId;
   kind: RepositoryKind;
@@ -11074,17 +11023,11 @@ export interface TurnRequest {
   visibility?: SessionVisibility;
   /** Project that the session belongs to. */
   projectId?: ProjectId;
-  /**
-   * Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is
-   * not connected, and with `NOT_FOUND` if the repository does not exist.
-   */
+  /** Short form of `source` for a repository at GitHub. By default the session has the repository of its project; null for none. */
   repository?: RepositoryReference | null;
   /** Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project. */
   source?: SourceReference;
-  /**
-   * Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered
-   * repository has its own branch.
-   */
+  /** Words for the name of the session's branch in place of `name`, such as the first ones of its task. */
   branchHint?: SessionName;
   /**
    * Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the

@@ -1,3 +1,4 @@
+import { hash, randomUUID } from "node:crypto";
 import { closeSync, existsSync, mkdirSync, openSync, renameSync, statSync, writeFileSync, writeSync } from "node:fs";
 import { dirname } from "node:path";
 import Database from "better-sqlite3";
@@ -164,12 +165,14 @@ export function openForWriting(path: string, kind: DatabaseKind, migrations: rea
   return new OpenDatabase(path, database, LOG_BYTES[kind], hooks);
 }
 
-/** Adds the functions that the statements and triggers of a registry call. */
+/** Adds the functions that the statements, triggers and migrations of a registry call. */
 export function addFunctions(database: Database.Database): void {
   const contains = (text: unknown, words: unknown) => (containsWords(String(text), String(words)) ? 1 : 0);
   database.function(CONTAINS_WORDS, { deterministic: true }, contains);
   database.function("name_terms", { deterministic: true }, (name) => JSON.stringify(nameTerms(String(name))));
   database.function("suffixes_of", { deterministic: true }, (term) => JSON.stringify(termSuffixes(String(term))));
+  database.function("sha256_hex", { deterministic: true }, (text) => hash("sha256", String(text)));
+  database.function("random_uuid", () => randomUUID());
 }
 
 /** Allows sorting and rolling back while the disk is full. */

@@ -235,7 +235,7 @@ test("the changes of a read-only agent become one pull request, and no changes n
     { title: "Greet everybody", url: run.github?.url, body: expect.stringMatching(/-->\n\nAs @\u200bada asked.$/) },
   ]);
   const git = (...args: string[]) => execFileSync("git", args, { cwd: github.pathOf("acme", "website"), encoding: "utf8" });
-  const branch = `diminuendo/${run.sessionId?.slice(0, 8)}`;
+  const branch = git("for-each-ref", "--format=%(refname)", `refs/heads/diminuendo/*-${run.sessionId?.slice(0, 8)}`).trim();
   expect([git("show", `${branch}:greeting`), git("log", "--format=%s", "main")]).toEqual(["Hello\n", "First commit\n"]);
   await threads.send("push", { ref: `refs/heads/${branch}`, after: git("rev-parse", branch).trim() });
   await threads.send("pull_request", { action: "opened", pull_request: pulls.map(pullView)[0] });

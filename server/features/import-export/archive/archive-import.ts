@@ -48,7 +48,7 @@ export interface SessionBatch {
 }
 
 const VALIDATORS: Readonly<Record<ListName, Validator>> = {
-  projects: validators.Project,
+  projects: validators.ArchivedProject,
   repositories: validators.ArchivedRepository,
   files: validators.ArchivedFile,
   skills: validators.ArchivedSkill,

@@ -8,7 +8,6 @@ import type {
   ArchivedLink,
   ArchivedSession,
   DurableEvent,
-  SessionRepository,
   SessionSource,
 } from "../../../../generated/gateway/types.ts";
 import { wellFormedJson } from "../../../../packages/event-log/well-formed-json.ts";
@@ -21,7 +20,6 @@ import { readPlacedSkills } from "../../../files/workspace/placed-skills.ts";
 import { BaselinePack } from "../../../files/workspace/versions/baseline-pack.ts";
 import { PrivatePaths } from "../../../files/workspace/versions/private-paths.ts";
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
-import { toSourceFields } from "../../../sessions/clone-source.ts";
 import { versionBlobs } from "../../../sessions/git/checkpoint-files.ts";
 import { ALTERNATES, STORED_LFS_CONTENT } from "../../../sessions/git/checkpoint-store.ts";
 import { storedLfsHashes } from "../../../sessions/git/lfs-content.ts";
@@ -131,24 +129,17 @@ export async function exportSession(record: SessionRecord, options: SessionExpor
 
 function described(record: SessionRecord): Omit<ArchivedSession, "emptyFolders" | "baseline"> {
   const { id, name, agentType, projectId, metadata, archived, cwd, createdBy, createdAt, updatedAt } = record;
-  const { repository, source } = toSourceFields(record.source);
   return {
     ...{ id, name, agentType, metadata, archived },
-    ...omitUndefined({ projectId: projectId ?? undefined, cwd: cwd ?? undefined, repository: repository ? atRest(repository) : undefined }),
+    ...omitUndefined({ projectId: projectId ?? undefined, cwd: cwd ?? undefined }),
     ...accessFields(record),
     ...omitNull({ instructions: record.instructions, restrictions: record.restrictions }),
-    ...(source === null ? {} : { source: sourceAtRest(source) }),
+    ...(record.source && { source: sourceAtRest(record.source) }),
     ...{ createdBy, createdAt: new Date(createdAt).toISOString(), updatedAt: new Date(updatedAt).toISOString() },
   };
 }
 
 /** Returns the repository of a copied session. If it is not cloned completely, the next turn clones it. */
-export function atRest({ owner, name, ref, state }: SessionRepository): SessionRepository {
-  if (state === "ready") return { owner, name, ref, state };
-  return { owner, name, ref, state: "failed", message: NOT_CLONED };
-}
-
-/** Like `atRest`, for a registered repository. */
 export function sourceAtRest(given: SessionSource): SessionSource {
   // `head` is left out, because an archive must not choose a branch to push to.
   const { repositoryId, kind, name, ref, remote, pullRequest, branch, includeUncommitted, state, forkCommit, isBaseInferred } = given;

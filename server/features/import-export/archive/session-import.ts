@@ -23,7 +23,7 @@ import { checkedJson } from "./checked-json.ts";
 import { GIT_CONFIG_BYTES, harmlessConfig, isGitConfig, isGitSetting } from "./git-settings.ts";
 import type { ListedEntries } from "./listed-entries.ts";
 import { type AppendEvent, buildLog } from "./session-builder.ts";
-import { atRest, sourceAtRest } from "./session-export.ts";
+import { sourceAtRest } from "./session-export.ts";
 import { type ImportContext, LAST_TIME, type ReadSession, type SessionSource } from "./session-source.ts";
 
 const SESSION_FOLDER = /^sessions\/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})\//;
@@ -77,7 +77,7 @@ class SessionImport {
       const record = await buildLog(draft, (append) => this.#readLog(append));
       await this.#extractFiles(id, described, names);
       ids.take(id);
-      return { originalId, id, record, checkpoints: described.checkpoints };
+      return { originalId, id, record, checkpoints: described.checkpoints, repository: described.repository };
     } catch (error) {
       if (!(error instanceof TransferError)) throw error;
       tally.fail("sessions", this.#at, `${error.message} The session is left out.`);
@@ -95,7 +95,7 @@ class SessionImport {
   }
 
   #recordOf(id: string, described: ArchivedSession): SessionRecord {
-    const { name, agentType, projectId, metadata, archived, cwd = null, repository = null, createdBy, emptyFolders, baseline } = described;
+    const { name, agentType, projectId, metadata, archived, cwd = null, createdBy, emptyFolders, baseline } = described;
     if (described.id.toLowerCase() !== this.#originalId) throw new TransferError("The ID does not match the name of the entry.");
     for (const path of emptyFolders) checkPath(this.#names.workspace + path);
     for (const { path } of described.links ?? []) checkPath(this.#names.workspace + path);
@@ -113,7 +113,7 @@ class SessionImport {
       ...{ name, agentType, metadata, cwd, projectId: projectId?.toLowerCase() ?? null },
       instructions: described.instructions ?? null,
       restrictions: described.restrictions ?? null,
-      source: described.source === undefined ? repository && atRest(repository) : sourceAtRest(described.source),
+      source: described.source === undefined ? null : sourceAtRest(described.source),
       createdBy: this.#context.keepsAuthors ? createdBy : this.#context.userId,
       visibility: this.#context.chosenVisibility === "private" ? ("private" as const) : visibility,
       members: this.#context.keepsAuthors ? (described.members ?? []) : [],

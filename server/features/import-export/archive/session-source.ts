@@ -1,4 +1,4 @@
-import type { ArchivedCheckpoints, SessionVisibility } from "../../../../generated/gateway/types.ts";
+import type { ArchivedCheckpoints, ArchivedGithubRepository, SessionVisibility } from "../../../../generated/gateway/types.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import type { SessionIds } from "./session-ids.ts";
@@ -41,6 +41,8 @@ export interface ReadSession {
   readonly record: SessionRecord | null;
   /** Contents of the pack that waits in that folder. */
   readonly checkpoints?: ArchivedCheckpoints | undefined;
+  /** Its repository at GitHub, if the archive has no `source`. */
+  readonly repository?: ArchivedGithubRepository | undefined;
   /** Whether an earlier attempt of the import has added it, so that its omitted parts belong in the report. */
   readonly isRecounted?: boolean;
   readonly log?: LogOrigin;

@@ -10,7 +10,7 @@ import { insertAutomation } from "../../automations/automation-store.ts";
 import { unlimitedAgents } from "../../automations/check-cost-limit.ts";
 import { checkDefinition } from "../../automations/check-definition.ts";
 import { hasProject } from "../../settings/projects/project-checks.ts";
-import { projectDefaults } from "../../settings/projects/project-defaults.ts";
+import { projectAgent } from "../../settings/projects/project-defaults.ts";
 import { TransferError } from "../transfer-error.ts";
 import { type ArchivePart, type ImportContext, isInCatalogue, timeIn } from "./archive-part.ts";
 
@@ -31,8 +31,7 @@ export const automations: ArchivePart<"automations"> = {
   async importer(context) {
     const { storage, tenantId, membership, by, sessions, now } = context;
     const { automations: store, webhooks } = context.automations;
-    const defaultAgent = async (_: string, projectId: string) =>
-      (await projectDefaults(context.configStore, tenantId, projectId)).agentType;
+    const defaultAgent = (_: string, projectId: string) => projectAgent(context.configStore, tenantId, projectId);
     let count = (await store.list(tenantId, Number.MAX_SAFE_INTEGER, LIMITS.automations)).length;
     return async (item, { warn }) => {
       requirePermission(membership, "automation:write");

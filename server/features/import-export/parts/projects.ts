@@ -5,6 +5,7 @@ import { omitUndefined } from "../../../core/util/objects.ts";
 import { storeActor } from "../../settings/config-caller.ts";
 import { listRecords, readRecord, writeRecord } from "../../settings/indexed-records.ts";
 import { projectPlaces } from "../../settings/projects/projects-operations.ts";
+import { storedProject } from "../../settings/projects/stored-project.ts";
 import { TransferError } from "../transfer-error.ts";
 import { type ArchivePart, isInCatalogue } from "./archive-part.ts";
 
@@ -14,21 +15,21 @@ export const projects: ArchivePart<"projects"> = {
   name: "projects",
   keyOf: ({ id }) => canonicalId(id),
 
-  async export({ configStore, tenantId, membership }) {
+  async export({ configStore, githubRepositories, tenantId, membership }) {
     if (!(await configStore.mayHaveEntries())) return [];
     const tenant = await configStore.tenant(tenantId);
     const found: Project[] = [];
     let cursor: string | undefined;
     do {
       const { records, nextCursor } = await listRecords(tenant, projectPlaces(membership), PAGE, cursor);
-      found.push(...records.map(({ value }) => known(value as Project)));
+      for (const entry of records) found.push(known((await storedProject(tenant, tenantId, entry, githubRepositories)).project));
       cursor = nextCursor ?? undefined;
     } while (cursor !== undefined);
     return found;
   },
 
   async importer(context) {
-    const { configStore, tenantId, membership, authorOf } = context;
+    const { configStore, githubRepositories, repositoryIds, tenantId, membership, by, authorOf } = context;
     const tenant = await configStore.tenant(tenantId);
     const places = projectPlaces(membership);
     return async (item, { warn }) => {
@@ -39,31 +40,25 @@ export const projects: ArchivePart<"projects"> = {
       if (!ProjectsCreate_body(project)) throw new TransferError("The metadata or settings of the project are too large.");
       if (agentType !== undefined && !(await isInCatalogue(context, agentType))) warn(`This gateway has no agent "${agentType}".`);
       context.projects.add(id);
-      return () => writeRecord(tenant, places, id, project, 0, storeActor(membership));
+      return async () => {
+        const { repository, source: given } = item;
+        const source = given
+          ? { ...given, repositoryId: repositoryIds.get(canonicalId(given.repositoryId)) ?? given.repositoryId }
+          : repository && (await githubRepositories.register(repository, { tenantId, userId: by.userId, actor: by.origin }));
+        await writeRecord(tenant, places, id, { ...project, ...(source && { source }) }, 0, storeActor(membership));
+      };
     };
   },
 };
 
 /** Returns the fields of a project in a fixed order, and no others. */
-function known({
-  id,
-  name,
-  description,
-  metadata,
-  agentType,
-  repository,
-  source,
-  settings,
-  createdAt,
-  createdBy,
-  updatedAt,
-}: Project): Project {
+function known({ id, name, description, metadata, agentType, source, settings, createdAt, createdBy, updatedAt }: Project): Project {
   return {
     id,
     name,
     description,
     metadata,
-    ...omitUndefined({ agentType, repository, source, settings }),
+    ...omitUndefined({ agentType, source, settings }),
     createdAt,
     createdBy,
     updatedAt,

@@ -9,7 +9,7 @@ import type { SessionsService } from "../../../sessions/api/sessions-service.ts"
 import type { OwnerCalls } from "../../../sessions/directory/owner-calls.ts";
 import type { Broadcaster } from "../../../sessions/log/broadcaster.ts";
 import type { ConfigStore } from "../../settings/config-store.ts";
-import { projectDefaults } from "../../settings/projects/project-defaults.ts";
+import { projectAgent } from "../../settings/projects/project-defaults.ts";
 import type { IntegrationsService } from "../integrations-service.ts";
 import { type Channel, RejectedError } from "./channel.ts";
 import { ConversationStore } from "./conversation-store.ts";
@@ -59,7 +59,7 @@ export function openConversations(
   });
   const { agentType, projectId } = settings;
   const agentOf = async () => {
-    const ofProject = projectId === undefined ? undefined : (await projectDefaults(parts.configStore, tenantId, projectId)).agentType;
+    const ofProject = projectId === undefined ? undefined : await projectAgent(parts.configStore, tenantId, projectId);
     return agentType ?? ofProject ?? (await catalogues.of(tenantId)).defaultType();
   };
   return new Conversations({

@@ -2,6 +2,7 @@ import type { Project } from "../../../../generated/gateway/types.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
 import type { ConfigStore } from "../config-store.ts";
 import { projectNamespace } from "../namespaces.ts";
+import { type ProjectRepositories, storedProject } from "./stored-project.ts";
 
 /**
  * Returns what new sessions of a project have unless they specify otherwise; nothing if the project does not exist.
@@ -12,9 +13,17 @@ export async function projectDefaults(
   store: Pick<ConfigStore, "tenant">,
   tenantId: string,
   projectId: string,
-): Promise<Pick<Project, "agentType" | "repository" | "source" | "settings">> {
+  repositories: ProjectRepositories,
+): Promise<Pick<Project, "agentType" | "source" | "settings">> {
   const tenant = await store.tenant(tenantId);
   const { entry } = await tenant.read(projectNamespace(tenantId, projectId), "project");
-  const { agentType, repository, source, settings } = (entry?.value ?? {}) as Partial<Project>;
-  return omitUndefined({ agentType, repository, source, settings });
+  if (!entry) return {};
+  const { agentType, source, settings } = (await storedProject(tenant, tenantId, entry, repositories)).project;
+  return omitUndefined({ agentType, source, settings });
+}
+
+/** Returns the agent type of a project's new sessions, if it has one. @throws GatewayError CONFIG_UNAVAILABLE */
+export async function projectAgent(store: Pick<ConfigStore, "tenant">, tenantId: string, projectId: string): Promise<string | undefined> {
+  const { entry } = await (await store.tenant(tenantId)).read(projectNamespace(tenantId, projectId), "project");
+  return (entry?.value as Project | undefined)?.agentType;
 }

@@ -1,5 +1,4 @@
 import { isDeepStrictEqual } from "node:util";
-import type { Entry } from "#concordance-client";
 import type * as rest from "../../../../generated/gateway/operations.ts";
 import type { Project } from "../../../../generated/gateway/types.ts";
 import type { Catalogues } from "../../../agents/catalogue.ts";
@@ -11,17 +10,19 @@ import { checkPreconditions, created, found, isWriteConflict, retryOnConflict, v
 import { omitUndefined } from "../../../core/util/objects.ts";
 import { isoTime } from "../../../core/util/text.ts";
 import { type Approvers, modeChoices } from "../../../sessions/approvers.ts";
-import { checkRepositoryChoice } from "../../../sessions/session-repositories.ts";
+import { chosenSource } from "../../../sessions/session-repositories.ts";
 import { storeActor } from "../config-caller.ts";
 import type { ConfigStore } from "../config-store.ts";
 import { listRecords, type RecordPlaces, readRecord, removeRecord, writeRecord } from "../indexed-records.ts";
 import { projectNamespace, projectsNamespace } from "../namespaces.ts";
 import type { TenantConfiguration } from "../tenant-configuration.ts";
+import { type ProjectRepositories, storedProject } from "./stored-project.ts";
 
 export interface ProjectsOperationsOptions extends Pick<ModuleContext, "now"> {
   readonly store: ConfigStore;
   readonly catalogues: Catalogues;
   readonly approvers: Pick<Approvers, "admit">;
+  readonly repositories: ProjectRepositories;
 }
 
 /** `/api/v1/projects` */
@@ -33,8 +34,11 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
   }
 
   async list({ limit, cursor }: rest.ProjectsListInput, { membership }: Call) {
-    const { records, nextCursor } = await listRecords(await this.#tenant(membership), projectPlaces(membership), limit, cursor);
-    return { status: 200, body: { items: records.map(toProject), nextCursor } } as const;
+    const tenant = await this.#tenant(membership);
+    const { records, nextCursor } = await listRecords(tenant, projectPlaces(membership), limit, cursor);
+    const items: Project[] = [];
+    for (const entry of records) items.push((await storedProject(tenant, membership.tenantId, entry, this.#options.repositories)).project);
+    return { status: 200, body: { items, nextCursor } } as const;
   }
 
   async create({ body }: rest.ProjectsCreateInput, call: Call) {
@@ -43,12 +47,12 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
     const tenant = await this.#tenant(membership);
     const places = projectPlaces(membership);
     const at = isoTime(this.#options.now());
-    const { name, description, metadata = {}, agentType, repository, source, settings } = body;
+    const { name, description, metadata = {}, agentType, settings } = body;
     checkSettingFields(settings);
-    checkRepositoryChoice(body);
     if (agentType !== undefined) (await this.#options.catalogues.of(membership.tenantId, agentType)).check(agentType);
     await this.#admitMode(membership, settings, undefined);
-    const defaults = omitUndefined({ agentType, repository, source, settings });
+    const source = (await chosenSource(body, (repository) => this.#options.repositories.expandForProject(repository, call))) ?? undefined;
+    const defaults = omitUndefined({ agentType, source, settings });
     const project: Project = { id, name, description, metadata, ...defaults, createdAt: at, createdBy: membership.userId, updatedAt: at };
     try {
       return created(`projects/${id}`, await writeRecord(tenant, places, id, project, 0, storeActor(membership)), project);
@@ -56,33 +60,34 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
       // A request with the same key has created it, before the gateway was killed.
       const existing = isWriteConflict(error) ? await readRecord(tenant, places, id) : null;
       if (existing === null) throw error;
-      return created(`projects/${id}`, existing.version, toProject(existing));
+      const stored = await storedProject(tenant, membership.tenantId, existing, this.#options.repositories);
+      return created(`projects/${id}`, stored.version, stored.project);
     }
   }
 
   async read({ projectId }: rest.ProjectsReadInput, { membership }: Call) {
-    return respondWith(await find(await this.#tenant(membership), projectPlaces(membership), projectId));
+    const { version, project } = await this.#find(membership, projectId);
+    return versioned(version, project);
   }
 
-  async update({ projectId: id, body, ...preconditions }: rest.ProjectsUpdateInput, { membership }: Call) {
+  async update({ projectId: id, body, ...preconditions }: rest.ProjectsUpdateInput, call: Call) {
+    const { membership } = call;
     const tenant = await this.#tenant(membership);
     const places = projectPlaces(membership);
-    const { name, description, metadata, agentType, repository, source, settings } = body;
+    const { name, description, metadata, agentType, settings } = body;
     checkSettingFields(settings);
-    checkRepositoryChoice(body);
     if (agentType != null) (await this.#options.catalogues.of(membership.tenantId, agentType)).check(agentType);
-    const replaced = repository != null || source != null ? { repository: null, source: null } : {};
-    const changes = { ...replaced, ...omitUndefined({ name, description, metadata, agentType, repository, source, settings }) };
     return retryOnConflict(async () => {
-      const before = await find(tenant, places, id);
+      const before = await this.#find(membership, id);
       checkPreconditions(preconditions, before.version, "project");
-      if (settings !== undefined) await this.#admitMode(membership, settings ?? undefined, toProject(before).settings);
-      const changed = Object.entries({ ...toProject(before), ...changes, updatedAt: isoTime(this.#options.now()) });
+      if (settings !== undefined) await this.#admitMode(membership, settings ?? undefined, before.project.settings);
+      const source = await chosenSource(body, (repository) => this.#options.repositories.expandForProject(repository, call));
+      const changes = omitUndefined({ name, description, metadata, agentType, source, settings });
+      const changed = Object.entries({ ...before.project, ...changes, updatedAt: isoTime(this.#options.now()) });
       const project = Object.fromEntries(changed.filter(([, value]) => value !== null));
       // The version also prevents that a project is created again that was deleted meanwhile.
-      return respondWith(
-        await tenant.set(places.namespaceOf(id), places.key, project, { cas: before.version, actor: storeActor(membership) }),
-      );
+      const entry = await tenant.set(places.namespaceOf(id), places.key, project, { cas: before.version, actor: storeActor(membership) });
+      return versioned(entry.version, entry.value as Project);
     });
   }
 
@@ -90,11 +95,18 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
     const tenant = await this.#tenant(membership);
     const places = projectPlaces(membership);
     await retryOnConflict(async () => {
-      const { version } = await find(tenant, places, id);
+      const { version } = found(await readRecord(tenant, places, id), "project");
       checkPreconditions(preconditions, version, "project");
       await removeRecord(tenant, places, id, version, storeActor(membership));
     });
     return { status: 204 } as const;
+  }
+
+  /** @throws GatewayError NOT_FOUND, CONFIG_UNAVAILABLE */
+  async #find(membership: Membership, id: string) {
+    const tenant = await this.#tenant(membership);
+    const entry = found(await readRecord(tenant, projectPlaces(membership), id), "project");
+    return storedProject(tenant, membership.tenantId, entry, this.#options.repositories);
   }
 
   #tenant({ tenantId }: Membership): Promise<TenantConfiguration> {
@@ -111,18 +123,4 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
 /** Returns the location of the projects of a caller's tenant. */
 export function projectPlaces({ tenantId }: Membership): RecordPlaces {
   return { index: projectsNamespace(tenantId), namespaceOf: (id) => projectNamespace(tenantId, id), key: "project" };
-}
-
-/** @throws GatewayError NOT_FOUND, CONFIG_UNAVAILABLE */
-async function find(tenant: TenantConfiguration, places: RecordPlaces, id: string): Promise<Entry> {
-  return found(await readRecord(tenant, places, id), "project");
-}
-
-function respondWith(entry: Entry) {
-  return versioned(entry.version, toProject(entry));
-}
-
-/** Only this class writes these entries, so the value is valid. */
-function toProject({ value }: Entry): Project {
-  return value as Project;
 }

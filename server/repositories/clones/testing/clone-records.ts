@@ -20,9 +20,9 @@ export function recordOf(id: string, fields: Partial<SessionRecord> = {}): Sessi
   return { ...newRecord(id, given, 1), source: SOURCE, ...fields };
 }
 
-/** Returns the fields of a session on a repository of the GitHub integration. */
+/** Returns the fields of a session that borrows from another mirror than its repository's. */
 export function atGithub(state: SessionSource["state"]): Pick<SessionRecord, "source"> {
-  return { source: { owner: "acme", name: "site", ref: "main", state } };
+  return { source: { ...SOURCE, kind: "github", mirror: "github-site", state } };
 }
 
 export function remoteOf(location: string, fields: Partial<Remote> = {}): Remote {

@@ -1,21 +1,22 @@
-import type { RepositoryReference, SessionRepository } from "../../../../generated/gateway/types.ts";
+import type { RepositoryReference } from "../../../../generated/gateway/types.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { NotInstalledError } from "./app/app-errors.ts";
 import type { GithubIntegration } from "./github-integration.ts";
+import type { Repository } from "./github-login.ts";
 import { repositoryRequest } from "./repository-request.ts";
 
-/** Finds a repository at GitHub, and the branch or tag to check out. @throws GatewayError NOT_FOUND; errors of GitHub */
+/** Returns the present name of a repository at GitHub, and checks its branch or tag. @throws GatewayError NOT_FOUND; errors of GitHub */
 export async function findRepository(
   github: Pick<GithubIntegration, "ask">,
   tenantId: string,
   { owner, name, ref }: RepositoryReference,
-): Promise<SessionRepository> {
+): Promise<Repository> {
   const at = (owner: string, name: string) =>
     repositoryRequest((request) => github.ask(tenantId, { owner, name }, request), { owner, repo: name });
   const found = await at(owner, name)("GET .", {}).catch(namingRepository);
   // A repository that was renamed is found under its old name, too.
-  const repository = { owner: found.owner.login, name: found.name, ref: ref ?? found.default_branch, state: "cloning" } as const;
-  if (repository.ref === found.default_branch) return repository;
+  const repository = { owner: found.owner.login, name: found.name };
+  if (ref === undefined || ref === found.default_branch) return repository;
   for (const kind of ["heads", "tags"]) {
     const matching = await at(repository.owner, repository.name)("GET ./git/matching-refs/{ref}", { ref: `${kind}/${ref}` });
     if (matching.some((each) => each.ref === `refs/${kind}/${ref}`)) return repository;

@@ -142,13 +142,6 @@ test("a pull request is made of the commits in a workspace, without running anyt
   const workspace = agents.context?.workspace ?? "";
   const git = (...args: string[]) => run("git", [...IDENTITY, ...args], { cwd: workspace });
   const path = `/sessions/${session.id}`;
-  expect((await call("GET", `${path}/repository`)).body).toMatchObject({
-    owner: "acme",
-    name: "website-next",
-    ref: "main",
-    branch: "main",
-  });
-
   const marker = join(gateway.dataDir, "marker");
   await writeFile(join(workspace, ".git/config"), `\n[core]\n\tfsmonitor = touch ${marker}\n\tsshCommand = touch ${marker}\n`, {
     flag: "a",
@@ -157,18 +150,19 @@ test("a pull request is made of the commits in a workspace, without running anyt
   await writeFile(join(workspace, ".git/hooks/pre-push"), `#!/bin/sh\ntouch ${marker}\n`, { mode: 0o755 });
   await run("git", ["-c", "core.fsmonitor=false", ...IDENTITY, "commit", "-q", "--allow-empty", "-m", "Change"], { cwd: workspace });
 
-  const created = await call<GithubPullRequest>("POST", `${path}/pull-request`, { title: "Change it" });
-  const branch = `diminuendo/${session.id.slice(0, 8)}`;
-  expect(created).toMatchObject({ status: 201, body: { title: "Change it", head: branch, base: "main" } });
-  expect(await creations(call)).toMatchObject([{ type: "pull_request.created", data: { number: created.body.number } }]);
+  const propose = async (body: object) =>
+    call("PUT", `${path}/pull-request`, { commit: (await git("rev-parse", "HEAD")).stdout.trim(), ...body });
+  const created = await propose({ title: "Change it" });
+  const branch = session.source?.branch ?? "";
+  expect(created).toMatchObject({ status: 200, body: { title: "Change it", head: branch, base: "main" } });
   const { stdout } = await run("git", ["log", "-1", "--format=%s", branch], { cwd: github.pathOf("acme", "website") });
   expect(stdout).toBe("Change\n");
   await expect(run("ls", [marker])).rejects.toThrow();
   await run("git", ["branch", "next", "main"], { cwd: github.pathOf("acme", "website") });
-  const elsewhere = await call<GithubPullRequest>("POST", `${path}/pull-request`, { title: "Change it there", base: "next" });
+  const elsewhere = await propose({ title: "Change it there", base: "next" });
   expect(elsewhere.body).toMatchObject({ head: branch, base: "next" });
 
   await git("-c", "core.fsmonitor=false", "commit", "-q", "--amend", "--allow-empty", "-m", "Another change");
-  const refused = await call("POST", `${path}/pull-request`, { title: "Change it" });
-  expect(refused.body).toMatchObject({ code: "INVALID_STATE", detail: expect.stringContaining("other commits") });
+  const refused = await propose({ title: "Change it" });
+  expect(refused.body).toMatchObject({ code: "CONFLICT", detail: expect.stringContaining("other commits") });
 });

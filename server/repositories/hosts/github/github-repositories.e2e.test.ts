@@ -40,7 +40,7 @@ async function create(client: TestClient, repository: object): Promise<Session> 
 }
 
 const settled = (client: TestClient, id: string) =>
-  client.next("session_updated", ({ session }) => session.id === id && session.repository?.state !== "cloning");
+  client.next("session_updated", ({ session }) => session.id === id && session.source?.state !== "cloning");
 
 async function fileNames(folder: string): Promise<string[]> {
   return (await readdir(folder)).sort();
@@ -51,8 +51,8 @@ test("an agent works in a clone, fetches and pushes 20 MB, reaches no other repo
   await github.addRepository("acme", "website", { "README.md": "# Website\n", "src/index.html": "<p>Hello</p>\n" });
   await github.addRepository("acme", "secrets");
   const session = await create(client, REPOSITORY);
-  expect(session.repository).toEqual({ owner: "acme", name: "website-next", ref: "main", state: "cloning" });
-  expect((await settled(client, session.id)).session.repository).toEqual({ ...session.repository, state: "ready" });
+  expect(session.source).toMatchObject({ kind: "github", name: "acme/website-next", ref: "main", state: "cloning" });
+  expect((await settled(client, session.id)).session.source).toEqual({ ...session.source, state: "ready" });
 
   await client.join(session.id);
   const { turnId = "" } = await client.request({ type: "run_turn", sessionId: session.id, text: "go" }, "ack");
@@ -66,7 +66,7 @@ test("an agent works in a clone, fetches and pushes 20 MB, reaches no other repo
 
   // The large file is neither compressed nor left in the workspace, where each checkpoint and file version would copy it.
   await writeFile(join(workspace, "large"), randomBytes(20 * 1024 * 1024));
-  const push = "git checkout -qb change; git add large; git commit -qm 'Add a large file'; git push -q origin change; git checkout -q main";
+  const push = "git checkout -qb change; git add large; git commit -qm 'Add a large file'; git push -q origin change; git checkout -q -";
   await run("sh", ["-ec", push], { cwd: workspace, env: { ...env, GIT_CONFIG_PARAMETERS: "'core.compression=0' 'pack.window=0'" } });
   await writeFile(join(workspace, "README.md"), "# Better\n");
   const { stdout: pushed } = await run("git", ["log", "-1", "--format=%ae %s", "change"], { cwd: github.pathOf("acme", "website") });
@@ -111,12 +111,12 @@ test("a missing repository or branch is rejected at once, and a clone that fails
   }
   await run("mv", [github.pathOf("acme", "website"), github.pathOf("acme", "hidden")]);
   const { id } = await create(client, REPOSITORY);
-  const { repository } = (await settled(client, id)).session;
-  expect(repository).toMatchObject({
+  const { source } = (await settled(client, id)).session;
+  expect(source).toMatchObject({
     state: "failed",
     message: expect.stringMatching(/^Cloning failed\. The repository cannot be read\./),
   });
-  expect(repository?.message).not.toContain("/git/");
+  expect(source?.message).not.toContain("/git/");
   await run("mv", [github.pathOf("acme", "hidden"), github.pathOf("acme", "website")]);
   await client.request({ type: "run_turn", sessionId: id, text: "go" }, "ack");
   (await agents.next()).succeed();
@@ -141,7 +141,7 @@ test("a session that is deleted during its clone leaves nothing behind, and a re
       ),
     )
     .toBe(false);
-  expect((await settled(client, (await create(client, REPOSITORY)).id)).session.repository).toMatchObject({ state: "ready" });
+  expect((await settled(client, (await create(client, REPOSITORY)).id)).session.source).toMatchObject({ state: "ready" });
 });
 
 test("a gateway that is killed in the middle of a clone clones again", async () => {
@@ -159,7 +159,7 @@ test("a gateway that is killed in the middle of a clone clones again", async () 
   await gateway.restart();
   const state = async () => {
     const response = await fetch(`${gateway.url}/api/v1/sessions/${session.id}`);
-    return ((await response.json()) as Session).repository?.state;
+    return ((await response.json()) as Session).source?.state;
   };
   await expect.poll(state).toBe("ready");
   const folder = join(gateway.dataDir, "sessions", session.id);

@@ -13,8 +13,12 @@ const MAX_POLLS = 50;
 const isIdle = ({ state }: Landing) => ["landed", "held", "ready", "stopped"].includes(state);
 const summaryOf = ({ state, reason, message }: Landing) => [state, reason, message].filter(Boolean).join(": ");
 
-/** Starts a gateway for the repository of a host. It skips the time between polls, for one landing at a time. */
-export async function startHosted(host: TestHost, settings: object = {}) {
+/**
+ * Starts a gateway for the repository of a host. It skips the time between polls, for one landing at a time.
+ *
+ * @param dataDir of an earlier gateway, which has registered the repository
+ */
+export async function startHosted(host: TestHost, settings: object = {}, dataDir?: string) {
   const clone = await temporaryFolder();
   await git(clone, "clone", "-q", host.pushUrl, ".");
   /** Adds the commit of a colleague to a branch, and returns it. */
@@ -31,9 +35,12 @@ export async function startHosted(host: TestHost, settings: object = {}) {
   const now = () => Date.now() + skipped;
   const catalogue = new AgentCatalogue(landingAgents({ outlivesGateway: false }));
   const opening = vi.spyOn(JobRunner.prototype, "openTenant");
-  const api = landingClient(await startTestGateway({ catalogue, now, config: { integrationNetworks: ["127.0.0.1"] } }));
+  const api = landingClient(
+    await startTestGateway({ catalogue, now, ...(dataDir && { dataDir }), config: { integrationNetworks: ["127.0.0.1"] } }),
+  );
   await api.call("PUT", "/credentials/host", { value: host.token });
-  const registered = await api.post("/repositories", { kind: host.kind, location: host.location, credential: "host", ...settings });
+  const registration = { kind: host.kind, location: host.location, credential: "host", ...settings };
+  const registered = dataDir === undefined ? await api.post("/repositories", registration) : { id: "" };
 
   /** Waits until a landing needs a person or its next poll. */
   async function paused(sessionId: string): Promise<{ landing: Landing; jobId: string | undefined }> {
@@ -58,9 +65,12 @@ export async function startHosted(host: TestHost, settings: object = {}) {
     await expect.poll(async () => (await api.call<JobPage>("GET", "/jobs")).items.filter(isDue), { interval: 20 }).toEqual([]);
   }
 
-  /** Lands the work of a new session, up to the first read of its pull request. */
-  async function land(options: NewLanding = {}, { script = ADD_CALLER, repair = "true", repositoryId = registered.id } = {}) {
-    const id = await api.work(repositoryId, script, repair);
+  /** Lands the work of a session, by default a new one, up to the first read of its pull request. */
+  async function land(
+    options: NewLanding = {},
+    { script = ADD_CALLER, repair = "true", repositoryId = registered.id, sessionId = "" } = {},
+  ) {
+    const id = sessionId || (await api.work(repositoryId, script, repair));
     await api.land(id, options);
     expect(summaryOf((await paused(id)).landing)).toMatch(/^checking/);
     const session = () => api.call<Session>("GET", `/sessions/${id}`);

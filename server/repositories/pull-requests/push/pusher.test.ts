@@ -18,7 +18,7 @@ const OWN = "diminuendo/0123abcd";
 const { signal } = new AbortController();
 
 /** The server has `main` at the first of three commits. The workspace is also the store, and has checkpoints up to the second. */
-async function prepared(source: object | null = null) {
+async function prepared(source: object = { branch: OWN, ref: "v1" }) {
   const layout = new Layout(await temporaryFolder());
   const [workspace, url] = [layout.workspace(ID), join(layout.session(ID), "server")];
   await mkdir(workspace, { recursive: true });
@@ -29,7 +29,7 @@ async function prepared(source: object | null = null) {
     sh(workspace, `git update-ref refs/checkpoints/${head} $(git commit-tree -m c -p ${first} -p ${head} HEAD^{tree})`);
   await keep(second);
   const branches = new SessionBranches(layout, async () => undefined);
-  const record = { id: ID, source: source ? { repositoryId: "shop", ...source } : { owner: "acme", name: "shop", ref: "v1" } };
+  const record = { id: ID, source: { repositoryId: "shop", ...source } };
   const log = { whenPersisted: async () => undefined };
   const session = { record, log, deletion: null, besideTurns: (work: () => Promise<void>) => work() };
   const remote = { tenantId: "acme", kind: "github" };
@@ -108,9 +108,11 @@ test("nothing is pushed for an unknown commit, or for a base that is missing, th
   });
 });
 
-test("the preferred branch is created and updated, unless it is the base or the server rejects its name", async () => {
+test("the preferred branch is updated, unless it is the base or the server lacks it", async () => {
   const { first, second, third, url, branches, push, atServer } = await prepared();
-  expect(await push({ commit: second, preferred: "fix" })).toMatchObject({ branch: "fix", previous: undefined });
+  await sh(url, "git branch fix main");
+  await branches.set(ID, stub({ remote: {} }), "fix", first);
+  expect(await push({ commit: second, preferred: "fix" })).toMatchObject({ branch: "fix", previous: first });
   await sh(url, `git update-ref refs/heads/ahead $(git commit-tree -m theirs -p ${first} main^{tree})`);
   expect(await push({ commit: third, preferred: "fix", base: "ahead" })).toMatchObject({ branch: "fix", previous: second });
   expect(await push({ commit: second, preferred: "main/inner" })).toMatchObject({ branch: OWN, previous: undefined });

@@ -5,7 +5,6 @@ import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { reportStep } from "../../../core/request/progress.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
-import { isRegistered } from "../../../sessions/clone-source.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import type { Checkpoints } from "../../../sessions/git/checkpoints.ts";
 import { Git, GitError } from "../../../sessions/git/git.ts";
@@ -153,7 +152,10 @@ export class Pusher {
     if (base !== undefined) await checkBase(attempt, base);
     if (to !== undefined)
       return attempt.isOfProgram ? ((await this.#write(attempt, to.branch)) ?? taken(to.branch)) : this.#update(attempt, to.branch, false);
-    const pushed = preferred === null || [own, base].includes(preferred) ? null : await this.#writePreferred(attempt, preferred);
+    const pushed =
+      preferred !== null && ![own, base].includes(preferred) && attempt.branches.has(preferred)
+        ? await this.#write(attempt, preferred)
+        : null;
     return pushed ?? this.#writeOwn(attempt, own);
   }
 
@@ -164,14 +166,6 @@ export class Pusher {
     if (pushed !== null) return pushed;
     const refs = await listRefs(attempt.access, attempt.signal);
     return refs.branches.has(branch) && !attempt.branches.has(branch) ? this.#writeOwn({ ...attempt, ...refs }, stem) : taken(branch);
-  }
-
-  /** Like `#write`, but also returns null if the server does not permit the name. Creates the branch only in an unregistered source. */
-  async #writePreferred(attempt: Attempt, branch: string): Promise<Omit<Pushed, "commit"> | null> {
-    const { source } = attempt.session.record;
-    if (attempt.branches.has(branch)) return this.#write(attempt, branch);
-    if (source === null || isRegistered(source) || branch === source.ref) return null;
-    return this.#write(attempt, branch).catch(nullIfGitFails);
   }
 
   /** Returns null if the session must not write the branch, also if somebody else has just created it. */

@@ -2,13 +2,8 @@ import { type Fixture, type FixtureTenant, onceIfKept, oncePerTest, type Prepare
 import { checkout, clonedRepository } from "../../hosts/github/testing/github.fixture.ts";
 import type { MockPullRequest } from "../../hosts/github/testing/mock-github-pull-request.ts";
 
-async function commit(tenant: FixtureTenant) {
-  const { path } = await checkout(tenant);
-  return { path, body: { commit: (await tenant.call("Checkouts.read", { path })).commit } };
-}
-
 async function propose(tenant: FixtureTenant) {
-  const { path, body } = await commit(tenant);
+  const { path, body } = await checkout(tenant);
   const { number } = await tenant.call("SessionPullRequests.propose", { path, body });
   return { path, pull: (await clonedRepository(tenant)).pull(number) };
 }
@@ -41,7 +36,7 @@ async function commented(tenant: FixtureTenant) {
 
 export default {
   requests: {
-    SessionPullRequests: oncePerTest(commit),
+    SessionPullRequests: oncePerTest(checkout),
     "SessionPullRequests.read": prepared(),
     "SessionPullRequests.feedback": prepared(),
     "SessionPullRequests.requestReview": prepared(),

@@ -9,7 +9,6 @@ import { PrivatePaths } from "../../../files/workspace/versions/private-paths.ts
 import { restorePermissions } from "../../../files/workspace/versions/write-version.ts";
 import { writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { nullIfOutside, openInside } from "../../../files/workspace/workspace-path.ts";
-import { type CloneSource, isRegistered } from "../../clone-source.ts";
 import type { Checkpoint } from "../../git/checkpoint.ts";
 import type { CheckpointStore } from "../../git/checkpoint-store.ts";
 import { expectSuccess, Git, GitError, splitRecords } from "../../git/git.ts";
@@ -19,7 +18,7 @@ import { readHead } from "../../git/read-head.ts";
 import { adoptSessionBranch, type BranchNaming, sessionBranch } from "../../git/session-branch.ts";
 import { fields, isBelow, joined, openWorkTree } from "../../git/work-tree.ts";
 import type { SessionGit } from "../../session-git.ts";
-import { type SessionRecord, workspaceOf } from "../../session-record.ts";
+import { type SessionRecord, type StoredSource, workspaceOf } from "../../session-record.ts";
 import type { ForkedFiles } from "./forked-files.ts";
 import type { NewestCheckpoint } from "./forked-log.ts";
 
@@ -48,8 +47,7 @@ export interface RepositoryFork {
 }
 
 /** Returns the source of a fork, which has its own branch and repeats the set-up. Pure. */
-export function forkedSource(original: CloneSource, fork: SessionRecord, naming: BranchNaming | null): CloneSource {
-  if (!isRegistered(original)) return { owner: original.owner, name: original.name, ref: original.ref, state: "cloning" };
+export function forkedSource(original: StoredSource, fork: SessionRecord, naming: BranchNaming | null): StoredSource {
   const { progress: _progress, message: _message, isRenamed: _isRenamed, ...source } = original;
   return { ...source, branch: sessionBranch(fork.name, fork.id, naming), state: "cloning" };
 }

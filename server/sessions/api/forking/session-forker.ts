@@ -16,7 +16,6 @@ import { type Choices, chosenValues, wantedSettings } from "../../agent/settings
 import { readChoices } from "../../agent/settings/read-choices.ts";
 import { type Approvers, isMode, modeChoices } from "../../approvers.ts";
 import { creationEntry } from "../../audited-session.ts";
-import { isRegistered } from "../../clone-source.ts";
 import { type InitialScope, inheritedScope, isOnlyAuthor } from "../../credential-scope.ts";
 import type { SessionDirectory } from "../../directory/session-directory.ts";
 import { sessionNotFound } from "../../errors.ts";
@@ -142,7 +141,7 @@ export class SessionForker {
     } = { ...source.record, ...(filesOnly && { ...filesOnly, cwd: null }) };
     const chosen = wanted === undefined ? null : await this.#findSource(tenantId, source.record, wanted);
     const origin = chosen ?? source.record.source;
-    const naming = isRegistered(origin) ? await this.#options.repositories.branchNaming(tenantId, origin.repositoryId, userId) : null;
+    const naming = origin && (await this.#options.repositories.branchNaming(tenantId, origin.repositoryId, userId));
     const sourceOf = (fork: SessionRecord) => origin && forkedSource(origin, fork, naming);
     // A session without events has no database yet.
     const wasOtherAgent = untilSeq < source.log.committedSeq && (await isOfFormerAgent(this.#options.storage, source.record.id, untilSeq));

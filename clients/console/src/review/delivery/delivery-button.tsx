@@ -41,7 +41,6 @@ import {
   sendFeedback,
   stepAction,
 } from "../pull-request/steps.ts";
-import { originOf } from "../session-origin.ts";
 import { hasNewestCheckpoint, readBranch, recentBranch } from "../use-changes.ts";
 import { DeliveryDialog, OutcomeDialog } from "./delivery-dialog.tsx";
 import { type Run, runOf } from "./delivery-run.ts";
@@ -184,7 +183,7 @@ function useWork(session: Session, view: SessionView, outcome: object | undefine
   const [reloads, reload] = useReloads();
   const loading = useRef<object | null>(null);
   const isIdle = view.activeTurn === null;
-  const isCloned = (originOf(session)?.state ?? "ready") === "ready";
+  const isCloned = (session.source?.state ?? "ready") === "ready";
   // Updates of the pull request arrive at any time and change no file, so the button stays usable while they load.
   const workspaceEvents = view.workspaceEvents.filter(({ type }) => type !== "pull_request.updated");
   const moment = `${view.turns.length} ${lastChangeOf({ ...view, workspaceEvents })}`;

@@ -17,7 +17,7 @@ import { Checkbox } from "../../ui/form.tsx";
 import { Link } from "../../ui/link.tsx";
 import { useLoaded } from "../../ui/use-loaded.ts";
 import { branchOf, showBranch } from "../branch/branch-state.ts";
-import { originOf, shortHash } from "../session-origin.ts";
+import { shortHash } from "../session-origin.ts";
 import { Progress } from "../step-status.tsx";
 import { readBranch, readChanges } from "../use-changes.ts";
 import { AlsoPublished } from "./also-published.tsx";
@@ -130,8 +130,7 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
     setStep(other);
   };
   const name = isLanding ? "Land" : way === "push" && !pushBack ? "Push" : wayName(way, session);
-  const branch =
-    (isBack ? source?.head : way === "commit" ? changes.branch : (existing?.head ?? originOf(session)?.branch)) ?? changes.branch;
+  const branch = (isBack ? source?.head : way === "commit" ? changes.branch : (existing?.head ?? session.source?.branch)) ?? changes.branch;
   const target = (way === "pull_request" ? existing?.base : undefined) ?? source?.ref;
   const effect = isLanding
     ? `This approves the work. The gateway tests it with ${target}, lets the agent repair it, and merges it.`
@@ -182,11 +181,7 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
           )}
           {isLanding && needed.map((text) => text !== "message" && <DraftField key={text} name={text} texts={texts} />)}
           {step === "pull_request" && (
-            <ProposalFields
-              existing={existing}
-              texts={texts}
-              preset={{ base: originOf(session)?.ref, ...existing, ...run?.plan.proposal }}
-            />
+            <ProposalFields existing={existing} texts={texts} preset={{ base: session.source?.ref, ...existing, ...run?.plan.proposal }} />
           )}
           {step === "push" && source?.head !== undefined && (
             <Checkbox checked={pushBack} disabled={failure !== undefined} onChange={setPushBack}>

@@ -110,7 +110,7 @@ test("a session clones, fetches, pushes and gets a pull request, and neither key
   const { workspace = "", launchSettings } = agents.context ?? {};
   const env = { ...minimalEnvironment(process.env), ...launchSettings?.environment };
   const git = (...args: string[]) => run("git", args, { cwd: workspace, env });
-  await commitFiles(workspace, { one: "1" });
+  const commit = await commitFiles(workspace, { one: "1" });
   await expect(git("push", "origin", "HEAD:change")).rejects.toThrow("lacks the permission “contents: write”");
   installation.permissions["contents"] = "write";
   await git("push", "origin", "HEAD:change");
@@ -120,7 +120,7 @@ test("a session clones, fetches, pushes and gets a pull request, and neither key
   await git("fetch", "origin");
   turn.succeed();
   await client.turnEnd(turnId);
-  expect(await call("POST", `/sessions/${sessionId}/pull-request`, { title: "One" })).toMatchObject({ number: 1 });
+  expect(await call("PUT", `/sessions/${sessionId}/pull-request`, { commit, title: "One" })).toMatchObject({ number: 1 });
   for (const secret of [privateKey.split("\n")[5] ?? "", ...app.tokens.keys()]) {
     expect(JSON.stringify([env, client.heard, shown])).not.toContain(secret);
     const { stdout } = await run("grep", ["-rlaF", secret, gateway.dataDir]).catch((error: { stdout: string }) => error);

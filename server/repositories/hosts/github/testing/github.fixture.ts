@@ -2,6 +2,7 @@ import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { startTurn } from "../../../../sessions/testing/sessions.fixture.ts";
 import { type Fixture, type FixtureTenant, oncePerTest } from "../../../../test/endpoints/fixture.ts";
+import { git } from "../../../../test/fixtures/git-repository.ts";
 import { GITHUB_TOKEN, MockGithub } from "./mock-github.ts";
 
 const REPOSITORY = { owner: "acme", name: "website" };
@@ -37,7 +38,7 @@ export async function checkout(tenant: FixtureTenant) {
   const author = ["-c", "user.name=Ada", "-c", "user.email=ada@example.com"];
   await promisify(execFile)("git", [...author, "commit", "--allow-empty", "-m", `Change ${sessionId}`], { cwd: workspace });
   await end();
-  return { path: { sessionId } };
+  return { path: { sessionId }, body: { commit: await git(workspace, "rev-parse", "HEAD") } };
 }
 
 export default {

@@ -23,7 +23,6 @@ public abstract class Services {
   public AutomationRunsService automationRuns() { return new AutomationRunsService(caller); }
   public AutomationsService automations() { return new AutomationsService(caller); }
   public BillingService billing() { return new BillingService(caller); }
-  public CheckoutsService checkouts() { return new CheckoutsService(caller); }
   public ComparisonsService comparisons() { return new ComparisonsService(caller); }
   public CredentialsService credentials() { return new CredentialsService(caller); }
   public DirectoriesService directories() { return new DirectoriesService(caller); }

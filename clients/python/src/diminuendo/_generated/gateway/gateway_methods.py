@@ -170,11 +170,9 @@ class GatewayMethods(ABC):
         - name: Display name of the session. A session without one is named after the first line of its first prompt.
         - visibility: Audience of the session. By default the tenant's setting `sessions.defaultVisibility`, or else `tenant`.
         - project_id: Project that the session belongs to. By default it belongs to none.
-        - repository: Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is
-          not connected, and with `NOT_FOUND` if the repository does not exist.
+        - repository: Short form of `source` for a repository at GitHub. By default the session has the repository of its project; null for none.
         - source: Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project.
-        - branch_hint: Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered
-          repository has its own branch.
+        - branch_hint: Words for the name of the session's branch in place of `name`, such as the first ones of its task.
         - settings: Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
           agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
         - metadata: Custom data of the client. The gateway only stores it.

@@ -84,7 +84,6 @@ from .types import (
     ChangedFile,
     ChangedFilePage,
     CheckName,
-    Checkout,
     ClientEventId,
     ClientId,
     ClientTurnId,
@@ -840,11 +839,9 @@ class SyncSessionsOperations:
         - name: Display name of the session. A session without one is named after the first line of its first prompt.
         - visibility: Audience of the session. By default the tenant's setting `sessions.defaultVisibility`, or else `tenant`.
         - project_id: Project that the session belongs to.
-        - repository: Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is
-          not connected, and with `NOT_FOUND` if the repository does not exist.
+        - repository: Short form of `source` for a repository at GitHub. By default the session has the repository of its project; null for none.
         - source: Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project.
-        - branch_hint: Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered
-          repository has its own branch.
+        - branch_hint: Words for the name of the session's branch in place of `name`, such as the first ones of its task.
         - settings: Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
           agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
         - metadata: Custom data of the client. The gateway only stores it.
@@ -1651,11 +1648,9 @@ class SyncPreparedSessionOperations:
         - name: Display name of the session. A session without one is named after the first line of its first prompt.
         - visibility: Audience of the session. By default the tenant's setting `sessions.defaultVisibility`, or else `tenant`.
         - project_id: Project that the session belongs to.
-        - repository: Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is
-          not connected, and with `NOT_FOUND` if the repository does not exist.
+        - repository: Short form of `source` for a repository at GitHub. By default the session has the repository of its project; null for none.
         - source: Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project.
-        - branch_hint: Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered
-          repository has its own branch.
+        - branch_hint: Words for the name of the session's branch in place of `name`, such as the first ones of its task.
         - settings: Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
           agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
         - metadata: Custom data of the client. The gateway only stores it.
@@ -1788,11 +1783,9 @@ class SyncTurnsOperations:
         - name: Display name of the new session. By default the first line of the prompt.
         - visibility: Audience of the session. By default the tenant's setting `sessions.defaultVisibility`, or else `tenant`.
         - project_id: Project that the session belongs to.
-        - repository: Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is
-          not connected, and with `NOT_FOUND` if the repository does not exist.
+        - repository: Short form of `source` for a repository at GitHub. By default the session has the repository of its project; null for none.
         - source: Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project.
-        - branch_hint: Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered
-          repository has its own branch.
+        - branch_hint: Words for the name of the session's branch in place of `name`, such as the first ones of its task.
         - settings: Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
           agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
         - metadata: Custom data of the client. The gateway only stores it.
@@ -9058,7 +9051,7 @@ class SyncProjectsOperations:
         - description: Description of the project.
         - metadata: Custom data of the client. The gateway only stores it. Empty by default.
         - agent_type: Agent type of new sessions, unless they name another one. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.
-        - repository: Repository of new sessions, unless they name another one.
+        - repository: Short form of `source` for a repository at GitHub.
         - source: Registered repository of new sessions, unless they name another one. Excludes `repository`.
         - settings: Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names.
         """
@@ -9134,8 +9127,8 @@ class SyncProjectsOperations:
         - description: New description of the project.
         - metadata: Custom data of the client. Replaces the previous data as a whole.
         - agent_type: New agent type of new sessions; null for none. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.
-        - repository: New repository of new sessions; null for none.
-        - source: New registered repository of new sessions; null for none. Setting this or `repository` removes the other one.
+        - repository: Short form of `source` for a repository at GitHub; null for none.
+        - source: New registered repository of new sessions; null for none. Excludes `repository`.
         - settings: New mode, model and other options of new sessions; null for none. Replaces the previous ones as a whole.
         """
         request = Request(
@@ -15266,87 +15259,6 @@ class SyncGithubOperations:
         return answer_body
 
 
-class SyncCheckoutsOperations:
-    def __init__(self, requester: SyncRequester) -> None:
-        self._requester = requester
-
-    def read(
-        self,
-        *,
-        session_id: SessionId,
-    ) -> Checkout:
-        """Returns the state of the repository in a session's workspace. Fails with `NOT_FOUND` if it has none.
-
-        `GET /api/v1/sessions/{sessionId}/repository`. Requires `session:read`.
-        """
-        request = Request(
-            "GET",
-            "/api/v1/sessions/{sessionId}/repository",
-            path_parameters={
-                "sessionId": session_id,
-            },
-        )
-        answer = self._requester.request(request)
-        body: Checkout = answer.body
-        return body
-
-    def create_pull_request(
-        self,
-        *,
-        session_id: SessionId,
-        title: GithubTitle,
-        idempotency_key: Optional[str] = None,
-        body: Optional[GithubText] = None,
-        base: Optional[GitReference] = None,
-        draft: Optional[bool] = None,
-    ) -> GithubPullRequest:
-        """Pushes the latest commit of a session's workspace, and creates a pull request for it. Changes that the agent has not committed are not part
-        of it. The commit goes to the branch that is checked out if that is new at GitHub or the session has created it, and otherwise to the
-        session's branch `diminuendo/…`. An open pull request of that branch is updated and returned instead, unless `base` names another
-        base than it has. Fails with `INVALID_STATE` if there is nothing to push.
-
-        `POST /api/v1/sessions/{sessionId}/pull-request`. Requires `session:write`.
-
-        Arguments:
-
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
-        - body: Text in Markdown.
-        - base: Branch that the changes are for. By default the one that the session began with.
-        - draft: Whether it is not ready for review yet.
-        """
-        request = Request(
-            "POST",
-            "/api/v1/sessions/{sessionId}/pull-request",
-            path_parameters={
-                "sessionId": session_id,
-            },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
-            statuses=[201],
-            takes_key=True,
-            is_slow=True,
-            body=gathered(
-                {
-                    "title": title,
-                },
-                {
-                    "body": body,
-                    "base": base,
-                    "draft": draft,
-                },
-            ),
-        )
-        answer = self._requester.request(request)
-        answer_body: GithubPullRequest = answer.body
-        return answer_body
-
-
 class SyncPairedDevicesOperations:
     def __init__(self, requester: SyncRequester) -> None:
         self._requester = requester
@@ -15600,6 +15512,5 @@ class SyncGatewayOperations:
         self.exports = SyncExportsOperations(requester)
         self.imports = SyncImportsOperations(requester)
         self.github = SyncGithubOperations(requester)
-        self.checkouts = SyncCheckoutsOperations(requester)
         self.paired_devices = SyncPairedDevicesOperations(requester)
         self.operations = SyncOperationsOperations(requester)

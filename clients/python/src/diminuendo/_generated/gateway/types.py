@@ -355,46 +355,6 @@ WorkspacePath: TypeAlias = str
 path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a symlink.
 """
 
-RepositoryOwner: TypeAlias = str
-"""Owner of a repository at GitHub: a user or an organization."""
-
-RepositoryName: TypeAlias = str
-"""Name of a repository at GitHub."""
-
-GitReference: TypeAlias = str
-"""Name of a branch or tag."""
-
-
-class SessionRepository(TypedDict):
-    """The repository that a session began with.
-
-    Commits name the member who created the session. The gateway's git proxy adds the token of GitHub until the session is archived or
-    deleted. It also serves SSH remotes, because SSH keys are not supported. Other repositories are reached without the token. Those of the
-    same owner are rejected if their names begin with the name of the session's repository.
-
-    A session can push to, overwrite and delete the branches that it has created, and its own branch. That is `diminuendo/` and the first 8
-    characters of its ID, or a name from its task if the repository is registered. The gateway rejects the whole push if it has another
-    branch, the default branch, a tag, any other ref, push options, or more than 20 branches. A fork does not own the branches of its parent,
-    and an imported session does not own those that it created before the export.
-
-    A pull request is made from the checked-out branch if that is new at GitHub or the session has created it, and otherwise from the
-    session's own branch. A session that began with a tag has to name a branch as `base`.
-    """
-
-    owner: RepositoryOwner
-    name: RepositoryName
-    ref: GitReference
-    """Branch or tag that was checked out."""
-    state: Literal["cloning", "ready", "failed"]
-    """`cloning` until the workspace contains the repository. Turns can be sent before; the agent starts afterwards. If cloning has `failed`, the
-    next turn tries again.
-    """
-    progress: NotRequired[int]
-    """Progress of cloning in percent."""
-    message: NotRequired[ErrorMessage]
-    """Reason why cloning has failed."""
-
-
 RepositoryId: TypeAlias = str
 """ID of a registered repository, assigned by the gateway."""
 
@@ -412,6 +372,9 @@ RepositoryKind: TypeAlias = Union[
 - `github`, `gitlab`: a repository at that service, with pull requests and checks.
 - `gitea`: the same at Gitea or Forgejo.
 """
+
+GitReference: TypeAlias = str
+"""Name of a branch or tag."""
 
 PullRequestNumber: TypeAlias = int
 """Number of a pull request within its repository."""
@@ -438,7 +401,16 @@ class UpstreamBranch(TypedDict):
 
 
 class SessionSource(TypedDict):
-    """The registered repository that a session began with."""
+    """The registered repository that a session began with.
+
+    Commits name the member who created the session. The gateway's git proxy adds the repository's token until the session is archived or
+    deleted. It also serves SSH remotes, because SSH keys are not supported. Other repositories are reached without the token. Those of the
+    same owner are rejected if their names begin with the name of the session's repository.
+
+    A session can push to, overwrite and delete its own `branch` and the branches that it has created. The gateway rejects the whole push if
+    it has another branch, the default branch, a tag, any other ref, push options, or more than 20 branches. A fork does not own the branches
+    of its parent, and an imported session does not own those that it created before the export.
+    """
 
     repositoryId: RepositoryId
     kind: RepositoryKind
@@ -768,8 +740,6 @@ class Session(TypedDict):
     """Ignored folders of the original session that its fork lacks, wholly or in part, at most `rewindPreviewPaths`. Only the response to a
     fork has this field, and only if there are any.
     """
-    repository: NotRequired[SessionRepository]
-    """Repository at GitHub that is in the workspace. Absent if the session began without one, or with `source`."""
     source: NotRequired[SessionSource]
     """Registered repository that is in the workspace. Absent if the session began without one."""
     changes: NotRequired[ChangeTotals]
@@ -5107,19 +5077,6 @@ class CheckSelection(TypedDict):
     """Names of the checks. By default all that have `canRerun`."""
 
 
-class Checkout(TypedDict):
-    """State of the repository in a session's workspace."""
-
-    owner: RepositoryOwner
-    name: RepositoryName
-    ref: GitReference
-    """Branch or tag that the session began with."""
-    branch: NotRequired[str]
-    """Branch that is checked out. Absent if there is none."""
-    commit: NotRequired[str]
-    """Hash of the latest commit. Absent if there is none."""
-
-
 class ClaimCount(TypedDict):
     """Number of the things of one kind that a gateway owns."""
 
@@ -5556,9 +5513,24 @@ CopyFilePattern: TypeAlias = str
 CopyFiles: TypeAlias = list[CopyFilePattern]
 """Patterns of files, written like the lines of `.gitignore`."""
 
+RepositoryOwner: TypeAlias = str
+"""Owner of a repository at GitHub: a user or an organization."""
+
+RepositoryName: TypeAlias = str
+"""Name of a repository at GitHub."""
+
 
 class RepositoryReference(TypedDict):
-    """A repository that a session begins with."""
+    """A repository at GitHub, as a short form of a `SourceReference`.
+
+    The gateway looks it up through the tenant's GitHub integration, and registers it unless it is registered. That needs no
+    `integration:manage`. The new repository is named `owner/name`, has no credential and no commands, and is not trusted. The request fails
+    with `INTEGRATION_NOT_CONNECTED` if GitHub is not connected, with `NOT_FOUND` if the repository or `ref` does not exist, and with
+    `CONFLICT` if the tenant cannot register more `repositories`.
+
+    A project or an import can name a repository before GitHub is connected. Its location then has the server `github.invalid`, until it is
+    used with a connection.
+    """
 
     owner: RepositoryOwner
     name: RepositoryName
@@ -5658,15 +5630,11 @@ class CreateSession(TypedDict):
     projectId: NotRequired[ProjectId]
     """Project that the session belongs to. By default it belongs to none."""
     repository: NotRequired[Optional[RepositoryReference]]
-    """Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is
-    not connected, and with `NOT_FOUND` if the repository does not exist.
-    """
+    """Short form of `source` for a repository at GitHub. By default the session has the repository of its project; null for none."""
     source: NotRequired[SourceReference]
     """Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project."""
     branchHint: NotRequired[SessionName]
-    """Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered
-    repository has its own branch.
-    """
+    """Words for the name of the session's branch in place of `name`, such as the first ones of its task."""
     settings: NotRequired[SettingValues]
     """Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
     agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
@@ -8514,7 +8482,7 @@ class NewProject(TypedDict):
     agentType: NotRequired[AgentType]
     """Agent type of new sessions, unless they name another one. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it."""
     repository: NotRequired[RepositoryReference]
-    """Repository of new sessions, unless they name another one."""
+    """Short form of `source` for a repository at GitHub."""
     source: NotRequired[SourceReference]
     """Registered repository of new sessions, unless they name another one. Excludes `repository`."""
     settings: NotRequired[SettingValues]
@@ -8775,15 +8743,11 @@ class NewSession(TypedDict):
     projectId: NotRequired[ProjectId]
     """Project that the session belongs to."""
     repository: NotRequired[Optional[RepositoryReference]]
-    """Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is
-    not connected, and with `NOT_FOUND` if the repository does not exist.
-    """
+    """Short form of `source` for a repository at GitHub. By default the session has the repository of its project; null for none."""
     source: NotRequired[SourceReference]
     """Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project."""
     branchHint: NotRequired[SessionName]
-    """Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered
-    repository has its own branch.
-    """
+    """Words for the name of the session's branch in place of `name`, such as the first ones of its task."""
     settings: NotRequired[SettingValues]
     """Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
     agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
@@ -8856,18 +8820,6 @@ class NewSessionProcess(TypedDict):
     """
     columns: NotRequired[TerminalColumns]
     rows: NotRequired[TerminalRows]
-
-
-class NewSessionPullRequest(TypedDict):
-    """Request body for creating a pull request from the workspace of a session."""
-
-    title: GithubTitle
-    body: NotRequired[GithubText]
-    """Text in Markdown."""
-    base: NotRequired[GitReference]
-    """Branch that the changes are for. By default the one that the session began with."""
-    draft: NotRequired[bool]
-    """Whether it is not ready for review yet."""
 
 
 class NewSignInProvider(TypedDict):
@@ -9129,8 +9081,7 @@ class PermissionRule(TypedDict):
 
     id: Uuid
     """ID of the rule."""
-    repositoryId: NotRequired[RepositoryId]
-    """The registered repository. Absent for one of the GitHub integration."""
+    repositoryId: RepositoryId
     repositoryName: str
     """Name of the repository when the rule was created."""
     agentType: AgentType
@@ -9402,10 +9353,8 @@ class Project(TypedDict):
     """Custom data of the client. The gateway only stores it."""
     agentType: NotRequired[AgentType]
     """Agent type of new sessions, unless they name another one."""
-    repository: NotRequired[RepositoryReference]
-    """Repository of new sessions, unless they name another one."""
     source: NotRequired[SourceReference]
-    """Registered repository of new sessions, unless they name another one. A project has this or `repository`."""
+    """Registered repository of new sessions, unless they name another one."""
     settings: NotRequired[SettingValues]
     """Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names."""
     createdAt: Instant
@@ -9436,9 +9385,9 @@ class ProjectPatch(TypedDict):
     agentType: NotRequired[Optional[AgentType]]
     """New agent type of new sessions; null for none. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it."""
     repository: NotRequired[Optional[RepositoryReference]]
-    """New repository of new sessions; null for none."""
+    """Short form of `source` for a repository at GitHub; null for none."""
     source: NotRequired[Optional[SourceReference]]
-    """New registered repository of new sessions; null for none. Setting this or `repository` removes the other one."""
+    """New registered repository of new sessions; null for none. Excludes `repository`."""
     settings: NotRequired[Optional[SettingValues]]
     """New mode, model and other options of new sessions; null for none. Replaces the previous ones as a whole."""
 
@@ -11600,15 +11549,11 @@ class TurnRequest(TypedDict):
     projectId: NotRequired[ProjectId]
     """Project that the session belongs to."""
     repository: NotRequired[Optional[RepositoryReference]]
-    """Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is
-    not connected, and with `NOT_FOUND` if the repository does not exist.
-    """
+    """Short form of `source` for a repository at GitHub. By default the session has the repository of its project; null for none."""
     source: NotRequired[SourceReference]
     """Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project."""
     branchHint: NotRequired[SessionName]
-    """Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered
-    repository has its own branch.
-    """
+    """Words for the name of the session's branch in place of `name`, such as the first ones of its task."""
     settings: NotRequired[SettingValues]
     """Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
     agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.

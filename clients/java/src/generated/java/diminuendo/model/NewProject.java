@@ -11,7 +11,7 @@ import java.util.Objects;
  * @param description Description of the project. Default: {@code ""}. Optional.
  * @param metadata Custom data of the client. The gateway only stores it. Empty by default. Optional.
  * @param agentType Agent type of new sessions, unless they name another one. Fails with {@code AGENT_NOT_FOUND} if the catalogue does not contain it. Optional.
- * @param repository Repository of new sessions, unless they name another one. Optional.
+ * @param repository Short form of {@code source} for a repository at GitHub. Optional.
  * @param source Registered repository of new sessions, unless they name another one. Excludes {@code repository}. Optional.
  * @param settings Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names. Optional.
  */
@@ -44,7 +44,7 @@ public record NewProject(
     public Builder metadata(Map<String, Object> value) { this.metadata = value; return this; }
     /** Agent type of new sessions, unless they name another one. Fails with {@code AGENT_NOT_FOUND} if the catalogue does not contain it. Optional. */
     public Builder agentType(String value) { this.agentType = value; return this; }
-    /** Repository of new sessions, unless they name another one. Optional. */
+    /** Short form of {@code source} for a repository at GitHub. Optional. */
     public Builder repository(RepositoryReference value) { this.repository = value; return this; }
     /** Registered repository of new sessions, unless they name another one. Excludes {@code repository}. Optional. */
     public Builder source(SourceReference value) { this.source = value; return this; }

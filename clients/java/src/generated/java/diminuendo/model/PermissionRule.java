@@ -7,7 +7,7 @@ import java.time.Instant;
 /**
  * Something that a member has always allowed to an agent in a repository.
  * @param id ID of the rule.
- * @param repositoryId The registered repository. Absent for one of the GitHub integration. Optional.
+ * @param repositoryId ID of a registered repository, assigned by the gateway.
  * @param repositoryName Name of the repository when the rule was created.
  * @param agentType Agent type: the name of an entry in the agent catalogue.
  * @param scope Extent of a permission rule: {@code command} for exactly one command, {@code prefix} for the commands that begin with some words, {@code tool} for a tool,
@@ -40,7 +40,7 @@ public record PermissionRule(
 
     /** ID of the rule. */
     public Builder id(String value) { this.id = value; return this; }
-    /** The registered repository. Absent for one of the GitHub integration. Optional. */
+    /** ID of a registered repository, assigned by the gateway. */
     public Builder repositoryId(String value) { this.repositoryId = value; return this; }
     /** Name of the repository when the rule was created. */
     public Builder repositoryName(String value) { this.repositoryName = value; return this; }

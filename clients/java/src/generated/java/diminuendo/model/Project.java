@@ -12,8 +12,7 @@ import java.util.Map;
  * @param description Description of the project. Empty if none was given.
  * @param metadata Custom data of the client. The gateway only stores it.
  * @param agentType Agent type of new sessions, unless they name another one. Optional.
- * @param repository Repository of new sessions, unless they name another one. Optional.
- * @param source Registered repository of new sessions, unless they name another one. A project has this or {@code repository}. Optional.
+ * @param source Registered repository of new sessions, unless they name another one. Optional.
  * @param settings Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names. Optional.
  * @param createdAt Creation time.
  * @param createdBy User who created the project.
@@ -25,7 +24,6 @@ public record Project(
     String description,
     Map<String, Object> metadata,
     String agentType,
-    RepositoryReference repository,
     SourceReference source,
     SettingValues settings,
     Instant createdAt,
@@ -39,7 +37,6 @@ public record Project(
     private String description;
     private Map<String, Object> metadata;
     private String agentType;
-    private RepositoryReference repository;
     private SourceReference source;
     private SettingValues settings;
     private Instant createdAt;
@@ -58,9 +55,7 @@ public record Project(
     public Builder metadata(Map<String, Object> value) { this.metadata = value; return this; }
     /** Agent type of new sessions, unless they name another one. Optional. */
     public Builder agentType(String value) { this.agentType = value; return this; }
-    /** Repository of new sessions, unless they name another one. Optional. */
-    public Builder repository(RepositoryReference value) { this.repository = value; return this; }
-    /** Registered repository of new sessions, unless they name another one. A project has this or {@code repository}. Optional. */
+    /** Registered repository of new sessions, unless they name another one. Optional. */
     public Builder source(SourceReference value) { this.source = value; return this; }
     /** Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names. Optional. */
     public Builder settings(SettingValues value) { this.settings = value; return this; }
@@ -71,6 +66,6 @@ public record Project(
     /** Time of the last change. */
     public Builder updatedAt(Instant value) { this.updatedAt = value; return this; }
 
-    public Project build() { return new Project(id, name, description, metadata, agentType, repository, source, settings, createdAt, createdBy, updatedAt); }
+    public Project build() { return new Project(id, name, description, metadata, agentType, source, settings, createdAt, createdBy, updatedAt); }
   }
 }

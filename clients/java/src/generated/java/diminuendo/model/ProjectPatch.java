@@ -11,8 +11,8 @@ import java.util.Map;
  * @param description New description of the project. Optional.
  * @param metadata Custom data of the client. Replaces the previous data as a whole. Optional.
  * @param agentType New agent type of new sessions; null for none. Fails with {@code AGENT_NOT_FOUND} if the catalogue does not contain it. Optional.
- * @param repository New repository of new sessions; null for none. Optional.
- * @param source New registered repository of new sessions; null for none. Setting this or {@code repository} removes the other one. Optional.
+ * @param repository Short form of {@code source} for a repository at GitHub; null for none. Optional.
+ * @param source New registered repository of new sessions; null for none. Excludes {@code repository}. Optional.
  * @param settings New mode, model and other options of new sessions; null for none. Replaces the previous ones as a whole. Optional.
  */
 public record ProjectPatch(
@@ -46,11 +46,11 @@ public record ProjectPatch(
     public Builder agentType(String value) { this.agentType = OrNull.unlessAbsent(value); return this; }
     /** Sends null as {@code agentType}. */
     public Builder agentTypeAsNull() { this.agentType = new OrNull<>(null); return this; }
-    /** New repository of new sessions; null for none. Optional. */
+    /** Short form of {@code source} for a repository at GitHub; null for none. Optional. */
     public Builder repository(RepositoryReference value) { this.repository = OrNull.unlessAbsent(value); return this; }
     /** Sends null as {@code repository}. */
     public Builder repositoryAsNull() { this.repository = new OrNull<>(null); return this; }
-    /** New registered repository of new sessions; null for none. Setting this or {@code repository} removes the other one. Optional. */
+    /** New registered repository of new sessions; null for none. Excludes {@code repository}. Optional. */
     public Builder source(SourceReference value) { this.source = OrNull.unlessAbsent(value); return this; }
     /** Sends null as {@code source}. */
     public Builder sourceAsNull() { this.source = new OrNull<>(null); return this; }

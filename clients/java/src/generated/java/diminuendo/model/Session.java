@@ -37,7 +37,6 @@ import java.util.Map;
  * Deleting the session leaves that folder as it is. A fork or an import has its own workspace. Optional.
  * @param missingFolders Ignored folders of the original session that its fork lacks, wholly or in part, at most {@code rewindPreviewPaths}. Only the response to a
  * fork has this field, and only if there are any. Optional.
- * @param repository Repository at GitHub that is in the workspace. Absent if the session began without one, or with {@code source}. Optional.
  * @param source Registered repository that is in the workspace. Absent if the session began without one. Optional.
  * @param changes Size of the changes against the merge base, as of the newest checkpoint. Absent if there is none. Optional.
  * @param pullRequest The newest pull request of the session, as the gateway has seen it last. Absent if it has none. Optional.
@@ -72,7 +71,6 @@ public record Session(
     String cwd,
     Boolean inPlace,
     List<String> missingFolders,
-    SessionRepository repository,
     SessionSource source,
     ChangeTotals changes,
     SessionPullRequest pullRequest,
@@ -106,7 +104,6 @@ public record Session(
     private String cwd;
     private Boolean inPlace;
     private List<String> missingFolders;
-    private SessionRepository repository;
     private SessionSource source;
     private ChangeTotals changes;
     private SessionPullRequest pullRequest;
@@ -180,8 +177,6 @@ public record Session(
      * fork has this field, and only if there are any. Optional.
      */
     public Builder missingFolders(List<String> value) { this.missingFolders = value; return this; }
-    /** Repository at GitHub that is in the workspace. Absent if the session began without one, or with {@code source}. Optional. */
-    public Builder repository(SessionRepository value) { this.repository = value; return this; }
     /** Registered repository that is in the workspace. Absent if the session began without one. Optional. */
     public Builder source(SessionSource value) { this.source = value; return this; }
     /** Size of the changes against the merge base, as of the newest checkpoint. Absent if there is none. Optional. */
@@ -207,6 +202,6 @@ public record Session(
     /** The latest landing of the session. Absent if it has none. Optional. */
     public Builder landing(LandingStatus value) { this.landing = value; return this; }
 
-    public Session build() { return new Session(id, name, agentType, status, projectId, metadata, instructions, restrictions, archived, createdAt, updatedAt, lastSeq, createdBy, visibility, members, attemptOf, excludesCreator, usage, cwd, inPlace, missingFolders, repository, source, changes, pullRequest, isPersonal, hasUnstoredFiles, isInTerminal, failure, reviewState, landing); }
+    public Session build() { return new Session(id, name, agentType, status, projectId, metadata, instructions, restrictions, archived, createdAt, updatedAt, lastSeq, createdBy, visibility, members, attemptOf, excludesCreator, usage, cwd, inPlace, missingFolders, source, changes, pullRequest, isPersonal, hasUnstoredFiles, isInTerminal, failure, reviewState, landing); }
   }
 }

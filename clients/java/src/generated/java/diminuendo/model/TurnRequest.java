@@ -15,11 +15,9 @@ import java.util.Objects;
  * @param name Display name of the new session. By default the first line of the prompt. Optional.
  * @param visibility Audience of the session. By default the tenant's setting {@code sessions.defaultVisibility}, or else {@code tenant}. See {@link SessionVisibility}. Optional.
  * @param projectId Project that the session belongs to. Optional.
- * @param repository Repository to clone into the workspace. By default that of the project; null for none. Fails with {@code INTEGRATION_NOT_CONNECTED} if GitHub is
- * not connected, and with {@code NOT_FOUND} if the repository does not exist. Optional.
+ * @param repository Short form of {@code source} for a repository at GitHub. By default the session has the repository of its project; null for none. Optional.
  * @param source Registered repository of which the session gets its own clone and branch. Excludes {@code repository}, and replaces that of the project. Optional.
- * @param branchHint Words for the name of the session's branch in place of {@code name}, such as the first ones of its task. Only a session with a registered
- * repository has its own branch. Optional.
+ * @param branchHint Words for the name of the session's branch in place of {@code name}, such as the first ones of its task. Optional.
  * @param settings Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
  * agent catalogue. If the agent does not offer a value, turns fail with {@code AGENT_FAILED}, and the message names the values on offer. Optional.
  * @param metadata Custom data of the client. The gateway only stores it. Optional.
@@ -110,19 +108,13 @@ public record TurnRequest(
     public Builder visibility(String value) { this.visibility = value; return this; }
     /** Project that the session belongs to. Optional. */
     public Builder projectId(String value) { this.projectId = value; return this; }
-    /**
-     * Repository to clone into the workspace. By default that of the project; null for none. Fails with {@code INTEGRATION_NOT_CONNECTED} if GitHub is
-     * not connected, and with {@code NOT_FOUND} if the repository does not exist. Optional.
-     */
+    /** Short form of {@code source} for a repository at GitHub. By default the session has the repository of its project; null for none. Optional. */
     public Builder repository(RepositoryReference value) { this.repository = OrNull.unlessAbsent(value); return this; }
     /** Sends null as {@code repository}. */
     public Builder repositoryAsNull() { this.repository = new OrNull<>(null); return this; }
     /** Registered repository of which the session gets its own clone and branch. Excludes {@code repository}, and replaces that of the project. Optional. */
     public Builder source(SourceReference value) { this.source = value; return this; }
-    /**
-     * Words for the name of the session's branch in place of {@code name}, such as the first ones of its task. Only a session with a registered
-     * repository has its own branch. Optional.
-     */
+    /** Words for the name of the session's branch in place of {@code name}, such as the first ones of its task. Optional. */
     public Builder branchHint(String value) { this.branchHint = value; return this; }
     /**
      * Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the

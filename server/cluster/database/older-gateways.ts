@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Logger } from "../../core/observability/logger.ts";
-import type { Query } from "../database/database.ts";
+import type { Query } from "./database.ts";
 
 interface OlderGateway {
   readonly id: string;
