@@ -22,7 +22,7 @@ test.each(FORMATS)("operators, email domains and memberships of %s are read whol
   expect(await platform.query("SELECT type, actor FROM journal", [])).toEqual([{ type: "mail_domain.confirmed", actor: "operator:host" }]);
 });
 
-test.each(FORMATS.filter((format) => format !== "platform-1"))("the tenants and flags of %s keep their effect", async (format) => {
+test.each(FORMATS)("the tenants and flags of %s keep their effect", async (format) => {
   const dataDir = await temporaryFolder();
   await cp(new URL(`${format}/platform.db`, RELEASED), join(dataDir, "platform.db"));
   const gateway = await startTestGateway({ dataDir, withTokens: true });

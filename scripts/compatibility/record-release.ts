@@ -1,34 +1,28 @@
 import { existsSync } from "node:fs";
-import { cp, mkdtemp, readdir, readFile, rm, truncate, writeFile } from "node:fs/promises";
+import { mkdtemp, readdir, readFile, rm, truncate, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
-import { parseArgs } from "node:util";
 import { readIfExists } from "../../server/core/util/files.ts";
 import { IdentityGateway } from "../../server/test/fixtures/identity-gateway.ts";
 import { CHECKOUT, startGateway } from "./gateway.ts";
 import { readData } from "./read-data.ts";
 import { packFolder } from "./releases.ts";
-import { readSurface } from "./surface.ts";
 import { teamEnvironment, workAsTeam } from "./testing/team.ts";
 import { restRequest, User } from "./user.ts";
 
 /*
- * Records the data and names that later versions must support. Run it for each release, and with `--data` for each new format of
- * stored data:
+ * Records the data of a release, which later versions must open:
  *
  * node scripts/compatibility/record-release.ts 1.2.3
- * node scripts/compatibility/record-release.ts --data registry-4
  *
  * Writes the archive of a data folder, and the data that this version reads from it. The gateway is killed while a turn waits for an
- * answer, so that the folder contains a journal that has not been applied. A release also has the names that programs use, the
- * programs of the SDK's README, and the data of a team, which needs bubblewrap.
+ * answer, so that the folder contains a journal that has not been applied. It also records the data of a team, which needs bubblewrap.
  */
 
-const { values: options, positionals } = parseArgs({ options: { data: { type: "boolean", default: false } }, allowPositionals: true });
-const [version] = positionals;
-if (version === undefined) throw new Error("Missing version. Usage: node scripts/compatibility/record-release.ts [--data] 1.2.3");
+const [version] = process.argv.slice(2);
+if (version === undefined) throw new Error("Missing version. Usage: node scripts/compatibility/record-release.ts 1.2.3");
 const out = fileURLToPath(new URL(`released/${version}`, import.meta.url));
 const TEXT = 'ünïcödé 👩‍👩‍👧 "quoted" \\ \u2028 עברית 漢字 \t tab\nnew line </script>';
 
@@ -53,11 +47,7 @@ await makePortable(dataDir);
 await rm(out, { recursive: true, force: true });
 packFolder(version, "folder", dataDir);
 await writeFile(join(out, "expected.json"), `${JSON.stringify(expected, null, 1)}\n`);
-if (!options.data) {
-  await cp(join(CHECKOUT, "clients/typescript/README.md"), join(out, "sdk.md"));
-  await writeFile(join(out, "surface.json"), `${JSON.stringify(await readSurface(), null, 1)}\n`);
-  await recordTeam(version);
-}
+await recordTeam(version);
 await rm(dataDir, { recursive: true });
 
 async function recordTeam(release: string): Promise<void> {

@@ -12,10 +12,8 @@ export const RECORDED_KEYS = `recorded:${Buffer.alloc(32).toString("base64")}`;
 /** Time in ms between the last recorded event and the start of the gateway that opens the data. */
 const DOWNTIME_MS = 3_600_000;
 
-/** Returns the names of the recorded versions that have a file. Those of a data format have no `surface.json` and `sdk.md`. */
-export async function releasesWith(
-  file: "expected.json" | "database.sql.gz" | "bucket.sql.gz" | "surface.json" | "sdk.md" | "team.json",
-): Promise<string[]> {
+/** Returns the names of the recorded versions that have a file. */
+export async function releasesWith(file: "expected.json" | "database.sql.gz" | "bucket.sql.gz" | "team.json"): Promise<string[]> {
   return (await readdir(RELEASED)).filter((version) => existsSync(new URL(`${version}/${file}`, RELEASED)));
 }
 

@@ -22,8 +22,7 @@ test.each([
   expect(read(`clients/${sdk}/${file}`)).toContain(`"diminuendo-${sdk}/${version}"`);
 });
 
-test("the changelog begins with this version, and each of its releases is recorded", async () => {
-  const releases = [...read("CHANGELOG.md").matchAll(/^## (\d\S+) \(/gm)].map(([, release]) => release);
-  expect(releases[0]).toBe(version);
-  expect((await releasesWith("surface.json")).toSorted()).toEqual(releases.toSorted());
+test("this version is the latest release of the changelog, and its data is recorded", async () => {
+  expect(/^## (\d\S+) \(/m.exec(read("CHANGELOG.md"))?.[1]).toBe(version);
+  expect(await releasesWith("expected.json")).toContain(version);
 });

@@ -141,7 +141,6 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/app/commands/backup/registry-facts.ts: SELECT * FROM sessions",
       "server/app/commands/backup/registry-facts.ts: size FROM objects",
       "server/app/commands/backup/registry-facts.ts: FROM journal_sources",
-      "server/app/commands/doctor/check-upgrade.ts",
       "server/cluster/logs/session-sections.ts: FROM turns ORDER BY position",
       "server/cluster/rooms/copy-statements.ts: AS removed FROM logs",
       "server/cluster/rooms/shared-room-logs.ts: json_group_array(seq)",

@@ -1,7 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { expect, onTestFinished, test } from "vitest";
 import { checkCluster } from "../app/commands/doctor/check-cluster.ts";
-import { checkUpgrade } from "../app/commands/doctor/check-upgrade.ts";
 import { readClusterOfCommand } from "../core/config/cluster.ts";
 import { ADA, apiOf } from "../features/tenants/testing/test-tenants.ts";
 import { Database } from "./database/database.ts";
@@ -60,25 +59,17 @@ test("a gateway or a command that is rejected leaves the tables of 0.2.0 alone, 
   expect(await cluster.query("SELECT version FROM cluster")).toEqual([{ version: 7 }]);
 });
 
-test("a gateway of 0.4.0 cannot start beside this version, imports get their time, and the doctor names the notes of each tenant", async () => {
+test("a gateway of 0.4.0 cannot start beside this version, and imports get their time", async () => {
   const cluster = await startTestCluster({ hasTables: false });
-  const config = { dataDir: cluster.filesDir, cluster: readClusterOfCommand(cluster.env, []) };
-  const notes = async () => (await checkUpgrade(config)).map(({ message }) => message);
-  expect(await notes()).toEqual([]);
-
   const [database, released] = [connect(cluster.databaseUrl), { migrations: MIGRATIONS.slice(0, 14) }];
   await migrate(database, { migrations: MIGRATIONS.slice(0, 13) });
   await cluster.query(`
-    INSERT INTO registry_sessions (tenant_id, id, name, agent_type, metadata, created_by, created_at, updated_at, epoch, source)
-    VALUES ('acme', 'a', '', 'echo', '{}', 'ada', ${Date.now()}, 0, '', '{"pullRequest":7}'), ('other', 'b', '', 'echo', '{}', 'bob', 0, 0, '', NULL)`);
-  const note = 'The upgrade note "Sessions from pull requests" concerns acme.';
-  expect(await notes()).toEqual([expect.stringContaining("will migrate"), note]);
-
+    INSERT INTO registry_sessions (tenant_id, id, name, agent_type, metadata, created_by, created_at, updated_at, epoch)
+    VALUES ('acme', 'a', '', 'echo', '{}', 'ada', 0, 0, ''), ('other', 'b', '', 'echo', '{}', 'bob', 0, 0, '')`);
   await cluster.query(`
     INSERT INTO registry_journal (tenant_id, sequence, id, type, subject, time, actor, data)
     VALUES ('acme', 1, '1', 'session.imported', 'sessions/a', 7, '', '{}'), ('acme', 2, '2', 'session.imported', 'sessions/b', 8, '', '{}')`);
   await migrate(database);
-  expect(await notes()).toEqual([note]);
   const times = await cluster.query("SELECT imported_at::integer FROM registry_sessions ORDER BY id");
   expect(times).toEqual([{ imported_at: 7 }, { imported_at: null }]);
   await expect(migrate(database, released)).rejects.toThrow("Use the newer version");

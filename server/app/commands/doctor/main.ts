@@ -10,7 +10,6 @@ import { checkRateLimits } from "./check-rate-limits.ts";
 import { checkSandbox } from "./check-sandbox.ts";
 import { checkAudience, checkIssuers, checkStore } from "./check-services.ts";
 import { checkSizes } from "./check-sizes.ts";
-import { checkUpgrade } from "./check-upgrade.ts";
 
 const MARKS = { ok: ["green", "✓"], warning: ["yellow", "!"], failed: ["red", "✗"] } as const;
 
@@ -50,9 +49,9 @@ async function examine(env: NodeJS.ProcessEnv): Promise<Finding[]> {
     bucket === null ? [] : import("./check-bucket.ts").then(({ checkBucket }) => checkBucket(bucket)),
     cluster === null ? [] : import("./check-cluster.ts").then(({ checkCluster }) => checkCluster(cluster, config.builtinIdentity !== null)),
   ]);
-  // These block the thread, so they follow the checks that have time limits.
-  const ofData = [...(await checkUpgrade(config)), ...(config.role === "front" ? [] : await checkSizes(config))];
-  return [runtime, environment, ...results.flat(), ...ofData];
+  // This blocks the thread, so it follows the checks that have time limits.
+  const sizes = config.role === "front" ? [] : await checkSizes(config);
+  return [runtime, environment, ...results.flat(), ...sizes];
 }
 
 function lines({ status, message, remedy }: Finding): string {
