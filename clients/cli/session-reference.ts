@@ -43,8 +43,7 @@ export async function matchingSessions(rest: RestClient, text: string): Promise<
   const wanted = text.toLowerCase();
   const list = (filter: { idPrefix: string } | { query: string }) =>
     Array.fromAsync(rest.sessions.list({ ...filter, includeArchived: true }));
-  // An older gateway ignores the parameter.
-  const byId = isIdPrefix(text) ? (await list({ idPrefix: wanted })).filter(({ id }) => id.startsWith(wanted)) : [];
+  const byId = isIdPrefix(text) ? await list({ idPrefix: wanted }) : [];
   if (byId.length > 0 || text.trim() === "") return byId;
   return (await list({ query: [...text].slice(0, NAME_LENGTH).join("") })).filter(({ name }) => name.toLowerCase() === wanted);
 }

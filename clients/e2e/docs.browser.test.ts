@@ -123,22 +123,6 @@ test("the search finds messages, fields and close codes, and keeps the query for
   expect(complaints).toEqual([]);
 });
 
-test("links into /docs/rest lead to the same endpoint, type or chapter", async () => {
-  const gateway = await sharedGateway();
-  const page = await (await useBrowser()).newPage();
-  for (const [from, to] of [
-    ["/#tag/api-keys/GET/api/v1/api-keys/{apiKeyId}", "rest-api-keys/get-apiv1api-keysapikeyid"],
-    ["#api-1/tag/projects/POST/api/v1/projects.body.name", "rest-projects/post-apiv1projects"],
-    ["/#tag/webhooks/webhook/POST/journalentry", "rest-webhooks#webhook-journalentry"],
-    ["/#tag/ag-ui", "rest-ag-ui"],
-    ["/#description/paging", "rest#paging"],
-    ["/#models/NewSession", "types/newsession"],
-  ]) {
-    await page.goto(`${gateway.url}/docs/rest${from}`, { waitUntil: "commit" });
-    await page.waitForURL(`${gateway.url}/docs/reference/gateway/${to}`, { waitUntil: "commit" });
-  }
-});
-
 test("the anchor of a type or endpoint leads to its page, which has an entry in the sidebar and coloured code", async () => {
   const gateway = await sharedGateway();
   const page = await (await useBrowser()).newPage();

@@ -653,14 +653,12 @@ const (
 
 // SandboxExceptionKind: Kind of an exception: `network` for the machine's network, `agent_folder` for a folder that the agent's entry names in place of a home
 // folder, `shared_sign_in` for a sign-in that is stored for all tenants, `exempt_agent` for another agent that runs without a sandbox,
-// `unknown_gateway` for a gateway of the cluster that has not reported its state. Only gateways up to version 0.4.0 report `home_files`, for
-// sign-ins and `.npmrc` in their home folder. Later versions may add others.
+// `unknown_gateway` for a gateway of the cluster that has not reported its state. Later versions may add others.
 type SandboxExceptionKind = string
 
 // Known values of [SandboxExceptionKind].
 const (
 	SandboxExceptionKindNetwork        = "network"
-	SandboxExceptionKindHomeFiles      = "home_files"
 	SandboxExceptionKindAgentFolder    = "agent_folder"
 	SandboxExceptionKindSharedSignIn   = "shared_sign_in"
 	SandboxExceptionKindExemptAgent    = "exempt_agent"
@@ -4133,8 +4131,7 @@ func (v *CheckpointFailed) GetSeq() int64 { return v.Seq }
 // continues, and the worker keeps trying. The event precedes the end of each turn, and the reply to each change, whose files are not stored.
 // The warning lasts until `files_stored` or `files_lost`.
 //
-// The worker waits 10 seconds for the bucket before the first warning, and 2 seconds before further ones. It retries every 5 seconds. While
-// a gateway of version 0.3.0 is in the cluster, turns warn with an `agent.notice` instead of this event.
+// The worker waits 10 seconds for the bucket before the first warning, and 2 seconds before further ones. It retries every 5 seconds.
 type FilesUnstored struct {
 	// Always `files_unstored`.
 	Type string `json:"type" zero:"files_unstored"`
@@ -7720,8 +7717,7 @@ type AgentSandbox struct {
 type SandboxException struct {
 	// Kind of an exception: `network` for the machine's network, `agent_folder` for a folder that the agent's entry names in place of a home
 	// folder, `shared_sign_in` for a sign-in that is stored for all tenants, `exempt_agent` for another agent that runs without a sandbox,
-	// `unknown_gateway` for a gateway of the cluster that has not reported its state. Only gateways up to version 0.4.0 report `home_files`, for
-	// sign-ins and `.npmrc` in their home folder. Later versions may add others.
+	// `unknown_gateway` for a gateway of the cluster that has not reported its state. Later versions may add others.
 	Kind SandboxExceptionKind `json:"kind"`
 	// Description of the exception and its reason.
 	Cause string `json:"cause"`
@@ -8249,7 +8245,6 @@ type MCPConnectionPage struct {
 //   - Connecting again replaces the former tokens. They are also revoked, unless the client ID stays the same, because the provider might then end the new tokens too.
 //   - When a member is removed, their sessions lose the tokens at once. The job `member.revoke_mcp_connection` revokes and deletes them. If it still fails after a day, it only deletes them.
 //   - A new client secret keeps the tokens. Existing connections keep using the stored issuer, even if the server names another.
-//   - A server that was connected by version 0.3.0 gets the issuer of its least recently renewed connection.
 type MCPConnection struct {
 	// Name of the server.
 	Name string `json:"name"`
@@ -10388,14 +10383,14 @@ type GatewayStatus struct {
 	Role *GatewayRole `json:"role,omitzero"`
 	// Its `WORKER_LABELS`. Absent for a gateway without `DATABASE_URL`.
 	Labels []string `json:"labels,omitzero"`
-	// Absent for a gateway without `DATABASE_URL`, for one that is starting, and for version 0.2.0.
+	// Absent for a gateway without `DATABASE_URL`, and for one that is starting.
 	Load *GatewayLoad `json:"load,omitzero"`
 	// Sessions with changes that are only on its disk, because the bucket fails; the first 1,000 by ID. Absent if there are none.
 	UnstoredSessions []string `json:"unstoredSessions,omitzero"`
 	// True if `DRAIN_TIME` is over, and it keeps running because of `unstoredSessions`; absent otherwise.
 	IsDrainBlocked *bool `json:"isDrainBlocked,omitzero"`
 	// Whether the drain of a gateway without `DATABASE_URL` is complete. The gateway then exits within 2 seconds, so poll more often than
-	// that. Absent for version 0.3.0 and earlier, and in a cluster, where the takeovers show how a gateway has ended.
+	// that. Absent in a cluster, where the takeovers show how a gateway has ended.
 	IsDrained *bool `json:"isDrained,omitzero"`
 }
 

@@ -15,6 +15,6 @@ test("the waiting turns of all gateways are added up by their labels", () => {
 });
 
 test("a gateway that does not answer is starting until it has reported a load", () => {
-  const changes: object[] = [{}, { load: {} }, { runningTurns: 0 }, { state: "silent" }, { version: "0.2.0" }];
-  expect(changes.filter((change) => isStarting({ state: "serving", version: "0.3.0", ...change } as GatewayStatus))).toEqual([{}]);
+  const changes: object[] = [{}, { load: {} }, { runningTurns: 0 }, { state: "silent" }];
+  expect(changes.filter((change) => isStarting({ state: "serving", ...change } as GatewayStatus))).toEqual([{}]);
 });

@@ -6,9 +6,9 @@ export function parseLabels(text: string): string[] {
   return [...new Set(text.split(/[\s,]+/).filter(Boolean))];
 }
 
-/** Whether a gateway has joined its cluster, but does not serve yet. Version 0.2 never reports a load. Pure. */
-export function isStarting({ state, load, version, runningTurns }: GatewayStatus): boolean {
-  return state === "serving" && runningTurns === undefined && load === undefined && !version.startsWith("0.2.");
+/** Whether a gateway has joined its cluster, but does not serve yet. Pure. */
+export function isStarting({ state, load, runningTurns }: GatewayStatus): boolean {
+  return state === "serving" && runningTurns === undefined && load === undefined;
 }
 
 /** Describes the waiting turns of gateways, with one sentence for each set of labels. Pure. */

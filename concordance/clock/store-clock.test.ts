@@ -87,7 +87,7 @@ test("time that is ahead of the clocks slows down by a tenth, and followers keep
   expect([a.error(), b.error()]).toEqual([1, 1]);
 });
 
-test("time that fell behind in version 0.2.0 catches up when a majority reports its clocks", () => {
+test("time that fell behind catches up when a majority reports its clocks", () => {
   const { a, b, c, lead } = cluster([0, 0, 0], { offset: START - 20_000 });
   lead(a, []);
   a.clock.receive(b.plain({ ...VOTE, time: START - 20_000, isTimeGuessed: false }));
@@ -114,13 +114,6 @@ test("restarted machines take the time from a node that knows it, even against t
   b.clock.receive(a.plain({ ...HEARTBEAT, time: START }));
   lead(c, [b], 10_000);
   expect([b.error(), c.error()]).toEqual([0, 0]);
-});
-
-test("among voters of version 0.1.0, the leader's clock counts", () => {
-  const { a, b, lead } = cluster([0, 0, 0], null);
-  a.clock.receive(b.plain(VOTE));
-  lead(a, []);
-  expect([a.error(), a.clock.offsets]).toEqual([0, KNOWN]);
 });
 
 test("a machine that starts with its clock behind does not keep the time of a delayed vote", () => {

@@ -162,11 +162,9 @@ export class StoreClock {
     if (role === "follower") return;
     const readings = voterIds(memberships.current).map((voter) => this.#readings.get(voter));
     const earliest = reachedByMajority(readings.map((reading) => reading ?? -Infinity));
-    if (this.#isGuessed && (earliest > -Infinity || role === "leader")) {
+    if (this.#isGuessed && earliest > -Infinity) {
       this.#isGuessed = false;
       this.reached(lastProposedAt(log));
-      // Voters of version 0.1.0 send no time. In that version, the leader's clock counts.
-      if (earliest === -Infinity) this.#advance(own);
     }
     // Readings are late by the delay of a message. This node's clock is not, and is rounded down by at most 1 ms.
     const latest = Math.max(own + 1, -reachedByMajority(readings.map((reading) => -(reading ?? Infinity))));

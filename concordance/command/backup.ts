@@ -35,10 +35,7 @@ export const backup: Run = async (line, terminal) => {
   }
 };
 
-/**
- * Returns the URLs to try: first the leader, whose state is the most recent. Requires a leader, because nodes of version 0.2.0 send
- * their state without one, however old it is.
- */
+/** Returns the URLs to try: first the leader, whose state is the most recent. Requires a leader. */
 async function nodesOf(line: CommandLine): Promise<readonly string[]> {
   return withClient(line, async (client) => {
     const { leader, members } = await client.status({ consistency: "linearizable" });

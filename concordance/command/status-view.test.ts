@@ -18,6 +18,7 @@ function status(nodeId: string, more: Partial<ClusterStatus> = {}): ClusterStatu
     commitIndex: 90,
     appliedIndex: 90,
     revision: 40,
+    clockDifferenceMs: 0,
     members: IDS.map((id) => member(id)),
     ...more,
   };

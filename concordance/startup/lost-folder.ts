@@ -6,7 +6,7 @@ const NEW_MS = 30_000;
 
 /**
  * Whether a message of another cluster shows that this node has lost its data folder, and then created a new store with `--bootstrap`.
- * That is certain if the other cluster knows what this node had acknowledged. Members of version 0.1.0 do not say so. They count if the
+ * That is certain if the other cluster knows what this node had acknowledged. Only some messages say so. The others count if the
  * store is new, because later the other cluster may be the one with a wrong address.
  *
  * A store with several nodes, one that was restored from a backup, and one that has had many changes are kept: they are in use.

@@ -13,8 +13,6 @@ export interface NodeProcessOptions {
   readonly dataDir: string;
   readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
-  /** File that runs the node, for another version than this one. */
-  readonly entry?: string;
   /** Wraps the process in another program, for example to set a resource limit. */
   readonly wrapper?: readonly string[];
 }
@@ -65,9 +63,9 @@ export class NodeProcess {
    * @throws Error with its output if it exits instead of serving
    */
   async start(...more: readonly string[]): Promise<void> {
-    const { dataDir, args = [], env = {}, entry = ENTRY, wrapper = [] } = this.#options;
+    const { dataDir, args = [], env = {}, wrapper = [] } = this.#options;
     this.#port ||= await freePort();
-    const [command = process.execPath, ...before] = [...wrapper, process.execPath, ...HEAP_FLAGS, entry];
+    const [command = process.execPath, ...before] = [...wrapper, process.execPath, ...HEAP_FLAGS, ENTRY];
     const child = spawn(command, [...before, "--listen", this.address, "--data-dir", dataDir, "--until-stdin-ends", ...args, ...more], {
       env: { ...ALLOCATOR, PATH: process.env["PATH"], HOME: process.env["HOME"], ...env },
       stdio: ["pipe", "pipe", "pipe"],

@@ -76,7 +76,7 @@ export interface KvMethods<Call> {
   /** Lists the entries of a namespace. Entries of the namespaces below it are not included. */
   readonly list: (params: KvListReceived, call: Call) => Promise<StoredEntryPage>;
 
-  /** Lists the namespaces that have entries. Nodes of version 0.2.0 and earlier fail with `METHOD_NOT_FOUND`. */
+  /** Lists the namespaces that have entries. */
   readonly namespaces: (params: KvNamespacesReceived, call: Call) => Promise<NamespacePage>;
 
   /** Returns several entries, all read from the same state. Missing entries are null. */

@@ -57,7 +57,7 @@ export const METHODS: Readonly<Record<MethodName, MethodRow>> = {
     handle: (methods, params, call) => methods.kv.list(params as handler.KvListReceived, call),
   },
 
-  /** Lists the namespaces that have entries. Nodes of version 0.2.0 and earlier fail with `METHOD_NOT_FOUND`. */
+  /** Lists the namespaces that have entries. */
   "kv/namespaces": {
     method: "kv/namespaces",
     access: "read",

@@ -234,7 +234,7 @@ export interface BatchOperations<Call> {
 }
 
 export interface NamespacesOperations<Call> {
-  /** Lists the namespaces that have entries. Nodes of version 0.2.0 and earlier fail with `NOT_FOUND`. */
+  /** Lists the namespaces that have entries. */
   readonly list: (input: NamespacesListInput, call: Call) => Promise<NamespacesListResult>;
 }
 

@@ -1098,7 +1098,7 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if((((((((data.kind === undefined) && (missing0 = "kind")) || ((data.cluster === undefined) && (missing0 = "cluster"))) || ((data.from === undefined) && (missing0 = "from"))) || ((data.to === undefined) && (missing0 = "to"))) || ((data.term === undefined) && (missing0 = "term"))) || ((data.commit === undefined) && (missing0 = "commit"))) || ((data.round === undefined) && (missing0 = "round"))){
+if(((((((((data.kind === undefined) && (missing0 = "kind")) || ((data.cluster === undefined) && (missing0 = "cluster"))) || ((data.from === undefined) && (missing0 = "from"))) || ((data.to === undefined) && (missing0 = "to"))) || ((data.term === undefined) && (missing0 = "term"))) || ((data.commit === undefined) && (missing0 = "commit"))) || ((data.round === undefined) && (missing0 = "round"))) || ((data.time === undefined) && (missing0 = "time"))){
 validate_type_PeerHeartbeat.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -1994,7 +1994,7 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if((((((((data.kind === undefined) && (missing0 = "kind")) || ((data.cluster === undefined) && (missing0 = "cluster"))) || ((data.from === undefined) && (missing0 = "from"))) || ((data.to === undefined) && (missing0 = "to"))) || ((data.term === undefined) && (missing0 = "term"))) || ((data.context === undefined) && (missing0 = "context"))) || ((data.index === undefined) && (missing0 = "index"))){
+if(((((((((data.kind === undefined) && (missing0 = "kind")) || ((data.cluster === undefined) && (missing0 = "cluster"))) || ((data.from === undefined) && (missing0 = "from"))) || ((data.to === undefined) && (missing0 = "to"))) || ((data.term === undefined) && (missing0 = "term"))) || ((data.context === undefined) && (missing0 = "context"))) || ((data.index === undefined) && (missing0 = "index"))) || ((data.time === undefined) && (missing0 = "time"))){
 validate_type_PeerReadResponse.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -3337,7 +3337,7 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if((((((((data.kind === undefined) && (missing0 = "kind")) || ((data.cluster === undefined) && (missing0 = "cluster"))) || ((data.from === undefined) && (missing0 = "from"))) || ((data.to === undefined) && (missing0 = "to"))) || ((data.term === undefined) && (missing0 = "term"))) || ((data.pre === undefined) && (missing0 = "pre"))) || ((data.granted === undefined) && (missing0 = "granted"))){
+if((((((((((data.kind === undefined) && (missing0 = "kind")) || ((data.cluster === undefined) && (missing0 = "cluster"))) || ((data.from === undefined) && (missing0 = "from"))) || ((data.to === undefined) && (missing0 = "to"))) || ((data.term === undefined) && (missing0 = "term"))) || ((data.pre === undefined) && (missing0 = "pre"))) || ((data.granted === undefined) && (missing0 = "granted"))) || ((data.time === undefined) && (missing0 = "time"))) || ((data.isTimeGuessed === undefined) && (missing0 = "isTimeGuessed"))){
 validate_type_PeerVoteResponse.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }

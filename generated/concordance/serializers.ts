@@ -73,15 +73,12 @@ export function serializeNamespacePage(value: NamespacePage): string {
 }
 
 export function serializeChangePage(value: StoredChangePage): string {
-  let json = "{\"changes\":" + `[${value.changes.map(serializeChange).join(",")}]` + ",\"revision\":" + jsonNumber(value.revision);
-  if (value.clusterId !== undefined) json += ",\"clusterId\":" + JSON.stringify(value.clusterId);
-  return json + "}";
+  return "{\"changes\":" + `[${value.changes.map(serializeChange).join(",")}]` + ",\"revision\":" + jsonNumber(value.revision) + ",\"clusterId\":" + JSON.stringify(value.clusterId) + "}";
 }
 
 export function serializeClusterStatus(value: ClusterStatus): string {
-  let json = "{\"clusterId\":" + JSON.stringify(value.clusterId) + ",\"nodeId\":" + JSON.stringify(value.nodeId) + ",\"role\":\"" + value.role + "\",\"term\":" + jsonNumber(value.term) + ",\"leader\":" + (value.leader === null ? "null" : JSON.stringify(value.leader)) + ",\"commitIndex\":" + jsonNumber(value.commitIndex) + ",\"appliedIndex\":" + jsonNumber(value.appliedIndex) + ",\"revision\":" + jsonNumber(value.revision) + ",\"members\":" + `[${value.members.map(serializeClusterMember).join(",")}]`;
+  let json = "{\"clusterId\":" + JSON.stringify(value.clusterId) + ",\"nodeId\":" + JSON.stringify(value.nodeId) + ",\"role\":\"" + value.role + "\",\"term\":" + jsonNumber(value.term) + ",\"leader\":" + (value.leader === null ? "null" : JSON.stringify(value.leader)) + ",\"commitIndex\":" + jsonNumber(value.commitIndex) + ",\"appliedIndex\":" + jsonNumber(value.appliedIndex) + ",\"revision\":" + jsonNumber(value.revision) + ",\"members\":" + `[${value.members.map(serializeClusterMember).join(",")}]` + ",\"clockDifferenceMs\":" + jsonNumber(value.clockDifferenceMs);
   if (value.problem !== undefined) json += ",\"problem\":" + JSON.stringify(value.problem);
-  if (value.clockDifferenceMs !== undefined) json += ",\"clockDifferenceMs\":" + jsonNumber(value.clockDifferenceMs);
   if (value.tlsProblem !== undefined) json += ",\"tlsProblem\":" + JSON.stringify(value.tlsProblem);
   return json + "}";
 }
@@ -99,9 +96,7 @@ export function serializeEntryList(value: StoredEntryList): string {
 }
 
 export function serializeSubscribed(value: Subscribed): string {
-  let json = "{\"revision\":" + jsonNumber(value.revision);
-  if (value.clusterId !== undefined) json += ",\"clusterId\":" + JSON.stringify(value.clusterId);
-  return json + "}";
+  return "{\"revision\":" + jsonNumber(value.revision) + ",\"clusterId\":" + JSON.stringify(value.clusterId) + "}";
 }
 
 export function serializeUnsubscribed(value: Unsubscribed): string {
@@ -193,11 +188,9 @@ export function serializePeerVoteRequest(value: PeerVoteRequest): string {
 }
 
 export function serializePeerVoteResponse(value: PeerVoteResponse): string {
-  let json = "{\"kind\":\"vote_response\",\"cluster\":" + JSON.stringify(value.cluster) + ",\"from\":" + JSON.stringify(value.from) + ",\"to\":" + JSON.stringify(value.to) + ",\"term\":" + jsonNumber(value.term) + ",\"pre\":" + value.pre + ",\"granted\":" + value.granted;
+  let json = "{\"kind\":\"vote_response\",\"cluster\":" + JSON.stringify(value.cluster) + ",\"from\":" + JSON.stringify(value.from) + ",\"to\":" + JSON.stringify(value.to) + ",\"term\":" + jsonNumber(value.term) + ",\"pre\":" + value.pre + ",\"granted\":" + value.granted + ",\"time\":" + jsonNumber(value.time) + ",\"isTimeGuessed\":" + value.isTimeGuessed;
   if (value.acknowledged !== undefined) json += ",\"acknowledged\":" + `[${value.acknowledged.map(serializePeerAcknowledgement).join(",")}]`;
   if (value.addresses !== undefined) json += ",\"addresses\":" + `[${value.addresses.map(serializePeerAddress).join(",")}]`;
-  if (value.time !== undefined) json += ",\"time\":" + jsonNumber(value.time);
-  if (value.isTimeGuessed !== undefined) json += ",\"isTimeGuessed\":" + value.isTimeGuessed;
   if (value.clock !== undefined) json += ",\"clock\":" + jsonNumber(value.clock);
   return json + "}";
 }
@@ -215,9 +208,8 @@ export function serializePeerAppendResponse(value: PeerAppendResponse): string {
 }
 
 export function serializePeerHeartbeat(value: PeerHeartbeat): string {
-  let json = "{\"kind\":\"heartbeat\",\"cluster\":" + JSON.stringify(value.cluster) + ",\"from\":" + JSON.stringify(value.from) + ",\"to\":" + JSON.stringify(value.to) + ",\"term\":" + jsonNumber(value.term) + ",\"commit\":" + jsonNumber(value.commit) + ",\"round\":" + jsonNumber(value.round);
+  let json = "{\"kind\":\"heartbeat\",\"cluster\":" + JSON.stringify(value.cluster) + ",\"from\":" + JSON.stringify(value.from) + ",\"to\":" + JSON.stringify(value.to) + ",\"term\":" + jsonNumber(value.term) + ",\"commit\":" + jsonNumber(value.commit) + ",\"round\":" + jsonNumber(value.round) + ",\"time\":" + jsonNumber(value.time);
   if (value.acknowledged !== undefined) json += ",\"acknowledged\":" + `[${value.acknowledged.map(serializePeerAcknowledgement).join(",")}]`;
-  if (value.time !== undefined) json += ",\"time\":" + jsonNumber(value.time);
   return json + "}";
 }
 
@@ -253,9 +245,8 @@ export function serializePeerReadRequest(value: PeerReadRequest): string {
 }
 
 export function serializePeerReadResponse(value: PeerReadResponse): string {
-  let json = "{\"kind\":\"read_response\",\"cluster\":" + JSON.stringify(value.cluster) + ",\"from\":" + JSON.stringify(value.from) + ",\"to\":" + JSON.stringify(value.to) + ",\"term\":" + jsonNumber(value.term) + ",\"context\":" + JSON.stringify(value.context) + ",\"index\":" + (value.index === null ? "null" : jsonNumber(value.index));
+  let json = "{\"kind\":\"read_response\",\"cluster\":" + JSON.stringify(value.cluster) + ",\"from\":" + JSON.stringify(value.from) + ",\"to\":" + JSON.stringify(value.to) + ",\"term\":" + jsonNumber(value.term) + ",\"context\":" + JSON.stringify(value.context) + ",\"index\":" + (value.index === null ? "null" : jsonNumber(value.index)) + ",\"time\":" + jsonNumber(value.time);
   if (value.acknowledged !== undefined) json += ",\"acknowledged\":" + `[${value.acknowledged.map(serializePeerAcknowledgement).join(",")}]`;
-  if (value.time !== undefined) json += ",\"time\":" + jsonNumber(value.time);
   return json + "}";
 }
 

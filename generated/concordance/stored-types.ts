@@ -35,8 +35,8 @@ export interface StoredChangePage {
   changes: readonly StoredChange[];
   /** Revision up to which the page is complete. Pass it as `since` to get the next changes. */
   revision: Revision;
-  /** Cluster that the revision belongs to. Pass it with `since`. Omitted by version 0.1.0. */
-  clusterId?: ClusterId;
+  /** Cluster that the revision belongs to. Pass it with `since`. */
+  clusterId: ClusterId;
 }
 
 /** An entry of the store. */

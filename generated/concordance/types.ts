@@ -43,8 +43,8 @@ export interface ChangePage {
   changes: readonly Change[];
   /** Revision up to which the page is complete. Pass it as `since` to get the next changes. */
   revision: Revision;
-  /** Cluster that the revision belongs to. Pass it with `since`. Omitted by version 0.1.0. */
-  clusterId?: ClusterId;
+  /** Cluster that the revision belongs to. Pass it with `since`. */
+  clusterId: ClusterId;
 }
 
 /** Batch operation that changes nothing. If the entry does not have the given version, the whole batch fails. */
@@ -116,9 +116,9 @@ export interface ClusterStatus {
   problem?: ErrorMessage;
   /**
    * Time by which the clock of the node's machine is ahead of the time of the store, in milliseconds. Negative if it is behind. The node
-   * warns in its log from one second on. Omitted by version 0.1.0.
+   * warns in its log from one second on.
    */
-  clockDifferenceMs?: number;
+  clockDifferenceMs: number;
   /** Reason why the node rejects its current TLS files. It uses the previous ones, and would not start again. Absent if they are valid. */
   tlsProblem?: ErrorMessage;
 }
@@ -236,10 +236,7 @@ export interface ErrorData {
   operation?: Count;
   /** For `COMPACTED`: the lowest revision from which changes are available. */
   compactedTo?: Revision;
-  /**
-   * For `COMPACTED`: the cluster of the node. The node has confirmed that it is not merely behind the requested revision. Omitted by
-   * version 0.1.0.
-   */
+  /** For `COMPACTED`: the cluster of the node. The node has confirmed that it is not merely behind the requested revision. */
   clusterId?: ClusterId;
   /** For `NOT_LEADER`: the address of the leader. Null if there is none. */
   leader?: Address | null;
@@ -340,7 +337,7 @@ export interface KvMgetParams {
   forward?: boolean;
 }
 
-/** Lists the namespaces that have entries. Nodes of version 0.2.0 and earlier fail with `METHOD_NOT_FOUND`. */
+/** Lists the namespaces that have entries. */
 export interface KvNamespacesParams {
   /** Return only this namespace and those below it, at any depth. Omit it for the whole store. */
   namespace?: Namespace;
@@ -485,7 +482,7 @@ export interface PeerAppendRequest {
   term: Count;
   /**
    * Acknowledgements of members, as known by the sender. Sent with elections, with the first append request to a node, and
-   * regularly with heartbeats. Nodes of version 0.1.0 neither send nor read them.
+   * regularly with heartbeats.
    */
   acknowledged?: readonly PeerAcknowledgement[];
   /** Index of the log entry before `entries`. */
@@ -512,7 +509,7 @@ export interface PeerAppendResponse {
   term: Count;
   /**
    * Acknowledgements of members, as known by the sender. Sent with elections, with the first append request to a node, and
-   * regularly with heartbeats. Nodes of version 0.1.0 neither send nor read them.
+   * regularly with heartbeats.
    */
   acknowledged?: readonly PeerAcknowledgement[];
   /** Index up to which the logs match. Null if the follower has no matching entry at `prevIndex`. */
@@ -553,15 +550,15 @@ export interface PeerHeartbeat {
   term: Count;
   /**
    * Acknowledgements of members, as known by the sender. Sent with elections, with the first append request to a node, and
-   * regularly with heartbeats. Nodes of version 0.1.0 neither send nor read them.
+   * regularly with heartbeats.
    */
   acknowledged?: readonly PeerAcknowledgement[];
   /** Index of the last committed log entry that the follower is known to have. */
   commit: Count;
   /** Number of the heartbeat round. 0 if no response is expected and the message only reports `commit`. */
   round: Count;
-  /** Time of the store, which decides when entries expire. The follower takes it over. Omitted by version 0.1.0. */
-  time?: Count;
+  /** Time of the store, which decides when entries expire. The follower takes it over. */
+  time: Count;
 }
 
 /** Response to a heartbeat. */
@@ -578,12 +575,12 @@ export interface PeerHeartbeatResponse {
   term: Count;
   /**
    * Acknowledgements of members, as known by the sender. Sent with elections, with the first append request to a node, and
-   * regularly with heartbeats. Nodes of version 0.1.0 neither send nor read them.
+   * regularly with heartbeats.
    */
   acknowledged?: readonly PeerAcknowledgement[];
   /** The `round` of the heartbeat. */
   round: Count;
-  /** Clock of the sender's machine in Unix milliseconds. Omitted while it is not trusted, and up to version 0.2.0. */
+  /** Clock of the sender's machine in Unix milliseconds. Omitted while it is not trusted. */
   clock?: Count;
 }
 
@@ -637,7 +634,7 @@ export interface PeerReadRequest {
   term: Count;
   /**
    * Acknowledgements of members, as known by the sender. Sent with elections, with the first append request to a node, and
-   * regularly with heartbeats. Nodes of version 0.1.0 neither send nor read them.
+   * regularly with heartbeats.
    */
   acknowledged?: readonly PeerAcknowledgement[];
   /** Correlation ID, echoed in the response. */
@@ -658,15 +655,15 @@ export interface PeerReadResponse {
   term: Count;
   /**
    * Acknowledgements of members, as known by the sender. Sent with elections, with the first append request to a node, and
-   * regularly with heartbeats. Nodes of version 0.1.0 neither send nor read them.
+   * regularly with heartbeats.
    */
   acknowledged?: readonly PeerAcknowledgement[];
   /** Correlation ID of the request. */
   context: PeerReadContext;
   /** Log index that must be applied before the reads are served. Null if the responding node is not the leader. */
   index: Count | null;
-  /** Time of the store, by which the follower's reads omit expired entries. Omitted up to version 0.2.0. */
-  time?: Count;
+  /** Time of the store, by which the follower's reads omit expired entries. */
+  time: Count;
 }
 
 /** Metadata of a snapshot. It replaces the log up to and including `index`. */
@@ -693,7 +690,7 @@ export interface PeerSnapshotChunk {
   term: Count;
   /**
    * Acknowledgements of members, as known by the sender. Sent with elections, with the first append request to a node, and
-   * regularly with heartbeats. Nodes of version 0.1.0 neither send nor read them.
+   * regularly with heartbeats.
    */
   acknowledged?: readonly PeerAcknowledgement[];
   /** Metadata of the snapshot. */
@@ -720,7 +717,7 @@ export interface PeerSnapshotResponse {
   term: Count;
   /**
    * Acknowledgements of members, as known by the sender. Sent with elections, with the first append request to a node, and
-   * regularly with heartbeats. Nodes of version 0.1.0 neither send nor read them.
+   * regularly with heartbeats.
    */
   acknowledged?: readonly PeerAcknowledgement[];
   /** The `index` of the snapshot. */
@@ -743,7 +740,7 @@ export interface PeerTimeoutNow {
   term: Count;
   /**
    * Acknowledgements of members, as known by the sender. Sent with elections, with the first append request to a node, and
-   * regularly with heartbeats. Nodes of version 0.1.0 neither send nor read them.
+   * regularly with heartbeats.
    */
   acknowledged?: readonly PeerAcknowledgement[];
 }
@@ -762,10 +759,10 @@ export interface PeerVoteRequest {
   term: Count;
   /**
    * Acknowledgements of members, as known by the sender. Sent with elections, with the first append request to a node, and
-   * regularly with heartbeats. Nodes of version 0.1.0 neither send nor read them.
+   * regularly with heartbeats.
    */
   acknowledged?: readonly PeerAcknowledgement[];
-  /** Addresses of the sender and of other members, as known by the sender. Nodes of version 0.1.0 neither send nor read them. */
+  /** Addresses of the sender and of other members, as known by the sender. */
   addresses?: readonly PeerAddress[];
   /** True for a pre-vote. */
   pre: boolean;
@@ -791,20 +788,20 @@ export interface PeerVoteResponse {
   term: Count;
   /**
    * Acknowledgements of members, as known by the sender. Sent with elections, with the first append request to a node, and
-   * regularly with heartbeats. Nodes of version 0.1.0 neither send nor read them.
+   * regularly with heartbeats.
    */
   acknowledged?: readonly PeerAcknowledgement[];
-  /** Addresses of the sender and of other members, as known by the sender. Nodes of version 0.1.0 neither send nor read them. */
+  /** Addresses of the sender and of other members, as known by the sender. */
   addresses?: readonly PeerAddress[];
   /** True for a pre-vote. */
   pre: boolean;
   /** True if the vote is granted. */
   granted: boolean;
-  /** Time of the store on the voter, for a candidate that does not know it. Omitted by version 0.1.0. */
-  time?: Count;
-  /** True if `time` is only the clock of the voter's machine. Omitted by version 0.1.0. */
-  isTimeGuessed?: boolean;
-  /** Clock of the sender's machine in Unix milliseconds. Omitted while it is not trusted, and up to version 0.2.0. */
+  /** Time of the store on the voter, for a candidate that does not know it. */
+  time: Count;
+  /** True if `time` is only the clock of the voter's machine. */
+  isTimeGuessed: boolean;
+  /** Clock of the sender's machine in Unix milliseconds. Omitted while it is not trusted. */
   clock?: Count;
 }
 
@@ -824,10 +821,7 @@ export interface RestError {
   operation?: Count;
   /** For `COMPACTED`: the lowest revision from which changes are available. */
   compactedTo?: Revision;
-  /**
-   * For `COMPACTED`: the cluster of the node. The node has confirmed that it is not merely behind the requested revision. Omitted by
-   * version 0.1.0.
-   */
+  /** For `COMPACTED`: the cluster of the node. The node has confirmed that it is not merely behind the requested revision. */
   clusterId?: ClusterId;
   /** For `NOT_LEADER`: the address of the leader. Null if there is none. */
   leader?: Address | null;
@@ -908,8 +902,8 @@ export interface StreamNotification {
 export interface Subscribed {
   /** Changes with higher revisions will be sent. With `sinceRevision`, the changes up to this revision are sent first. */
   revision: Revision;
-  /** Cluster that the revision belongs to. Pass it with `sinceRevision`. Omitted by version 0.1.0. */
-  clusterId?: ClusterId;
+  /** Cluster that the revision belongs to. Pass it with `sinceRevision`. */
+  clusterId: ClusterId;
 }
 
 /** Request for transferring leadership. */

@@ -3839,7 +3839,7 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if((((data.type === undefined) && (missing0 = "type")) || ((data.protocol === undefined) && (missing0 = "protocol"))) || ((data.agents === undefined) && (missing0 = "agents"))){
+if((((((data.type === undefined) && (missing0 = "type")) || ((data.protocol === undefined) && (missing0 = "protocol"))) || ((data.agents === undefined) && (missing0 = "agents"))) || ((data.version === undefined) && (missing0 = "version"))) || ((data.processes === undefined) && (missing0 = "processes"))){
 validate_type_HostHello.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -3904,10 +3904,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.canIsolate !== undefined){
+if(data.version !== undefined){
 const _errs8 = errors;
-if(typeof data.canIsolate !== "boolean"){
-validate_type_HostHello.errors = [{instancePath:instancePath+"/canIsolate",schemaPath:"#/properties/canIsolate/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+if(typeof data.version !== "string"){
+validate_type_HostHello.errors = [{instancePath:instancePath+"/version",schemaPath:"#/properties/version/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid0 = _errs8 === errors;
@@ -3916,44 +3916,20 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.reportsWork !== undefined){
-const _errs10 = errors;
-if(typeof data.reportsWork !== "boolean"){
-validate_type_HostHello.errors = [{instancePath:instancePath+"/reportsWork",schemaPath:"#/properties/reportsWork/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
-}
-var valid0 = _errs10 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.version !== undefined){
-const _errs12 = errors;
-if(typeof data.version !== "string"){
-validate_type_HostHello.errors = [{instancePath:instancePath+"/version",schemaPath:"#/properties/version/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-var valid0 = _errs12 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
 if(data.processes !== undefined){
-let data7 = data.processes;
-const _errs14 = errors;
-if(errors === _errs14){
-if(Array.isArray(data7)){
+let data5 = data.processes;
+const _errs10 = errors;
+if(errors === _errs10){
+if(Array.isArray(data5)){
 var valid2 = true;
-const len1 = data7.length;
+const len1 = data5.length;
 for(let i1=0; i1<len1; i1++){
-const _errs16 = errors;
-if(!(validate_type_HostedProcesses(data7[i1], {instancePath:instancePath+"/processes/" + i1,parentData:data7,parentDataProperty:i1,rootData}))){
+const _errs12 = errors;
+if(!(validate_type_HostedProcesses(data5[i1], {instancePath:instancePath+"/processes/" + i1,parentData:data5,parentDataProperty:i1,rootData}))){
 vErrors = vErrors === null ? validate_type_HostedProcesses.errors : vErrors.concat(validate_type_HostedProcesses.errors);
 errors = vErrors.length;
 }
-var valid2 = _errs16 === errors;
+var valid2 = _errs12 === errors;
 if(!valid2){
 break;
 }
@@ -3964,12 +3940,10 @@ validate_type_HostHello.errors = [{instancePath:instancePath+"/processes",schema
 return false;
 }
 }
-var valid0 = _errs14 === errors;
+var valid0 = _errs10 === errors;
 }
 else {
 var valid0 = true;
-}
-}
 }
 }
 }
@@ -4684,7 +4658,7 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if((((((data.sessionId === undefined) && (missing0 = "sessionId")) || ((data.turnId === undefined) && (missing0 = "turnId"))) || ((data.isStopping === undefined) && (missing0 = "isStopping"))) || ((data.steered === undefined) && (missing0 = "steered"))) || ((data.asking === undefined) && (missing0 = "asking"))){
+if(((((((data.sessionId === undefined) && (missing0 = "sessionId")) || ((data.turnId === undefined) && (missing0 = "turnId"))) || ((data.isRunning === undefined) && (missing0 = "isRunning"))) || ((data.isStopping === undefined) && (missing0 = "isStopping"))) || ((data.steered === undefined) && (missing0 = "steered"))) || ((data.asking === undefined) && (missing0 = "asking"))){
 validate_type_HostedAgent.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }

@@ -4416,8 +4416,7 @@ export interface FilesStored {
  * continues, and the worker keeps trying. The event precedes the end of each turn, and the reply to each change, whose files are not stored.
  * The warning lasts until `files_stored` or `files_lost`.
  *
- * The worker waits 10 seconds for the bucket before the first warning, and 2 seconds before further ones. It retries every 5 seconds. While
- * a gateway of version 0.3.0 is in the cluster, turns warn with an `agent.notice` instead of this event.
+ * The worker waits 10 seconds for the bucket before the first warning, and 2 seconds before further ones. It retries every 5 seconds.
  */
 export interface FilesUnstored {
   type: "files_unstored";
@@ -4720,7 +4719,7 @@ export interface GatewayStatus {
   role?: GatewayRole;
   /** Its `WORKER_LABELS`. Absent for a gateway without `DATABASE_URL`. */
   labels?: WorkerLabel[];
-  /** Absent for a gateway without `DATABASE_URL`, for one that is starting, and for version 0.2.0. */
+  /** Absent for a gateway without `DATABASE_URL`, and for one that is starting. */
   load?: GatewayLoad;
   /** Sessions with changes that are only on its disk, because the bucket fails; the first 1,000 by ID. Absent if there are none. */
   unstoredSessions?: SessionId[];
@@ -4728,7 +4727,7 @@ export interface GatewayStatus {
   isDrainBlocked?: boolean;
   /**
    * Whether the drain of a gateway without `DATABASE_URL` is complete. The gateway then exits within 2 seconds, so poll more often than
-   * that. Absent for version 0.3.0 and earlier, and in a cluster, where the takeovers show how a gateway has ended.
+   * that. Absent in a cluster, where the takeovers show how a gateway has ended.
    */
   isDrained?: boolean;
 }
@@ -5023,9 +5022,9 @@ export interface History {
   messages: HistoryMessage[];
   /** Pass it as `beforeSeq` to get the messages before this page. Null if there are none. */
   nextBeforeSeq: Seq | null;
-  /** `seq` of the newest event of the log; 0 if the log is empty. Gateways of earlier versions omit it. */
+  /** `seq` of the newest event of the log; 0 if the log is empty. */
   lastSeq?: Count;
-  /** Epoch of the log, for a `join_session` that continues after this page. Gateways of earlier versions omit it. */
+  /** Epoch of the log, for a `join_session` that continues after this page. */
   epoch?: Epoch;
 }
 
@@ -5247,14 +5246,10 @@ export interface HostHello {
   protocol: number;
   /** Agents that wait for a gateway. */
   agents: HostedAgent[];
-  /** Whether the host gives agents their sandbox and their private home. Hosts of earlier versions leave it out, and get no new agents. */
-  canIsolate?: boolean;
-  /** Whether the host answers the call `hasBackgroundWork`. Hosts of earlier versions leave it out. */
-  reportsWork?: boolean;
-  /** Version of the host's program. Hosts of earlier versions leave it out. */
-  version?: string;
-  /** Processes that wait for a gateway. Hosts of earlier versions leave it out, and get no processes. */
-  processes?: HostedProcesses[];
+  /** Version of the host's program. */
+  version: string;
+  /** Processes that wait for a gateway. */
+  processes: HostedProcesses[];
 }
 
 /** A report of an agent, which changes the state of its session. */
@@ -5358,8 +5353,8 @@ export interface HostedAgent {
   sessionId: SessionId;
   /** The last turn that the agent was given; null if there was none. */
   turnId: TurnId | null;
-  /** False if the agent has ended, and only its last reports are left. Hosts of earlier versions leave it out. */
-  isRunning?: boolean;
+  /** False if the agent has ended, and only its last reports are left. */
+  isRunning: boolean;
   /** Whether the turn is being stopped. */
   isStopping: boolean;
   /** True if the agent has to be started again before the next turn, because its MCP servers have changed. */
@@ -6019,7 +6014,7 @@ export interface JournalData {
     signInId: string;
     /** Whether the member used a passkey or a code, or their single sign-on provider reports a second factor. */
     secondFactor: boolean;
-    /** Method of the sign-in. Absent in entries of earlier versions. */
+    /** Method of the sign-in. Absent if it was not recorded. */
     method?: SignInMethod;
     /** Name of the tenant's single sign-on provider at which the sign-in began. */
     provider?: string;
@@ -6895,7 +6890,6 @@ export interface McpAuthorizationResponse {
  * - When a member is removed, their sessions lose the tokens at once. The job `member.revoke_mcp_connection` revokes and deletes them. If
  * it still fails after a day, it only deletes them.
  * - A new client secret keeps the tokens. Existing connections keep using the stored issuer, even if the server names another.
- * - A server that was connected by version 0.3.0 gets the issuer of its least recently renewed connection.
  */
 export interface McpConnection {
   /** Name of the server. */
@@ -10242,10 +10236,9 @@ export interface SandboxException {
 /**
  * Kind of an exception: `network` for the machine's network, `agent_folder` for a folder that the agent's entry names in place of a home
  * folder, `shared_sign_in` for a sign-in that is stored for all tenants, `exempt_agent` for another agent that runs without a sandbox,
- * `unknown_gateway` for a gateway of the cluster that has not reported its state. Only gateways up to version 0.4.0 report `home_files`, for
- * sign-ins and `.npmrc` in their home folder. Later versions may add others.
+ * `unknown_gateway` for a gateway of the cluster that has not reported its state. Later versions may add others.
  */
-export type SandboxExceptionKind = string | "network" | "home_files" | "agent_folder" | "shared_sign_in" | "exempt_agent" | "unknown_gateway";
+export type SandboxExceptionKind = string | "network" | "agent_folder" | "shared_sign_in" | "exempt_agent" | "unknown_gateway";
 
 /** The sandbox is ready. */
 export interface SandboxInit {

@@ -8,17 +8,17 @@ export const CHECKOUT = fileURLToPath(new URL("../..", import.meta.url));
 
 const LISTENS = /listens on (http:\/\/\S+)/;
 
-/** A gateway process of any version. */
+/** A gateway process. */
 export interface StartedGateway {
   readonly url: string;
   /** Sends a signal and waits until the process has ended. */
   end(signal: NodeJS.Signals): Promise<void>;
 }
 
-/** Starts the gateway of a checkout on a free loopback port. */
-export async function startGateway(checkout: string, dataDir: string, variables: Record<string, string> = {}): Promise<StartedGateway> {
+/** Starts the gateway of this checkout on a free loopback port. */
+export async function startGateway(dataDir: string, variables: Record<string, string> = {}): Promise<StartedGateway> {
   const env = { PATH: process.env["PATH"], HOME: process.env["HOME"], PORT: "0", DATA_DIR: dataDir, LOG_LEVEL: "info", ...variables };
-  const child = spawn(process.execPath, ["server/main.ts"], { cwd: checkout, env, stdio: ["ignore", "pipe", "inherit"] });
+  const child = spawn(process.execPath, ["server/main.ts"], { cwd: CHECKOUT, env, stdio: ["ignore", "pipe", "inherit"] });
   return { url: await waitForAddress(child), end: (signal) => ended(child, signal) };
 }
 

@@ -9,7 +9,7 @@ import { OwnIdentity } from "../../server/identity/builtin/own-identity.ts";
 import { WITHOUT_CLAIMS, WITHOUT_DIRECTORIES } from "../../server/identity/provider/protocol.ts";
 
 /*
- * Records accounts at the gateway, which later versions must open. Run it for each new version of the library that changes its tables:
+ * Records accounts at the gateway, which later versions must open. Run it for a release in which the library has changed its tables:
  *
  * node scripts/compatibility/record-accounts.ts accounts-2
  */

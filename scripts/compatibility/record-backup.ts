@@ -6,7 +6,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { CHECKOUT, startGateway } from "./gateway.ts";
 
 /*
- * Records a backup of a running gateway, which later versions must restore. Run it for each new format:
+ * Records a backup of a running gateway, which later versions must restore. Run it for a release that has a new format:
  *
  * node scripts/compatibility/record-backup.ts backup-2
  */
@@ -16,7 +16,7 @@ if (!/^backup-\d+$/.test(name)) throw new Error("Missing name. Usage: node scrip
 const out = join(CHECKOUT, "scripts/compatibility/released", name);
 await mkdir(out, { recursive: true });
 const root = await mkdtemp(join(tmpdir(), "backup-"));
-const gateway = await startGateway(CHECKOUT, root);
+const gateway = await startGateway(root);
 
 async function post(path: string, body: object): Promise<{ id: string }> {
   const request = { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(body) };

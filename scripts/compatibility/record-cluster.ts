@@ -8,13 +8,13 @@ import { locateData } from "../../server/app/commands/backup/run-command.ts";
 import { importFolder } from "../../server/cluster/move/import-folder.ts";
 import { startS3Server } from "../../server/files/uploads/testing/s3-server.ts";
 import { Postgres, postgresPrograms } from "../cluster/postgres.ts";
-import { CHECKOUT, startGateway } from "./gateway.ts";
+import { startGateway } from "./gateway.ts";
 import { readData } from "./read-data.ts";
 import { packFolder, RECORDED_KEYS, RELEASED, unpackFolder } from "./releases.ts";
 import { restRequest, User } from "./user.ts";
 
 /*
- * Records the database and the shared folder or bucket of a cluster, which later versions must open. Run it for each new format:
+ * Records the database and the shared folder or bucket of a cluster, which later versions must open. Run it for a release that has a new format:
  *
  * node scripts/compatibility/record-cluster.ts cluster-2
  * node scripts/compatibility/record-cluster.ts bucket-2
@@ -32,7 +32,7 @@ url.pathname = "";
 const env = { DATABASE_URL: postgres.url(), ...(s3 ? { OBJECTS_URL: url.href, ENCRYPTION_KEYS: RECORDED_KEYS } : { FILES_DIR: filesDir }) };
 const { transfer } = await locateData(env, undefined);
 await importFolder({ dataDir, filesDir: s3 ? dataDir : filesDir, transfer, databaseUrl: postgres.url(), report: () => undefined });
-const gateway = await startGateway(CHECKOUT, join(root, "gateway"), { ...env, SANDBOX: "off" });
+const gateway = await startGateway(join(root, "gateway"), { ...env, SANDBOX: "off" });
 if (s3 !== null) {
   const commit =
     "git init -q origin; cd origin; echo Hello > a.txt; git add .; git -c user.name=Ada -c user.email=ada@example.com commit -qm First";

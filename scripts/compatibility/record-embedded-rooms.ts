@@ -3,7 +3,7 @@ import { Rooms } from "../../packages/rooms/src/core/rooms.ts";
 import { folderStorage } from "../../packages/rooms/src/folder.ts";
 
 /*
- * Records a folder of `@diminuendo/rooms`, which later versions must open. Run it for each new format:
+ * Records a folder of `@diminuendo/rooms`, which later versions must open. Run it for a release that has a new format:
  *
  * node scripts/compatibility/record-embedded-rooms.ts embedded-rooms-2
  */

@@ -11,7 +11,7 @@ import { MIGRATIONS } from "../../server/features/migrations.ts";
 import { newTenant, writeTenant } from "../../server/features/tenants/tenant-store.ts";
 
 /*
- * Records a database of the platform, which later versions must open. Run it for each new format:
+ * Records a database of the platform, which later versions must open. Run it for a release that has a new format:
  *
  * node scripts/compatibility/record-platform.ts platform-2
  */

@@ -6,7 +6,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { readIfExists } from "../../server/core/util/files.ts";
 import { IdentityGateway } from "../../server/test/fixtures/identity-gateway.ts";
-import { CHECKOUT, startGateway } from "./gateway.ts";
+import { startGateway } from "./gateway.ts";
 import { readData } from "./read-data.ts";
 import { packFolder } from "./releases.ts";
 import { teamEnvironment, workAsTeam } from "./testing/team.ts";
@@ -27,7 +27,7 @@ const out = fileURLToPath(new URL(`released/${version}`, import.meta.url));
 const TEXT = 'ünïcödé 👩‍👩‍👧 "quoted" \\ \u2028 עברית 漢字 \t tab\nnew line </script>';
 
 const dataDir = await mkdtemp(join(tmpdir(), "diminuendo-data-"));
-const gateway = await startGateway(CHECKOUT, dataDir);
+const gateway = await startGateway(dataDir);
 const user = new User(gateway.url);
 await configure(gateway.url);
 await talk("echo", TEXT, "again");

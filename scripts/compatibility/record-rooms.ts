@@ -6,7 +6,7 @@ import Database from "better-sqlite3";
 import { startGateway } from "./gateway.ts";
 
 /*
- * Records a database of rooms, which later versions must open. Run it for each new format:
+ * Records a database of rooms, which later versions must open. Run it for a release that has a new format:
  *
  * node scripts/compatibility/record-rooms.ts rooms-2
  */
@@ -18,7 +18,7 @@ const rooms = { chat: { name: "Chat", events: [{ name: "message", history: { ena
 await mkdir(out, { recursive: true });
 await writeFile(join(out, "rooms.json"), `${JSON.stringify(rooms, null, 2)}\n`);
 const root = await mkdtemp(join(tmpdir(), "rooms-"));
-const gateway = await startGateway(fileURLToPath(new URL("../..", import.meta.url)), root, { ROOMS_FILE: join(out, "rooms.json") });
+const gateway = await startGateway(root, { ROOMS_FILE: join(out, "rooms.json") });
 for (const [roomId, data] of [
   ["chat", "one"],
   ["inbox:dev-user-001", "direct"],

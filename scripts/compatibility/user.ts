@@ -14,7 +14,7 @@ function encoded(body: unknown): RequestInit {
   return { headers: { "content-type": "application/json" }, body: JSON.stringify(body) };
 }
 
-/** A client of `/ws` that runs turns, and answers the requests of agents with the first option. It uses only features of release 0.1.0. */
+/** A client of `/ws` that runs turns, and answers the requests of agents with the first option. */
 export class User {
   readonly #socket: WebSocket;
   readonly #received: Event[] = [];

@@ -58,7 +58,7 @@ async function emittedFiles(main: string, emit: string[], dependOn: (path: strin
     emit,
     outputDir: OUTPUT,
     warningAsError: true,
-    // Deprecated types stay in use, because nothing that was released is removed.
+    // A deprecated type stays in use until it is removed.
     ignoreDeprecated: true,
     options: {
       "@typespec/openapi3": { "openapi-versions": ["3.1.0"], "file-type": "json", "omit-unreachable-types": true },

@@ -144,7 +144,6 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/cluster/logs/session-sections.ts: FROM turns ORDER BY position",
       "server/cluster/rooms/copy-statements.ts: AS removed FROM logs",
       "server/cluster/rooms/shared-room-logs.ts: json_group_array(seq)",
-      "server/features/settings/concordance-store/delete-tree.ts: FROM entries",
       "server/features/integrations/conversations/conversation-store.ts: last_seq > shown_seq",
       "server/features/integrations/conversations/conversation-store.ts: DELETE FROM conversation_messages",
       "server/sessions/session-store.ts: 'cloning' OR",

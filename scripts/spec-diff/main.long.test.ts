@@ -167,19 +167,6 @@ test("the OpenAPI documents are compared, too", async () => {
   expect(code).toBe(1);
 });
 
-test("a document of an older generator, which lacks tables, is read", async () => {
-  const { out, err } = await repository()
-    .spec(({ document, chat }) => {
-      const { name, version, $defs, messages } = chat;
-      Object.assign(document, { protocols: [{ name, version, $defs, messages }] });
-    })
-    .commit()
-    .spec()
-    .run("HEAD");
-  expect(out).toContain("additive  error-code-added  GONE");
-  expect(err).toBe("");
-});
-
 const REFUSED: [string, (made: Repository) => Promise<Ended>, string][] = [
   ["an unknown ref", (made) => made.run("nowhere"), 'Unknown commit "nowhere".'],
   ["a ref that looks like an option", (made) => made.run("--", "--all"), 'Unknown commit "--all".'],

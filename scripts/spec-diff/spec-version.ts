@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import type { ProtocolDocument, ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import type { ProtocolDocument } from "@diminuendo/typespec-protocol/model";
 import { readOrNull } from "../generate/files.ts";
 import type { SpecVersion } from "./classify.ts";
 import type { OpenApi } from "./openapi.ts";
@@ -64,39 +64,12 @@ async function readSpec(where: string, read: (path: string) => Promise<string | 
   };
   const { protocols } = ((await json(DOCUMENT)) ?? {}) as Partial<ProtocolDocument>;
   if (!Array.isArray(protocols)) throw new CannotCompare(`${DOCUMENT} of ${where} does not describe protocols.`);
-  const document = { protocols: protocols.map(completed) };
+  const document = { protocols };
   const openapi: Record<string, OpenApi> = {};
   for (const { name, operations } of document.protocols) {
     if (operations.length > 0) openapi[name] = (await json(openApiOf(name))) as OpenApi;
   }
   return { document, openapi };
-}
-
-/** Fills in the parts of a protocol model that older versions of the generator did not write. */
-function completed(model: Partial<ProtocolModel> & Pick<ProtocolModel, "name" | "version">): ProtocolModel {
-  const { methods = [], operations = [] } = model;
-  return {
-    supportedVersions: [model.version],
-    subprotocolPrefix: "",
-    doc: "",
-    messages: [],
-    events: [],
-    notifications: [],
-    sockets: [],
-    errorCodes: [],
-    closeCodes: [],
-    permissions: [],
-    roles: [],
-    accessTables: [],
-    limits: [],
-    stateMachines: [],
-    requirements: [],
-    published: [],
-    $defs: {},
-    ...model,
-    methods: methods.map((method) => ({ ...method, errors: method.errors ?? [] })),
-    operations: operations.map((operation) => ({ ...operation, errors: operation.errors ?? [], access: operation.access ?? null })),
-  };
 }
 
 /** Git reference of the last release, with an explanation of how it was found. `ref` is undefined if there is no release. */

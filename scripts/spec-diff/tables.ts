@@ -83,8 +83,6 @@ function compareFurtherPermissions(changes: Changes, before: ProtocolModel, afte
     ...messages.map(({ type, furtherPermissions = [] }) => ({ name: type, furtherPermissions })),
     ...operations.map(({ method, path, furtherPermissions = [] }) => ({ name: `${method} ${path}`, furtherPermissions })),
   ];
-  // Up to version 0.2, the spec names them only in descriptions.
-  if (callsOf(before).every(({ furtherPermissions }) => furtherPermissions.length === 0)) return;
   for (const [old, now] of paired(callsOf(before), callsOf(after), byName).both) {
     const { removed, added } = differences(old.furtherPermissions, now.furtherPermissions);
     for (const one of added) comparePermission(changes, now.name, null, one);

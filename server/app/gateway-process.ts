@@ -6,8 +6,6 @@ import { nullIfMissing } from "../files/workspace/workspace-path.ts";
 
 /** Name of the file in the data folder that has the ID of the gateway's process, an ID of its start, its URL and its version. */
 const FILE = "process";
-/** Word after these in the record of a gateway that writes a `DrainReport`. Those up to 0.3.0 do not. */
-const REPORTS_DRAIN = "reports-drain";
 /** Name of that file after `diminuendo stop`. */
 const STOPPED = "stopped-process";
 /** Name of the file that explains why the gateway has rejected a restart. */
@@ -17,12 +15,7 @@ export const KEEPS_RUNNING = "The gateway keeps running with its previous config
 
 /** Records this process for commands on the same host. Call it once the process handles signals. */
 export function recordProcess(dataDir: string, { url, version }: RecordedGateway): Promise<void> {
-  return replaceFile(join(dataDir, FILE), `${process.pid} ${randomUUID()} ${url} ${version} ${REPORTS_DRAIN}\n`);
-}
-
-/** Whether a gateway reports the end of its drain. @param record see `readProcess` */
-export function reportsDrain(record: string | null): boolean {
-  return record?.split(/\s/).includes(REPORTS_DRAIN) ?? false;
+  return replaceFile(join(dataDir, FILE), `${process.pid} ${randomUUID()} ${url} ${version}\n`);
 }
 
 export interface RecordedGateway {

@@ -102,10 +102,10 @@ export class ClusterDrain implements DrainedFiles {
   async #move(session: SessionRuntime, connections: GatewayConnections): Promise<void> {
     const { cluster, directory, mover } = this.#options;
     const { id } = session.record;
-    const canPassTurn = () => session.slot.hasWaitingTurn && (session.isHeld || mover.receiversOf(session).length > 0);
+    const canPassTurn = () => session.slot.hasWaitingTurn && (session.isHeld || mover.receivers.length > 0);
     if (!canPassTurn()) await session.whenNoTurnRuns();
     if (session.isBusy || session.state.pause !== null) {
-      const receivers = mover.receiversOf(session);
+      const { receivers } = mover;
       const worker = cluster.placement.pick(cluster.placement.residentOf(id).demand, undefined, receivers);
       return mover.move(session, worker ?? receivers.find(({ role }) => role !== "worker") ?? receivers[0]);
     }

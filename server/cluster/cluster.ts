@@ -19,7 +19,7 @@ import type { Database } from "./database/database.ts";
 import type { Fence } from "./fence.ts";
 import type { GuardedHosts } from "./guard/guarded-hosts.ts";
 import type { SharedLogs } from "./logs/shared-logs.ts";
-import type { Member } from "./membership/member.ts";
+import type { Announcement, Member } from "./membership/member.ts";
 import type { Membership } from "./membership/membership.ts";
 import { FORGET_OLD } from "./membership/membership.ts";
 import { PeerCalls } from "./peers/peer-calls.ts";
@@ -113,16 +113,12 @@ export class Cluster implements Gateways {
       this.#calls.abort(gone);
       void this.adoption.run();
     });
-    this.subscribe<Peer>(JOINED, (peer) => membership.add(peer));
+    this.subscribe<Announcement>(JOINED, (peer) => membership.add(peer));
     fence.onClose(() => this.#disconnect());
   }
 
   get others(): readonly Peer[] {
     return this.membership.members.filter(({ id }) => id !== this.id);
-  }
-
-  get hasLegacyPeer(): boolean {
-    return this.membership.members.some(({ slots }) => slots === null);
   }
 
   /** Announces this gateway, and takes over from those that are gone. Called by `startCluster`. */

@@ -33,8 +33,6 @@ export type DemandReader = (tenantId: string, session: Placeable) => Promise<Dem
 
 /** Decides where sessions run. A gateway that owns a session and cannot run it *holds* it: it writes the log, and starts nothing. */
 export interface Placement {
-  /** Whether a gateway of version 0.3 may become the owner of a session. It cannot list a log with `files_unstored` or `files_stored`. */
-  readonly hasOlderOwner: boolean;
   /**
    * Returns the worker for a new session; null to create it here.
    *
@@ -72,7 +70,6 @@ export function demandReader(
 export function lonePlacement(gateways: Pick<Gateways, "workerFor">, demandOf: DemandReader): Placement {
   const choose: Placement["choose"] = async (tenantId, session) => gateways.workerFor((await demandOf(tenantId, session)).labels);
   return {
-    hasOlderOwner: false,
     choose,
     settle: async () => true,
     review: async ({ log, record }) => void (await choose(log.tenantId, record)),

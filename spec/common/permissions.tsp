@@ -132,7 +132,7 @@ enum OwnSession {
 }
 
 /**
- * Permissions that API keys and custom roles of earlier versions lack. A custom role counts as a predefined one without them. To assign a
+ * Permissions that stored API keys and custom roles can lack. A custom role counts as a predefined one without them. To assign a
  * role that has one, it suffices that the caller's member has the permissions listed here.
  */
 @accessTable

@@ -83,9 +83,9 @@ model ClusterStatus {
 
   /**
    * Time by which the clock of the node's machine is ahead of the time of the store, in milliseconds. Negative if it is behind. The node
-   * warns in its log from one second on. Omitted by version 0.1.0.
+   * warns in its log from one second on.
    */
-  clockDifferenceMs?: safeint;
+  clockDifferenceMs: safeint;
 
   /** Reason why the node rejects its current TLS files. It uses the previous ones, and would not start again. Absent if they are valid. */
   tlsProblem?: ErrorMessage;

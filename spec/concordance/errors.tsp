@@ -154,10 +154,7 @@ model ErrorData {
   /** For `COMPACTED`: the lowest revision from which changes are available. */
   compactedTo?: Revision;
 
-  /**
-   * For `COMPACTED`: the cluster of the node. The node has confirmed that it is not merely behind the requested revision. Omitted by
-   * version 0.1.0.
-   */
+  /** For `COMPACTED`: the cluster of the node. The node has confirmed that it is not merely behind the requested revision. */
   clusterId?: ClusterId;
 
   /** For `NOT_LEADER`: the address of the leader. Null if there is none. */

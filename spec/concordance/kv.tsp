@@ -179,7 +179,7 @@ interface Batch {
 @route("/api/v1/namespaces")
 @tag("Entries")
 interface Namespaces {
-  /** Lists the namespaces that have entries. Nodes of version 0.2.0 and earlier fail with `NOT_FOUND`. */
+  /** Lists the namespaces that have entries. */
   @get
   @access(Access.read)
   @raises(ErrorCode.NOT_LEADER, ErrorCode.NO_LEADER)

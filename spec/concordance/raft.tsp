@@ -113,14 +113,14 @@ model PeerEnvelope<Kind extends string> {
 
   /**
    * Acknowledgements of members, as known by the sender. Sent with elections, with the first append request to a node, and
-   * regularly with heartbeats. Nodes of version 0.1.0 neither send nor read them.
+   * regularly with heartbeats.
    */
   acknowledged?: PeerAcknowledgement[];
 }
 
 /** Fields of the messages of elections. Nodes that have moved learn each other's addresses from them. */
 model PeerAddresses {
-  /** Addresses of the sender and of other members, as known by the sender. Nodes of version 0.1.0 neither send nor read them. */
+  /** Addresses of the sender and of other members, as known by the sender. */
   addresses?: PeerAddress[];
 }
 
@@ -153,13 +153,13 @@ model PeerVoteResponse {
   /** True if the vote is granted. */
   granted: boolean;
 
-  /** Time of the store on the voter, for a candidate that does not know it. Omitted by version 0.1.0. */
-  time?: Count;
+  /** Time of the store on the voter, for a candidate that does not know it. */
+  time: Count;
 
-  /** True if `time` is only the clock of the voter's machine. Omitted by version 0.1.0. */
-  isTimeGuessed?: boolean;
+  /** True if `time` is only the clock of the voter's machine. */
+  isTimeGuessed: boolean;
 
-  /** Clock of the sender's machine in Unix milliseconds. Omitted while it is not trusted, and up to version 0.2.0. */
+  /** Clock of the sender's machine in Unix milliseconds. Omitted while it is not trusted. */
   clock?: Count;
 }
 
@@ -208,8 +208,8 @@ model PeerHeartbeat {
   /** Number of the heartbeat round. 0 if no response is expected and the message only reports `commit`. */
   round: Count;
 
-  /** Time of the store, which decides when entries expire. The follower takes it over. Omitted by version 0.1.0. */
-  time?: Count;
+  /** Time of the store, which decides when entries expire. The follower takes it over. */
+  time: Count;
 }
 
 /** Response to a heartbeat. */
@@ -219,7 +219,7 @@ model PeerHeartbeatResponse {
   /** The `round` of the heartbeat. */
   round: Count;
 
-  /** Clock of the sender's machine in Unix milliseconds. Omitted while it is not trusted, and up to version 0.2.0. */
+  /** Clock of the sender's machine in Unix milliseconds. Omitted while it is not trusted. */
   clock?: Count;
 }
 
@@ -274,8 +274,8 @@ model PeerReadResponse {
   /** Log index that must be applied before the reads are served. Null if the responding node is not the leader. */
   index: Count | null;
 
-  /** Time of the store, by which the follower's reads omit expired entries. Omitted up to version 0.2.0. */
-  time?: Count;
+  /** Time of the store, by which the follower's reads omit expired entries. */
+  time: Count;
 }
 
 /** Correlation ID of a `read_request`. */

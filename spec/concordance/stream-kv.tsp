@@ -38,7 +38,7 @@ model KvListParams {
   ...ReadCall;
 }
 
-/** Lists the namespaces that have entries. Nodes of version 0.2.0 and earlier fail with `METHOD_NOT_FOUND`. */
+/** Lists the namespaces that have entries. */
 @rpcMethod("kv/namespaces")
 @chapter("Entries")
 @returns(NamespacePage)

@@ -31,8 +31,8 @@ model Subscribed {
   /** Changes with higher revisions will be sent. With `sinceRevision`, the changes up to this revision are sent first. */
   revision: Revision;
 
-  /** Cluster that the revision belongs to. Pass it with `sinceRevision`. Omitted by version 0.1.0. */
-  clusterId?: ClusterId;
+  /** Cluster that the revision belongs to. Pass it with `sinceRevision`. */
+  clusterId: ClusterId;
 }
 
 /** Ends the subscription to a namespace. Changes may still arrive before the response, but not after it. */

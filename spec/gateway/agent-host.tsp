@@ -78,17 +78,11 @@ model HostHello {
   /** Agents that wait for a gateway. */
   agents: HostedAgent[];
 
-  /** Whether the host gives agents their sandbox and their private home. Hosts of earlier versions leave it out, and get no new agents. */
-  canIsolate?: boolean;
+  /** Version of the host's program. */
+  version: string;
 
-  /** Whether the host answers the call `hasBackgroundWork`. Hosts of earlier versions leave it out. */
-  reportsWork?: boolean;
-
-  /** Version of the host's program. Hosts of earlier versions leave it out. */
-  version?: string;
-
-  /** Processes that wait for a gateway. Hosts of earlier versions leave it out, and get no processes. */
-  processes?: HostedProcesses[];
+  /** Processes that wait for a gateway. */
+  processes: HostedProcesses[];
 }
 
 /** The processes of a session. Sent whenever one starts, exits or is removed. */
@@ -145,8 +139,8 @@ model HostedAgent {
   /** The last turn that the agent was given; null if there was none. */
   turnId: TurnId | null;
 
-  /** False if the agent has ended, and only its last reports are left. Hosts of earlier versions leave it out. */
-  isRunning?: boolean;
+  /** False if the agent has ended, and only its last reports are left. */
+  isRunning: boolean;
 
   /** Whether the turn is being stopped. */
   isStopping: boolean;

@@ -131,13 +131,11 @@ union SandboxState {
 /**
  * Kind of an exception: `network` for the machine's network, `agent_folder` for a folder that the agent's entry names in place of a home
  * folder, `shared_sign_in` for a sign-in that is stored for all tenants, `exempt_agent` for another agent that runs without a sandbox,
- * `unknown_gateway` for a gateway of the cluster that has not reported its state. Only gateways up to version 0.4.0 report `home_files`, for
- * sign-ins and `.npmrc` in their home folder. Later versions may add others.
+ * `unknown_gateway` for a gateway of the cluster that has not reported its state. Later versions may add others.
  */
 union SandboxExceptionKind {
   string,
   "network",
-  "home_files",
   "agent_folder",
   "shared_sign_in",
   "exempt_agent",

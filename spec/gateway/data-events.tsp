@@ -85,10 +85,10 @@ model History {
   /** Pass it as `beforeSeq` to get the messages before this page. Null if there are none. */
   nextBeforeSeq: Seq | null;
 
-  /** `seq` of the newest event of the log; 0 if the log is empty. Gateways of earlier versions omit it. */
+  /** `seq` of the newest event of the log; 0 if the log is empty. */
   lastSeq?: Count;
 
-  /** Epoch of the log, for a `join_session` that continues after this page. Gateways of earlier versions omit it. */
+  /** Epoch of the log, for a `join_session` that continues after this page. */
   epoch?: Epoch;
 }
 

@@ -464,8 +464,7 @@ model FilesLost {
  * continues, and the worker keeps trying. The event precedes the end of each turn, and the reply to each change, whose files are not stored.
  * The warning lasts until `files_stored` or `files_lost`.
  *
- * The worker waits 10 seconds for the bucket before the first warning, and 2 seconds before further ones. It retries every 5 seconds. While
- * a gateway of version 0.3.0 is in the cluster, turns warn with an `agent.notice` instead of this event.
+ * The worker waits 10 seconds for the bucket before the first warning, and 2 seconds before further ones. It retries every 5 seconds.
  */
 @event
 @durable

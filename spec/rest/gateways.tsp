@@ -114,7 +114,7 @@ model GatewayStatus {
   /** Its `WORKER_LABELS`. Absent for a gateway without `DATABASE_URL`. */
   labels?: WorkerLabel[];
 
-  /** Absent for a gateway without `DATABASE_URL`, for one that is starting, and for version 0.2.0. */
+  /** Absent for a gateway without `DATABASE_URL`, and for one that is starting. */
   load?: GatewayLoad;
 
   /** Sessions with changes that are only on its disk, because the bucket fails; the first 1,000 by ID. Absent if there are none. */
@@ -125,7 +125,7 @@ model GatewayStatus {
 
   /**
    * Whether the drain of a gateway without `DATABASE_URL` is complete. The gateway then exits within 2 seconds, so poll more often than
-   * that. Absent for version 0.3.0 and earlier, and in a cluster, where the takeovers show how a gateway has ended.
+   * that. Absent in a cluster, where the takeovers show how a gateway has ended.
    */
   isDrained?: boolean;
 }

@@ -18,7 +18,6 @@ namespace Diminuendo;
  * - When a member is removed, their sessions lose the tokens at once. The job `member.revoke_mcp_connection` revokes and deletes them. If
  *   it still fails after a day, it only deletes them.
  * - A new client secret keeps the tokens. Existing connections keep using the stored issuer, even if the server names another.
- * - A server that was connected by version 0.3.0 gets the issuer of its least recently renewed connection.
  */
 model McpConnection {
   /** Name of the server. */

@@ -57,7 +57,7 @@ export async function readTaskSource(rest: RestClient, values: SourceValues): Pr
   const { repositoryId, ref, pullRequest, includeUncommitted } = source;
   const isTerminal = process.stdin.isTTY && process.stdout.isTTY;
   if (!isTerminal || includeUncommitted || (ref ?? pullRequest) !== undefined) return { source };
-  // Older gateways lack the endpoint. The clone then reports that the folder is behind.
+  // After a failure, the clone reports that the folder is behind.
   const upstream = (await rest.repositories.upstream({ repositoryId }).catch(() => null))?.body.upstream;
   if (upstream === undefined) return { source };
   const text = upstreamText(upstream);

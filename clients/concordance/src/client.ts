@@ -190,7 +190,7 @@ export class ConcordanceClient {
 
   /**
    * Iterates over the namespaces that have entries, sorted by name: all of them, or one and those nested in it. Each page is read
-   * separately. Fails with `METHOD_NOT_FOUND` on a node of version 0.2.0 or earlier.
+   * separately.
    */
   async *namespaces(
     namespace?: string,

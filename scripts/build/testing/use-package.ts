@@ -15,7 +15,6 @@ const PAGES = [
   "/docs/packages/python.md",
   "/docs/reference/index.md",
   "/llms.txt",
-  "/docs/rest/",
   "/docs/protocol.json",
   "/docs/openapi/gateway-basic.json",
   "/service-worker.js",

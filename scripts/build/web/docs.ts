@@ -4,7 +4,6 @@ import { anchor } from "../../../packages/docs-page/anchor.ts";
 import { contentsHtml, DOCS, markdownHtml, pageHtml } from "../../../packages/docs-page/docs-page.ts";
 import { addressOfLink, sectionAddress } from "../../../packages/docs-page/manual-links.ts";
 import type { OpenApi } from "../../generate/openapi.ts";
-import { tagPageName } from "../../generate/reference/page-links.ts";
 import { ROOT } from "../bundles.ts";
 import { basicOpenApi } from "./openapi-basic.ts";
 import { previousOpenApi } from "./openapi-previous.ts";
@@ -57,7 +56,6 @@ export function buildDocs(): { files: Map<string, string>; sources: string[] } {
     files.set(`reference/${name}`, read(`scripts/build/web/${name}`));
   for (const protocol of PROTOCOLS) {
     const openapi = JSON.parse(read(`generated/openapi/${protocol}.json`)) as OpenApi;
-    if (protocol === "gateway") files.set("redirects.json", JSON.stringify(redirects(openapi)));
     const previous = previousOpenApi(openapi);
     files.set(`openapi/${protocol}-3.0.json`, `${JSON.stringify(previous, null, 2)}\n`);
     files.set(`openapi/${protocol}-basic.json`, `${JSON.stringify(basicOpenApi(previous), null, 2)}\n`);
@@ -71,17 +69,6 @@ function chaptersOf(index: Page): Chapter[] {
     const pages = Array.from(section.matchAll(/^- \[(.+?)\]\(([\w/-]+)\.md\)/gm), ([, title = "", path = ""]) => readPage(title, path));
     return pages.length === 0 ? [] : { title: section.slice(0, section.indexOf("\n")), pages };
   });
-}
-
-/** Maps the page that each resource has in release 0.2 to that of its tag. */
-function redirects({ paths }: OpenApi): [from: string, to: string][] {
-  const pathOf = (name: string) => `reference/gateway/${tagPageName(name)}`;
-  const operations = Object.values(paths).flatMap((item) => Object.values(item));
-  const pairs = operations.map(({ operationId = "", tags: [tag = ""] = [] }) => {
-    const resource = operationId.replace(/_.*/, "").replaceAll(/(?<=[a-z])(?=[A-Z])/g, " ");
-    return [pathOf(resource), pathOf(tag)] as const;
-  });
-  return [...new Map(pairs)].filter(([from, to]) => from !== to);
 }
 
 /** Reads a page, without the line that marks it as generated. A link replaces each section that becomes a page. */

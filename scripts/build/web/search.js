@@ -60,25 +60,6 @@ async function search() {
   status.textContent = found.length === 0 ? "No results." : `${found.length} ${found.length === 1 ? "result" : "results"}${shown}`;
 }
 
-/** Returns the sections that a fragment of `/docs/rest`, such as `#tag/sessions/POST/api/v1/turns`, can name, best first. */
-function sectionsOf(fragment) {
-  const [, kind, name = "", rest = ""] = /^#(?:[^/]+\/)??(tag|models?|description)(?:\/([^/]+)\/?(.*))?$/.exec(fragment) ?? [];
-  if (kind === undefined) return [];
-  const page = { tag: `gateway/rest-${name}`, description: "gateway/rest" }[kind] ?? "gateway/types";
-  const heading = kind === "tag" ? rest.replace(/^webhook\/post/, "webhook").replace("/", "-") : name;
-  // The path of a field can follow, after a full stop.
-  return [heading, heading.split(".")[0]].map((text) => `${page}/${text.replaceAll(/%7[bd]|[^\w-]/g, "")}`).concat(page);
-}
-
-/** Opens the section for a link into `/docs/rest`, which redirects here. Only the browser knows its fragment. */
-async function followRestLink() {
-  for (const section of sectionsOf(location.hash.toLowerCase())) {
-    const entry = (await loadIndex()).find(({ address }) => address.replace("#", "/") === section);
-    if (entry !== undefined) return location.replace(new URL(entry.address, import.meta.url));
-  }
-}
-
-followRestLink();
 input.addEventListener("input", search);
 input.addEventListener("keydown", ({ key }) => {
   if (key === "Enter") results.querySelector("a")?.click();

@@ -15,7 +15,7 @@ export interface HolderSettings {
   /** As configured. */
   readonly host: string;
   readonly port: number;
-  /** Inherited descriptors: the listening socket, then connections. Without any, the holder binds the port as soon as it is free. */
+  /** Inherited descriptors: the listening socket, then connections. */
   readonly descriptors: readonly number[];
 }
 

@@ -1,7 +1,6 @@
 import { once } from "node:events";
 import { rmSync, symlinkSync } from "node:fs";
 import { connect, createServer, type Server, Socket } from "node:net";
-import { setImmediate as nextTurn } from "node:timers/promises";
 import { type HolderSettings, TAKE, useAsChannel } from "./channel.ts";
 
 /*
@@ -19,7 +18,7 @@ if (await succeeds(once(connect(path), "connect"))) process.exit();
 const [listening, ...connected] = descriptors;
 const sockets = connected.map((fd) => new Socket({ fd, readable: false }));
 const server = createServer({ pauseOnConnect: true }, (socket) => sockets.push(socket)).on("error", () => undefined);
-const bound = bind();
+const bound = once(server.listen({ fd: listening }), "listening").catch(close);
 let gateways = 0;
 const expiry = setTimeout(() => gateways === 0 && close(), HOLD_MS);
 
@@ -30,13 +29,6 @@ process.stdout.on("error", () => undefined).write("\n");
 
 function succeeds(work: Promise<unknown>): Promise<boolean> {
   return work.then(() => true).catch(() => false);
-}
-
-async function bind(): Promise<void> {
-  const address = listening === undefined ? { host, port } : { fd: listening };
-  const giveUp = setTimeout(close, HOLD_MS);
-  while (!(await succeeds(once(server.listen(address), "listening")))) await nextTurn();
-  clearTimeout(giveUp);
 }
 
 async function greet(gateway: Socket): Promise<void> {

@@ -48,11 +48,6 @@ export function originalOf(entry: string): string {
   return entry.replace(/\.\w+$/, ".original$&");
 }
 
-/** Whether a version can take over sockets and fall back, which 0.2.0 cannot. */
-export function supportsUpgrades(root: string): boolean {
-  return existsSync(fileIn(root, "server/app/commands/upgrade/main.ts"));
-}
-
 /** Returns the Node.js of a version. A checkout has its own. */
 export function nodeOf(root: string): string {
   const own = join(root, "node_modules/node/bin/node");

@@ -11,9 +11,11 @@ import { prepareHolder } from "../handover/start-holder.ts";
 import { entriesOf, OWN_ROOT } from "./installation.ts";
 import { readTrial } from "./trial-state.ts";
 
-/** Listens as version 0.2.0 does. */
-const PREVIOUS = `require("node:http").createServer((_, response) => response.end('{"status":"previous","checks":[]}'))
-  .listen({ host: "127.0.0.1", port: process.env.PORT }, () => {})`;
+/** A gateway that only takes over the held sockets. */
+const PREVIOUS = `const server = require("node:http").createServer((_, response) => response.end('{"status":"previous"}'));
+import(${JSON.stringify(join(OWN_ROOT, "server/app/handover/held-sockets.ts"))})
+  .then(({ findHeldSockets }) => findHeldSockets({ dataDir: process.env.DATA_DIR, host: "127.0.0.1", port: Number(process.env.PORT) }))
+  .then((held) => held.take(server))`;
 
 /** Returns an installation that has just been switched to a copy of this version's bundle. */
 async function switched(): Promise<{ installation: string; root: string; dataDir: string }> {

@@ -5,8 +5,7 @@ import { inspect } from "node:util";
 import { readConfig, withoutLineEnds } from "../../core/config/environment.ts";
 import { valueOrDefault } from "../../core/config/variables.ts";
 import { findHeldSockets } from "../handover/held-sockets.ts";
-import { lendSockets } from "../handover/lend-sockets.ts";
-import { entriesOf, installationOf, linkedVersion, nodeOf, OWN_ROOT, originalOf, supportsUpgrades } from "./installation.ts";
+import { entriesOf, installationOf, linkedVersion, nodeOf, OWN_ROOT, originalOf } from "./installation.ts";
 import { replaceProcess } from "./replace-process.ts";
 import { readTrial, writeTrial } from "./trial-state.ts";
 
@@ -68,10 +67,6 @@ async function runPrevious(root: string): Promise<void> {
   if (process.execPath !== nodeOf(root)) replaceProcess(entry, nodeOf(root));
   process.stderr.write("The new version of Diminuendo has not started. Starting the previous one.\n");
   process.argv[1] = entry;
-  // If this version rejects the configuration, it has started no holder.
-  const find = async () => findHeldSockets(readConfig(process.env));
-  const held = supportsUpgrades(root) ? null : await find().catch(() => null);
-  if (held !== null) lendSockets(held);
   const { gateway } = entriesOf(root);
   await import(pathToFileURL(existsSync(originalOf(gateway)) ? originalOf(gateway) : gateway).href);
 }

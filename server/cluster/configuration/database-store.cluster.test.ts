@@ -177,7 +177,7 @@ test("an outage fails calls with their outcome, and subscribers then receive wha
   await until("the watch continues", () => caller.updates.length === 4);
 
   await near.service.set({ scope: "user", key: "theme", value: 1 }, testCaller("ada", "acme2"));
-  await near.store.purge("acme", "");
+  await near.store.purge("acme");
   const left = await cluster.query("SELECT namespace FROM config_entries UNION ALL SELECT namespace FROM config_changes");
   expect(left).toEqual(Array(2).fill({ namespace: "tenant:acme2/user:ada/preferences" }));
   expect(await cluster.query("SELECT changes::integer, bytes::integer FROM config_state")).toEqual([{ changes: 1, bytes: 1 }]);

@@ -7,8 +7,7 @@ export interface Member extends Peer {
   readonly draining: boolean;
   readonly role: RoleConfig["role"];
   readonly labels: readonly string[];
-  /** Null for version 0.2, which reports no load and cannot continue a waiting turn. */
-  readonly slots: number | null;
+  readonly slots: number;
   /** Identifies its data folder. */
   readonly disk: string;
   /** As of its last heartbeat; null until it serves. */
@@ -24,8 +23,8 @@ export interface Load extends SlotLoad {
   /** Whether its disk has room. */
   readonly hasRoom: boolean;
   readonly waiting: readonly WaitingTurns[];
-  /** Whether the time of its drain is over. Version 0.3 does not report it. */
-  readonly isDrainLate?: boolean;
+  /** Whether the time of its drain is over. */
+  readonly isDrainLate: boolean;
 }
 
 /** Turns of one gateway that a further worker with the same labels would help. */
@@ -37,7 +36,10 @@ export interface WaitingTurns {
   readonly oldest: readonly number[];
 }
 
-/** Completes the announcement of a gateway. Version 0.2 sends only its ID and address. */
-export function toMember(announced: Peer & Partial<Member>): Member {
-  return { draining: false, role: "all", labels: [], slots: null, disk: announced.id, load: null, ...announced };
+/** The fields with which a gateway announces that it has joined. */
+export type Announcement = Peer & Pick<Member, "role" | "labels" | "slots"> & Partial<Member>;
+
+/** Completes the announcement of a gateway. */
+export function toMember(announced: Announcement): Member {
+  return { draining: false, disk: announced.id, load: null, ...announced };
 }

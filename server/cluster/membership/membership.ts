@@ -1,10 +1,9 @@
 import type { ModuleContext } from "../../core/modules/module.ts";
-import type { Peer } from "../../core/util/gateways.ts";
 import { CONNECTIONS, Database, type Prepared } from "../database/database.ts";
 import { WRITER } from "../database/tables/core.ts";
 import type { Fence } from "../fence.ts";
 import { answered, answerTime, type Heartbeat, heartbeatInterval, startDetector, worksUntil } from "./failure-detector.ts";
-import { type Load, type Member, toMember } from "./member.ts";
+import { type Announcement, type Load, type Member, toMember } from "./member.ts";
 
 /** Parameters: ID, address, version, takeover time. */
 export const JOIN = `
@@ -66,7 +65,7 @@ export const FORGET_OLD = `
   DELETE FROM gateways WHERE gone_at < now() - interval '7 days' AND NOT EXISTS (SELECT FROM claims WHERE owner = id)`;
 
 export interface MembershipOptions extends Pick<ModuleContext, "logger"> {
-  readonly self: Peer & Pick<Member, "role" | "labels" | "slots">;
+  readonly self: Announcement;
   readonly load: () => Load | null;
   readonly version: string;
   readonly databaseUrl: string;
@@ -155,7 +154,7 @@ export class Membership {
   }
 
   /** Adds a gateway that has joined, before the next heartbeat shows it. */
-  add(peer: Peer): void {
+  add(peer: Announcement): void {
     const member = toMember(peer);
     if (this.#members.some(({ id }) => id === peer.id)) {
       this.#members = this.#members.map((known) => (known.id === peer.id ? { ...known, load: known.load ?? member.load } : known));

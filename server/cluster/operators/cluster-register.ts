@@ -81,8 +81,7 @@ export class ClusterRegister implements GatewayRegister {
     this.#cluster = cluster;
     this.#own = own;
     cluster.serve(RUNNING_TURNS, () => own.runningTurns());
-    // Version 0.3 sends null.
-    cluster.serve<boolean | null>(DRAIN, (acceptsLoss) => this.#drainThis(acceptsLoss === true));
+    cluster.serve<boolean>(DRAIN, (acceptsLoss) => this.#drainThis(acceptsLoss));
   }
 
   /** Stores the name of this gateway. */
@@ -150,7 +149,7 @@ export class ClusterRegister implements GatewayRegister {
 
 function capacityOf(member: Member): Pick<RegisteredGateway, "role" | "labels" | "load"> {
   const { role, labels, slots, load } = member;
-  if (slots === null || load === null) return { role, labels: [...labels] };
+  if (load === null) return { role, labels: [...labels] };
   const waitingTurns = [...countWaiting([member])]
     .filter(([, count]) => count > 0)
     .sort(([one], [other]) => (one < other ? -1 : 1))

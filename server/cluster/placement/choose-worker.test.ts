@@ -4,7 +4,7 @@ import { type Load, type Member, toMember } from "../membership/member.ts";
 import { assignSlots, type Chooser, chooseWorker, countWaiting, reportedTurns, summarize } from "./choose-worker.ts";
 
 function worker(id: string, load: Partial<Load> = {}, fields: Partial<Member> = {}): Member {
-  const idle = { busy: 0, background: 0, reserved: 0, claims: 0, hasRoom: true, waiting: [] };
+  const idle = { busy: 0, background: 0, reserved: 0, claims: 0, hasRoom: true, waiting: [], isDrainLate: false };
   return toMember({ id, address: "", role: "worker", labels: ["gpu"], slots: 2, load: { ...idle, ...load }, ...fields });
 }
 
@@ -15,7 +15,6 @@ const turn = (since: number, labels = ["gpu"], isBackground = false) => ({ gatew
 test("only a serving worker with the labels and room fits", () => {
   const unfit: Partial<Member>[] = [{ role: "front" }, { labels: [] }, { draining: true }, { load: null }];
   expect(choose([worker("a", { hasRoom: false }), ...unfit.map((fields) => worker("b", {}, fields))])).toBeUndefined();
-  expect(choose([toMember({ id: "older", address: "" })], {}, [])).toBe("older");
   expect(onlyWorker(["gpu"])(["gpu"])).toBeNull();
   expect(() => onlyWorker(["gpu"])(["arm", "gpu"])).toThrow("the label arm.");
 });

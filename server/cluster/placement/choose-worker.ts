@@ -25,7 +25,7 @@ const MAX_REPORTED = 8;
 
 /** Whether a gateway takes further work that needs some labels. */
 export function fits(member: Member, labels: readonly string[]): boolean {
-  return canRun(member, labels) && !member.draining && (member.load?.hasRoom ?? member.slots === null);
+  return canRun(member, labels) && !member.draining && member.load?.hasRoom === true;
 }
 
 /**
@@ -38,7 +38,7 @@ export function chooseWorker(members: readonly Member[], demand: Demand, { self,
   const candidates = homes.length > 0 || demand.disk !== undefined ? homes : members.filter((member) => fits(member, demand.labels));
   return lowest(candidates, ({ id, labels, slots, load }) => {
     const { busy = 0, reserved = 0, claims = 0 } = load ?? {};
-    const fullness = demand.needsSlot ? Number(busy + reserved >= (slots ?? 0)) + Number(busy >= (slots ?? 0)) : 0;
+    const fullness = demand.needsSlot ? Number(busy + reserved >= slots) + Number(busy >= slots) : 0;
     const chosen = recent.filter((worker) => worker === id).length;
     return [fullness, Number(id !== self), (busy + reserved + chosen) / (slots || 1), labels.length, claims];
   });
@@ -46,7 +46,7 @@ export function chooseWorker(members: readonly Member[], demand: Demand, { self,
 
 /** Gives the free slots of a cluster to its waiting turns, the oldest first. Each gateway computes this, and moves its own turns. */
 export function assignSlots(members: readonly Member[], turns: readonly WaitingTurn[]): Map<WaitingTurn, Member> {
-  const workers = members.flatMap((member) => (member.load === null ? [] : { member, slots: member.slots ?? 0, ...member.load }));
+  const workers = members.flatMap((member) => (member.load === null ? [] : { member, slots: member.slots, ...member.load }));
   const assigned = new Map<WaitingTurn, Member>();
   for (const turn of turns.toSorted((one, other) => one.since - other.since || one.gateway.localeCompare(other.gateway))) {
     const free = workers

@@ -108,10 +108,6 @@ export class ClusterPlacement implements Placement {
     return { ...agentLimit.load, reserved, claims: claims.count, hasRoom, waiting, isDrainLate: isDrainLate() };
   }
 
-  get hasOlderOwner(): boolean {
-    return this.members.some(({ load }) => load !== null && load.isDrainLate === undefined);
-  }
-
   /** All gateways, with the present state of this one. */
   get members(): Member[] {
     const { id, membership, isDraining: draining } = this.#cluster;

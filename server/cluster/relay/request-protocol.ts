@@ -26,8 +26,8 @@ export interface RequestHead {
   readonly operation: string;
   readonly caller: RelayedCaller | null;
   readonly request: Omit<HttpRequest, "form" | "closed" | "end" | "hasClientLeft">;
-  /** The gateway of the client, and its number for the request. Gateways of 0.2.0 omit it. */
-  readonly sender?: { readonly gatewayId: string; readonly serial: number };
+  /** The gateway of the client, and its number for the request. */
+  readonly sender: { readonly gatewayId: string; readonly serial: number };
 }
 
 /** First line of the response. */

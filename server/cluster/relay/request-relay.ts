@@ -63,7 +63,12 @@ export class RequestRelay {
     );
   }
 
-  async #pass(row: RouteRow, request: HttpRequest, sent: RequestHead, { owner, timeoutMs, logger }: Attempt): Promise<HttpReply> {
+  async #pass(
+    row: RouteRow,
+    request: HttpRequest,
+    sent: Omit<RequestHead, "sender">,
+    { owner, timeoutMs, logger }: Attempt,
+  ): Promise<HttpReply> {
     const { closed, form } = request;
     if (closed.aborted) throw new GatewayError("OWNER_UNAVAILABLE", "The request ended before it was passed on. Nothing was changed.");
     const upload = row.takesFiles || row.takesBytes ? form : null;
@@ -132,7 +137,7 @@ function toRequestHead(
   { operation }: RouteRow,
   { form: _form, closed: _closed, end: _end, hasClientLeft: _left, ...request }: HttpRequest,
   caller: Membership | null,
-): RequestHead {
+): Omit<RequestHead, "sender"> {
   const { authorization: _token, cookie: _cookie, ...headers } = request.headers;
   return { operation, caller: caller === null ? null : describeCaller(caller), request: { ...request, headers } };
 }

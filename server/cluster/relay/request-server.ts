@@ -63,7 +63,6 @@ export class RequestServer {
 
   /** Asks the sender of a request whether its client has left. The connection also closes when the sender is drained or killed. */
   async #confirmLeft(sender: RequestHead["sender"]): Promise<boolean> {
-    if (sender === undefined) return true;
     const { gateways } = this.#options;
     const peer = gateways.others.find(({ id }) => id === sender.gatewayId);
     if (peer === undefined) return false;

@@ -153,14 +153,14 @@ export class SessionMover {
     for (const session of [...this.#watched.values()].sort((one, other) => waitingSince(one) - waitingSince(other))) {
       const { demand, isHeld } = placement.residentOf(session.record.id);
       if (!this.#isOn || !isHeld || !(isDown(session.state) || session.slot.hasWaitingTurn)) continue;
-      const worker = placement.pick(demand, undefined, this.receiversOf(session));
+      const worker = placement.pick(demand, undefined, this.receivers);
       if (worker !== undefined) await this.move(session, worker);
     }
   }
 
-  /** Returns the gateways that can continue a session. */
-  receiversOf({ slot }: SessionRuntime): Member[] {
-    return this.#options.cluster.placement.members.filter(({ slots, draining }) => !draining && (slots !== null || !slot.hasWaitingTurn));
+  /** The gateways that can continue a session. */
+  get receivers(): Member[] {
+    return this.#options.cluster.placement.members.filter(({ draining }) => !draining);
   }
 
   async #move(session: SessionRuntime, target: Member | undefined): Promise<void> {
@@ -174,28 +174,26 @@ export class SessionMover {
     await directory.handOver(session);
     evict(sessionId);
     if (target === undefined || session.deletion !== null) return;
-    // Version 0.2 records each move.
-    const from = cluster.isDraining || target.slots === null ? cluster.id : null;
+    const from = cluster.isDraining ? cluster.id : null;
     await cluster.callWithin(target, TAKE, { ...key, from, mcpServers: session.mcpServers } satisfies Handover, TAKE_MS);
     await cluster.membership.refresh();
   }
 
-  /** Loads a session that another gateway has released, which continues its turns. Returns whether it has, as version 0.2 expects. */
-  async #take({ from, mcpServers = [], ...key }: Handover): Promise<boolean> {
+  /** Loads a session that another gateway has released, which continues its turns. */
+  async #take({ from, mcpServers = [], ...key }: Handover): Promise<void> {
     const { cluster, directory } = this.#options;
     const { placement } = cluster;
-    if (!this.#isOn || cluster.isDraining) return false;
+    if (!this.#isOn || cluster.isDraining) return;
     const session = await directory.find(key.tenantId, key.sessionId).catch((error: unknown) => {
       if (!isMoving(error)) throw error;
     });
     if (session?.mcpServers.length === 0) session.mcpServers = mcpServers;
     if (from !== null) await cluster.database.query(RECORD_TAKEOVER, [sessionKey(key.sessionId), from]);
-    if (session === undefined) return false;
+    if (session === undefined) return;
     if (isDown(session.state) && placement.residentOf(key.sessionId).demand.needsSlot) placement.reserve(key.sessionId);
     if (!this.#moves.has(key.sessionId)) await placement.table.arrived(key);
     // The next plan of any gateway must count it.
     await cluster.membership.refresh();
-    return true;
   }
 
   /** Returns a handler of errors. `check` continues a move whose target has failed. */

@@ -3,13 +3,12 @@ import type { PlatformDatabase } from "./platform-database.ts";
 /**
  * - `account of …`: the tenant that has connected an account of another service
  * - `memberships`: set once the index has the members of all registries
- * - `process`: ID of the gateway's process, and an ID of its start; only earlier versions write it
  * - `publicUrl`: URL at which people sign in; none if they sign in elsewhere
  * - `pushKeys`: key pair with which push messages are signed, as JSON
  * - `reducingSince`: time of the first start of a version that reduces workspaces, in Unix milliseconds
  * - `sweptAt`: time at which a gateway of a cluster last began to remove old data and finished, in Unix milliseconds
  */
-export type GatewayFact = `account of ${string}` | "memberships" | "process" | "publicUrl" | "pushKeys" | "reducingSince" | "sweptAt";
+export type GatewayFact = `account of ${string}` | "memberships" | "publicUrl" | "pushKeys" | "reducingSince" | "sweptAt";
 
 /** Returns a fact about the gateway; null if it is not known. */
 export async function readFact(database: PlatformDatabase, name: GatewayFact): Promise<string | null> {

@@ -61,10 +61,7 @@ export async function listed<Item, View>({ items, nextCursor }: Page<Item>, pres
   return { status: 200, body: { items: await Promise.all(items.map((item) => present(item))), nextCursor } } as const;
 }
 
-/**
- * Separates a position from what a list adds to its cursor. Base64 ends at this character, so a gateway of an earlier version, which knows
- * only the position, accepts the cursor during a rolling upgrade.
- */
+/** Separates a position from what a list adds to its cursor. */
 export const CURSOR_SEPARATOR = "=";
 
 /** Encodes a position in a list as an opaque cursor. */

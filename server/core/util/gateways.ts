@@ -62,8 +62,6 @@ export interface Gateways {
   readonly isCluster: boolean;
   /** The other gateways that are not known to be gone. */
   readonly others: readonly Peer[];
-  /** Whether one of them has version 0.2, which may take any idle session. */
-  readonly hasLegacyPeer: boolean;
 
   /** Resolves when this gateway has all changes and notifications that were committed before the call, and has called their listeners. */
   sync(): Promise<void>;
@@ -123,7 +121,6 @@ export const ALONE: Gateways = {
   id: "",
   isCluster: false,
   others: [],
-  hasLegacyPeer: false,
   sync: done,
   publish: done,
   subscribe: ignore,

@@ -1,4 +1,3 @@
-import { join } from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
 import { createLogger } from "../../core/observability/logger.ts";
@@ -14,7 +13,7 @@ test("a write of another tenant succeeds if a purge has stopped the embedded Con
   const neighbor = await store.tenant("globex");
   await neighbor.set("tenant:globex/settings", "k", 1, {});
 
-  const purging = store.purge("acme", join(dataDir, "temporary"));
+  const purging = store.purge("acme");
   await nextTurn();
   // A busy gateway notices late that the node has closed the connection.
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 500);

@@ -53,7 +53,7 @@ export class ConfigStore {
   }
 
   /** See `StoreConnection.namespaces`. @throws GatewayError CONFIG_UNAVAILABLE */
-  async namespaces(root: string): Promise<readonly string[] | null> {
+  async namespaces(root: string): Promise<readonly string[]> {
     return (await inTime(this.#opened(), this.#startLimit)).namespaces(root);
   }
 
@@ -66,15 +66,13 @@ export class ConfigStore {
   /**
    * Removes the configuration of a tenant. The embedded Concordance also erases its history, while requests of other tenants wait. Calls must not
    * overlap.
-   *
-   * @param temporary path for a temporary file
    */
-  async purge(tenantId: string, temporary: string): Promise<void> {
+  async purge(tenantId: string): Promise<void> {
     if (!(await this.mayHaveEntries())) return;
     const open = await inTime(this.#opened(), this.#startLimit);
     open.release(tenantId);
     const own = this.#own;
-    if (own === null) return open.deleteAll(tenantId, temporary);
+    if (own === null) return open.deleteAll(tenantId);
     let erasing = Promise.resolve();
     await this.#gate.whilePaused(() => {
       erasing = own.erase(tenantNamespace(tenantId));

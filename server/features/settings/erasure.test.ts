@@ -1,8 +1,5 @@
-import { join } from "node:path";
-import { expect, test, vi } from "vitest";
-import { ConcordanceClient, ConcordanceError } from "#concordance-client";
+import { expect, test } from "vitest";
 import { until } from "../../test/fixtures/concordance-process.ts";
-import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { eraseUser } from "./devices/erase-user.ts";
 import { useSharedStore } from "./testing/shared-store.ts";
 import { refusal, testCaller, testConfiguration } from "./testing/test-configuration.ts";
@@ -25,10 +22,7 @@ test("an erasure finds devices that were never registered, also below the digest
   expect(await configs.namespaces(root)).toEqual([`${root}/user:adam/devices/d`, `${root}/user:adam/preferences`]);
 });
 
-test("an erasure and a purge work on a store that does not list namespaces", async () => {
-  vi.spyOn(ConcordanceClient.prototype, "namespaces").mockImplementation(() => {
-    throw new ConcordanceError("METHOD_NOT_FOUND", "The method does not exist.");
-  });
+test("an erasure and a purge leave other users and tenants alone", async () => {
   const { service, store: configs } = await started();
   const callers = [newCaller(), newCaller("bob"), testCaller("ada", `${store.tenantId}b`)];
   const counts = () =>
@@ -36,7 +30,7 @@ test("an erasure and a purge work on a store that does not list namespaces", asy
   for (const caller of callers) await service.set({ ...THEME, value: 1 }, caller);
   await eraseUser(configs, store.tenantId, "ada");
   expect(await counts()).toEqual([0, 1, 1]);
-  await configs.purge(store.tenantId, join(await temporaryFolder(), "backup"));
+  await configs.purge(store.tenantId);
   expect(await counts()).toEqual([0, 0, 1]);
 });
 

@@ -95,16 +95,14 @@ export class OpenStore {
     this.#recordings.delete(tenantId);
   }
 
-  /** Deletes all entries of a tenant. @param temporary path for a temporary file */
-  async deleteAll(tenantId: string, temporary: string): Promise<void> {
+  /** Deletes all entries of a tenant. */
+  async deleteAll(tenantId: string): Promise<void> {
     await this.#options.gateways.publish(PURGED, tenantId);
-    await this.#connection
-      .deleteTree(tenantNamespace(tenantId), temporary)
-      .catch((error: unknown) => Promise.reject(toGatewayError(error)));
+    await this.#connection.deleteTree(tenantNamespace(tenantId)).catch((error: unknown) => Promise.reject(toGatewayError(error)));
   }
 
   /** See `StoreConnection.namespaces`. @throws GatewayError CONFIG_UNAVAILABLE */
-  namespaces(root: string): Promise<readonly string[] | null> {
+  namespaces(root: string): Promise<readonly string[]> {
     return this.#connection.namespaces(root).catch((error: unknown) => Promise.reject(toGatewayError(error)));
   }
 

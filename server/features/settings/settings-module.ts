@@ -1,5 +1,3 @@
-import { mkdir } from "node:fs/promises";
-import { join } from "node:path";
 import type { Project, SessionVisibility } from "../../../generated/gateway/types.ts";
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import type { UploadsOptions } from "../../files/uploads/uploads.ts";
@@ -40,7 +38,7 @@ interface Needs {
 
 /** The store is Concordance at `CONCORDANCE_URL`, the database of the cluster, or the embedded Concordance. */
 export function settingsModule(context: ModuleContext, { parts, recorder, repositories, clusterStore }: Needs) {
-  const { storage, config, logger, now } = context;
+  const { config, logger, now } = context;
   const { records, catalogues, approvers, broadcaster } = parts;
   const store = new ConfigStore({ ...context, clusterStore, recorder });
   const configuration = new ConfigurationService({ store, sessions: records, logger });
@@ -61,13 +59,6 @@ export function settingsModule(context: ModuleContext, { parts, recorder, reposi
       projects: new ProjectsOperations({ store, catalogues, approvers, repositories, now }),
     },
     onMemberErasure: (tenantId, userId) => eraseUser(store, tenantId, userId).then(() => []),
-    purge: {
-      name: "configuration",
-      async run(tenantId) {
-        const folder = storage.layout.tenant(tenantId);
-        await mkdir(folder, { recursive: true });
-        await store.purge(tenantId, join(folder, "configuration.part"));
-      },
-    },
+    purge: { name: "configuration", run: (tenantId) => store.purge(tenantId) },
   } satisfies Module & Settings;
 }

@@ -36,10 +36,10 @@ export interface StoreConnection {
   readonly history: StoreHistory;
   /** Returns the ID of the store and its latest revision. */
   position(): Promise<{ clusterId: string; revision: number }>;
-  /** Lists the namespaces with entries among one and those below it, no older than this call. Null if the store is too old for that. */
-  namespaces(root: string): Promise<readonly string[] | null>;
-  /** Deletes the entries of a tenant's namespace and of those below it. @param temporary path for a temporary file */
-  deleteTree(root: string, temporary: string): Promise<void>;
+  /** Lists the namespaces with entries among one and those below it, no older than this call. */
+  namespaces(root: string): Promise<readonly string[]>;
+  /** Deletes the entries of a tenant's namespace and of those below it. */
+  deleteTree(root: string): Promise<void>;
   close(): void;
 }
 

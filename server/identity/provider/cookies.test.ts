@@ -2,7 +2,7 @@ import { parseCookies } from "better-auth/cookies";
 import { expect, test } from "vitest";
 import { keepingCookiePerPort } from "./cookies.ts";
 
-test("gateways on the ports of one host keep their own sign-ins, and accept the cookie of version 0.2.0", async () => {
+test("gateways on the ports of one host keep their own sign-ins, and accept a cookie that has no copy", async () => {
   const jar = new Map([["session", "old%2B%3D"]]);
   /** Returns the cookie that a gateway receives. @param value the one that it sets */
   const visit = async (port: number, value?: string) => {

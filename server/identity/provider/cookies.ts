@@ -4,7 +4,7 @@ export type Handler = (request: Request) => Promise<Response>;
 
 /**
  * Keeps a copy of a cookie under a name with the gateway's port, and prefers it. Browsers share cookies between the ports of a host, so
- * another gateway may replace or delete the original, the only one that version 0.2.0 knows.
+ * another gateway may replace or delete the original.
  *
  * @param handle must include the rate limits, which have to see the same cookies as the library
  */

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { decodeCursor, encodeCursor } from "../../core/request/paging.ts";
+import { encodeCursor } from "../../core/request/paging.ts";
 import { stub } from "../../core/request/testing/access-checks.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { openTestStorage } from "../../core/storage/testing/test-storage.ts";
@@ -109,14 +109,4 @@ test("polling the first page writes once, and its cursor omits nothing in anothe
   expect(await page({})).toEqual(first);
   expect(transact).toHaveBeenCalledOnce();
   expect((await page({ ...first.next }, "other")).ids).toEqual(["b"]);
-});
-
-test("a gateway of an earlier version finds its position in a cursor", async () => {
-  const { clock, page, write } = await open();
-  // Each length of the position has another padding.
-  for (const id of ["x", "xy", "xyz"]) {
-    await write(created(id, ++clock.time), created(`a${id}`, 1));
-    const { next } = await page({ limit: 1 });
-    expect(decodeCursor(next?.cursor ?? "", ["number", "string"])).toEqual([clock.time, id]);
-  }
 });

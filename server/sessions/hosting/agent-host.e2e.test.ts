@@ -7,13 +7,10 @@ import { expect, onTestFinished, test } from "vitest";
 import { testAgentEntry } from "../../agents/acp/testing/start-test-agent.ts";
 import { ModelClient } from "../../agents/model/requests/model-client.ts";
 import { runningWith } from "../../agents/process/testing/processes.ts";
-import { testLog } from "../../core/observability/testing/test-log.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { AgentHost, CHECK_MS } from "./agent-host.ts";
-import { AgentHosts } from "./agent-hosts.ts";
 import { HostLink, type HostMessage } from "./host-link.ts";
 import { HOST_PROTOCOL } from "./host-protocol.ts";
-import { keptSocket } from "./host-sockets.ts";
 
 const SESSION = "00000000-0000-4000-8000-000000000000";
 
@@ -119,7 +116,8 @@ test("a host that is kept outlives its agents and gateways, until it is told to 
 test("a host that speaks another version is told to end, and one that does not answer is not waited for", async () => {
   const folder = await temporaryFolder();
   for (const [name, hello] of [
-    ["newer", { type: "hello", protocol: HOST_PROTOCOL + 1, agents: [] }],
+    ["newer", { type: "hello", protocol: HOST_PROTOCOL + 1, agents: [], version: "9.0.0", processes: [] }],
+    ["incomplete", { type: "hello", protocol: HOST_PROTOCOL, agents: [] }],
     ["silent", null],
   ] as const) {
     const told = Promise.withResolvers<string>();
@@ -141,29 +139,4 @@ test("the agents of a gateway that has ended them are not waited for", async () 
   link.send({ type: "end" });
   await done;
   expect(await HostLink.open(socket)).toBeNull();
-});
-
-test("a kept host of an earlier version gets no new agent, and its agents are replaced after their turn", async () => {
-  const dataDir = await temporaryFolder();
-  const hello = { type: "hello", protocol: HOST_PROTOCOL, agents: [{ sessionId: SESSION }] };
-  const server = createServer((socket) => socket.resume().write(`${JSON.stringify(hello)}\n`));
-  const socket = await keptSocket(dataDir);
-  await new Promise<void>((listening) => server.listen(socket, listening));
-  const warnings: string[] = [];
-  const hosts = new AgentHosts(
-    dataDir,
-    () => undefined,
-    null,
-    undefined,
-    testLog(({ msg }) => warnings.push(msg)),
-  );
-  onTestFinished(() => {
-    hosts.close();
-    hosts.leave();
-    server.close();
-  });
-  await hosts.reconnect();
-  expect(hosts.take(SESSION, null, undefined)).toMatchObject({ link: { canIsolate: false }, agent: { isOutdated: true } });
-  expect((await hosts.own()).canIsolate).toBe(true);
-  expect(warnings).toEqual(["kept agent host is outdated, restart it"]);
 });

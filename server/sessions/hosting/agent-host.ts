@@ -124,8 +124,6 @@ export class AgentHost {
       type: "hello",
       protocol: HOST_PROTOCOL,
       agents,
-      canIsolate: true,
-      reportsWork: true,
       version: this.#version,
       processes: this.#processes.all,
     });

@@ -138,7 +138,7 @@ export class AgentHosts {
     return this.#links.values().some((link) => link.isUnisolated(sessionId));
   }
 
-  /** Returns the ports on which the programs of a session listen. Never rejects: hosts of earlier versions have none. */
+  /** Returns the ports on which the programs of a session listen. Never rejects. */
   async portsOf(sessionId: string): Promise<number[]> {
     const asking = this.#hosting(sessionId).map(([, { processes }]) => processes.call(sessionId, "ports").catch(() => []));
     return (await Promise.all(asking)).flat();
@@ -160,9 +160,8 @@ export class AgentHosts {
 
   /** Returns the connection for a new process: to the agent host of the session's other processes, else to that of its agent. */
   async forProcess(sessionId: string, hasAgent: boolean, isAgent = false): Promise<ProcessLink> {
-    const ofAgent = this.#links.values().find((link) => hasAgent && link.version !== undefined && link.isListening(sessionId));
+    const ofAgent = this.#links.values().find((link) => hasAgent && link.isListening(sessionId));
     const link = this.#withProcesses(sessionId) ?? ofAgent ?? (await this.own());
-    if (link.version === undefined) throw new Error("The kept agent host is outdated. Restart it.");
     // An older host would start it without the key proxy.
     if (isAgent && link.version !== this.#version)
       throw new GatewayError("INVALID_STATE", "The session has terminals from before an upgrade. Close them first.");
@@ -208,7 +207,7 @@ export class AgentHosts {
 
   #hosting(sessionId: string): [name: string, link: HostLink][] {
     const has = (link: HostLink) => link.processes.sessions.has(sessionId) || link.isListening(sessionId);
-    return [...this.#links].filter(([, link]) => link.version !== undefined && has(link));
+    return [...this.#links].filter(([, link]) => has(link));
   }
 
   #withProcesses(sessionId: string): HostLink | undefined {
@@ -234,8 +233,7 @@ export class AgentHosts {
     for (const name of await this.#sockets.names()) {
       if (!name.startsWith(KEPT)) continue;
       const link = this.#links.get(name) ?? (await this.#open(name));
-      if (link?.canIsolate) return link;
-      if (link !== null) this.#logger?.warn("kept agent host is outdated, restart it");
+      if (link !== null) return link;
     }
     return null;
   }

@@ -23,7 +23,7 @@ function told(turnId: string | null, steered: number): string[] {
   } satisfies Partial<SessionDriver> as Partial<SessionDriver> as SessionDriver;
   const active = { turn: TURN.turn, phase: "prompted", startedAt: 0, text: "", work: TURN.work, usage: NO_USAGE } as const;
   const state: SessionState = { ...initialState("running", [], null, []), active };
-  passOn(driver, state, { sessionId: "s", turnId, isStopping: false, steered, asking: [] }, TURN);
+  passOn(driver, state, { sessionId: "s", turnId, isRunning: true, isStopping: false, steered, asking: [] }, TURN);
   return calls;
 }
 

@@ -27,12 +27,8 @@ const TIMEOUT_MS = 10_000;
 export class HostLink {
   /** Agents that have outlived the former gateway, and that no session has taken, by session. */
   readonly former: Map<string, HostedAgent>;
-  /** False for an earlier version, which would ignore the sandbox and the private home of an agent. */
-  readonly canIsolate: boolean;
   /** See `HostHello`. */
-  readonly reportsWork: boolean;
-  /** Undefined for a version without processes. */
-  readonly version: string | undefined;
+  readonly version: string;
   readonly processes: ProcessLink;
   readonly closed: Promise<void>;
   readonly #channel: JsonChannel<ToHost, FromHost>;
@@ -43,7 +39,7 @@ export class HostLink {
   private constructor(
     channel: JsonChannel<ToHost, FromHost>,
     taken: JsonChannel<ToHost, never>,
-    { agents, canIsolate = false, reportsWork = false, version }: HostHello,
+    { agents, version }: HostHello,
     processes: ProcessLink,
     listeners: Map<string, HostListener>,
     unavailable: Set<string>,
@@ -52,12 +48,9 @@ export class HostLink {
     this.#taken = taken;
     this.#listeners = listeners;
     this.#unavailable = unavailable;
-    this.canIsolate = canIsolate;
-    this.reportsWork = reportsWork;
     this.version = version;
     this.processes = processes;
-    // An agent of an earlier version completes its turn. The next turn gets a new agent, in a sandbox.
-    this.former = new Map(agents.map((agent) => [agent.sessionId, canIsolate ? agent : { ...agent, isOutdated: true }]));
+    this.former = new Map(agents.map((agent) => [agent.sessionId, agent]));
     this.closed = channel.closed.then(() => {
       for (const listener of listeners.values()) listener.hostEnded();
       processes.hostEnded();
@@ -78,8 +71,9 @@ export class HostLink {
       const about: HostMessage[] = [];
       for (const message of messages) {
         if (message.type === "hello") {
-          hello.resolve(message.protocol === HOST_PROTOCOL ? message : null);
-          for (const hosted of message.processes ?? []) processes.receive(hosted);
+          const isKnown = message.protocol === HOST_PROTOCOL && Array.isArray(message.processes);
+          hello.resolve(isKnown ? message : null);
+          if (isKnown) for (const hosted of message.processes) processes.receive(hosted);
         } else if (message.type === "health") replaceAll(unavailable, message.unavailable);
         else if (message.type === "screen" || message.type === "processes" || message.type === "process_result") processes.receive(message);
         else about.push(message);

@@ -33,21 +33,6 @@ test.each(["captureOne", "captureAll"])("the host gets the result of %s only whe
   expect(await answered.promise).toBe(1);
 });
 
-test.each([
-  [{ isolation: {} }, false, "error"],
-  [{ home: {} }, false, "error"],
-  [{}, false, "value"],
-  [{ isolation: {}, home: {} }, true, "value"],
-])("a start with %j in a host that can isolate (%s) gets a result with %s", async (launchSettings, canIsolate, expected) => {
-  const sent = Promise.withResolvers<object>();
-  const options = { log: { id: randomUUID() }, workspace: { prepare: async () => ({ launchSettings }) } } as unknown as RemoteDriverOptions;
-  const driver = new RemoteDriver(options);
-  const send = ({ outcome }: { outcome?: object }) => outcome && sent.resolve(outcome);
-  driver.resume({ agent: {}, link: { listen: () => undefined, send, canIsolate } } as unknown as FormerAgent);
-  driver.receive([{ type: "call", sessionId: options.log.id, id: 1, method: "prepareWorkspace", args: [] }]);
-  expect(Object.keys(await sent.promise)).toEqual([expected]);
-});
-
 test("an entry of the host is logged at its level, by default as a warning", () => {
   const logger = { info: vi.fn(), warn: vi.fn() };
   const driver = new RemoteDriver({ logger, log: { id: "session" }, loop: { state: {} } } as unknown as RemoteDriverOptions);

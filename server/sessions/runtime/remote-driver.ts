@@ -35,7 +35,6 @@ import type { TurnControl } from "./turn-control.ts";
 /** Time in which an agent host has to send the output of an agent whose session is closed, in ms. */
 const FLUSH_MS = 2_000;
 const HOST_ENDED: TurnFailure = { code: "AGENT_FAILED", message: "The process that runs the agents exited." };
-const HOST_OUTDATED: TurnFailure = { code: "AGENT_UNAVAILABLE", message: "The gateway was upgraded while the agent started. Try again." };
 
 export interface RemoteDriverOptions extends Pick<AgentDriverOptions, "mcpServers"> {
   readonly services: SessionServices;
@@ -160,9 +159,8 @@ export class RemoteDriver implements SessionDriver, HostListener {
     await this.#call("setOption", args);
   }
 
-  /** Assumes work if the agent host is too old to report it. */
   async hasBackgroundWork(): Promise<boolean> {
-    return !this.#link?.reportsWork || (await this.#call("hasBackgroundWork", [])) !== false;
+    return (await this.#call("hasBackgroundWork", [])) !== false;
   }
 
   /** Waits for the output of the agent. An agent host that is suspended does not delay the end of a session for long. */
@@ -302,8 +300,6 @@ export class RemoteDriver implements SessionDriver, HostListener {
       case "prepareWorkspace": {
         const { workspace: folder, launchSettings, chosenSettings } = await workspace.prepare(signal);
         this.isUnisolated = launchSettings.isolation === undefined;
-        const needsIsolation = launchSettings.isolation !== undefined || launchSettings.home !== undefined;
-        if (needsIsolation && !this.#link?.canIsolate) throw new AgentError(HOST_OUTDATED, { isSafe: true });
         return { workspace: folder, provisions: launchSettings, chosenSettings };
       }
       case "conversation":

@@ -1,4 +1,3 @@
-import { UNSTORED_WARNING } from "../../../packages/text-files/unstored-warnings.ts";
 import type { AgentLaunchSettings, AgentLogLevel } from "../../agents/runtime/agent-runtime.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
@@ -120,24 +119,12 @@ export class SessionWorkspace {
     const needsEvent = isUnstored !== (record.hasUnstoredFiles ?? false) || (isAwaited && this.#warnedSeq !== log.lastSeq);
     if (deletion !== null || !(needsEvent || isAwaited)) return;
     try {
-      if (this.#options.services.placement.hasOlderOwner) this.#reportBesideOlderGateway(isUnstored, isAwaited);
-      else if (needsEvent) this.#session.append([{ type: isUnstored ? "files_unstored" : "files_stored" }]);
+      if (needsEvent) this.#session.append([{ type: isUnstored ? "files_unstored" : "files_stored" }]);
       if (isUnstored) this.#warnedSeq = log.lastSeq;
       if (isAwaited) await log.whenPersisted();
     } catch (error) {
       this.#options.logger.warn({ error }, "reporting the state of files failed");
     }
-  }
-
-  /** Reports without the events, which version 0.3 does not know: by the field of the session, and by a notice in its turn. */
-  #reportBesideOlderGateway(isUnstored: boolean, isAwaited: boolean): void {
-    const { record, state } = this.#session;
-    record.hasUnstoredFiles = isUnstored;
-    if (!isAwaited || state.active === null) return;
-    this.#options.loop.dispatch({
-      kind: "update",
-      event: { type: "agent.notice", turnId: state.active.turn.turnId, severity: "warning", title: UNSTORED_WARNING },
-    });
   }
 
   /** Records that a clone has filled the workspace. Before the first turn, the start of the agent reads all files anyway. */

@@ -66,9 +66,12 @@ test("another gateway shows a device code, until the sign-in is cancelled there"
   const other = await open({ gateways: { ...ALONE, others, call } });
   const { signInId, reaches, enter } = await start("device");
   await reaches({ status: "waiting" });
-  expect(await other.signIns.handle({ signInId, action: "read" })).toMatchObject({ url: URL, message: "Enter this code: ABCD-1234" });
+  expect(await other.signIns.handle({ signInId, owner: null, action: "read" })).toMatchObject({
+    url: URL,
+    message: "Enter this code: ABCD-1234",
+  });
   await expect(enter("code")).rejects.toMatchObject({ code: "CONFLICT" });
-  const cancelled = await other.signIns.handle({ signInId, action: "cancel" });
+  const cancelled = await other.signIns.handle({ signInId, owner: null, action: "cancel" });
   expect(cancelled.status).toBe("cancelled");
   expect(JSON.stringify(cancelled)).not.toMatch(/ABCD|https/);
   expect(await readdir(`${folder}/sessions`)).toEqual([]);

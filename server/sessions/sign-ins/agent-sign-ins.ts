@@ -22,8 +22,8 @@ const KEEP_MS = 300_000;
 /** A request about a sign-in. */
 export type SignInCall = {
   readonly signInId: string;
-  /** See `SignInChange`. Earlier versions omit it. */
-  readonly owner?: Person | null;
+  /** See `SignInChange`. */
+  readonly owner: Person | null;
 } & ({ readonly action: "read" | "cancel" } | { readonly action: "code"; readonly code: string });
 
 /** A change of an agent's sign-in. */
@@ -120,7 +120,7 @@ export class AgentSignIns {
 
   async #handleHere(call: SignInCall): Promise<AgentSignIn | null> {
     const signIn = this.#signIns.get(call.signInId);
-    if (signIn === undefined || !isSameOwner(signIn.owner, call.owner ?? null)) return null;
+    if (signIn === undefined || !isSameOwner(signIn.owner, call.owner)) return null;
     if (call.action === "code") signIn.sendCode(call.code);
     if (call.action === "cancel") await signIn.cancel();
     return signIn.state;

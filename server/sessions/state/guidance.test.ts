@@ -19,7 +19,6 @@ function prompts(inputs: readonly Input[]): string[] {
 test.each<[string, Input[], string[]]>([
   ["completes", [finished], ["ada: a"]],
   ["completes with the guidance", [{ ...finished, takenGuidance: 1 }], []],
-  ["completes in a host that delivers late guidance itself", [{ kind: "finished", turnId: "t1", outcome: complete }], []],
   ["fails", [{ ...finished, outcome: { kind: "failed", ...FAILURE } }], ["ada: a"]],
   ["is cancelled by its agent", [{ ...finished, outcome: { kind: "cancelled" } }], ["ada: a"]],
   ["loses its agent host", [{ kind: "agent_exited", failure: FAILURE }], ["ada: a"]],

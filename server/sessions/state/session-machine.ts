@@ -358,8 +358,7 @@ function steer(builder: StepBuilder, content: string, userId: string): void {
 }
 
 function takeGuidanceCount(builder: StepBuilder, input: Input): void {
-  // An agent host of version 0.3 reports no number, and delivers late guidance by itself.
-  const count = "takenGuidance" in input ? input.takenGuidance : input.kind === "finished" ? Number.POSITIVE_INFINITY : undefined;
+  const count = "takenGuidance" in input ? input.takenGuidance : undefined;
   if (count === undefined || ("turnId" in input && !isActive(builder.state, input.turnId ?? ""))) return;
   const guidance = builder.state.active?.guidance;
   if (guidance !== undefined) builder.setActive({ guidance: confirmGuidance(guidance, count) });

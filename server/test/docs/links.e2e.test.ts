@@ -12,7 +12,7 @@ const EXCLUDED = /(?:^|\/)(?:node_modules|generated|dist|released|examples|trace
 /** Sources of the repository that pages name in backticks. */
 const SOURCE = /`((?:server|concordance|clients|conformance|spec|scripts|packages|docs)\/[\w./*-]+)`/g;
 /** Created by the steps that the manual describes. */
-const CREATED = new Set(["spec/examples/CountFiles.json", "scripts/compatibility/released/NAME"]);
+const CREATED = new Set(["spec/examples/CountFiles.json"]);
 
 /** Texts whose links are relative to the generated page that includes them. */
 const SHOWN_AS: Readonly<Record<string, string>> = { "spec/core/introduction.md": "generated/reference/gateway/core.md" };

@@ -53,7 +53,7 @@ test.each(Object.keys(WAYS))("behind a proxy that %s everything leads somewhere"
   const location = created.headers.get("location") ?? "";
   expect(location).toMatch(/^\/gateway\/api\/v1\/sessions\/[\da-f-]{36}$/);
   expect((await fetch(new URL(location, created.url))).status).toBe(200);
-  const pages = ["/", "/docs", "/docs/", "/docs/rest", "/docs/rest/", "/docs/reference/gateway/errors", "/docs/reference/gateway/errors/"];
+  const pages = ["/", "/docs", "/docs/", "/docs/reference/gateway/errors", "/docs/reference/gateway/errors/"];
   for (const page of pages) {
     const response = await fetch(url + page);
     const text = await response.text();

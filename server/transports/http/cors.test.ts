@@ -20,7 +20,6 @@ const REQUESTS: [number, string, string?, string?][] = [
   [200, "GET /ready"],
   [200, "GET /metrics"],
   [200, "GET /docs"],
-  [301, "GET /docs/rest"],
   [200, "GET /docs/protocol.json"],
   [200, "GET /api/v1/openapi.json"],
   [200, "GET /api/v1/sessions", TOKEN],

@@ -60,7 +60,9 @@ test.each<IncomingHttpHeaders>([
 
 const UPGRADE = { connection: "Upgrade", upgrade: "websocket", "sec-websocket-version": "13", "sec-websocket-key": `${"A".repeat(22)}==` };
 const SURFACES: readonly (readonly [method: string, path: string, headers?: Record<string, string>])[] = [
-  ...["/", "/docs", "/docs/rest/", "/health", "/ready", "/metrics", "/api/v1/sessions", "/answer/x"].map((path) => ["GET", path] as const),
+  ...["/", "/docs", "/docs/protocol.json", "/health", "/ready", "/metrics", "/api/v1/sessions", "/answer/x"].map(
+    (path) => ["GET", path] as const,
+  ),
   ["POST", "/api/v1/sessions", { "content-type": "text/plain" }],
   ["POST", "/api/v1/sessions", { expect: "wonders" }],
   ["OPTIONS", "/api/v1/sessions", { "access-control-request-method": "POST" }],

@@ -74,7 +74,7 @@ test.each([
   ["https://example.com", "/ready", "/ready"],
   // A proxy that takes /api off leaves the same path behind as one that does not.
   ["https://example.com/api", "/api/v1/sessions", "/api/v1/sessions"],
-  ["https://example.com/docs", "/docs/rest/", "/docs/rest/"],
+  ["https://example.com/docs", "/docs/protocol.json", "/docs/protocol.json"],
 ])("below %s a proxy may leave %s as it is: it is %s", (publicUrl, url, local) => {
   expect(behind(publicUrl).localUrl(url)).toBe(local);
 });

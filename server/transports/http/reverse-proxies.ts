@@ -16,7 +16,7 @@ export interface ReverseProxiesOptions {
 }
 
 /** Paths of the gateway itself. */
-const OWN_PATHS = [...Object.values(PATHS), ...Object.values(SOCKETS), "/docs/rest/", "/socket.io"];
+const OWN_PATHS = [...Object.values(PATHS), ...Object.values(SOCKETS), "/docs", "/socket.io"];
 const HOST = /^(?:[\w.-]+|\[[\da-f:]+\])(?::\d+)?$/i;
 /** A path of one or more segments. Empty segments are invalid, as `//` would turn a link into the address of another host. */
 const PREFIX = /^(?:\/[\w.~!$&'()*+;=:@%-]+)+$/;

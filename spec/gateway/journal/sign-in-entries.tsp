@@ -13,7 +13,7 @@ model SignInEntries {
     /** Whether the member used a passkey or a code, or their single sign-on provider reports a second factor. */
     secondFactor: boolean;
 
-    /** Method of the sign-in. Absent in entries of earlier versions. */
+    /** Method of the sign-in. Absent if it was not recorded. */
     method?: SignInMethod;
 
     /** Name of the tenant's single sign-on provider at which the sign-in began. */

@@ -35,7 +35,7 @@ export interface StreamCalls {
   /** Lists the entries of a namespace. Entries of the namespaces below it are not included. */
   "kv/list": { params: KvListParams; result: EntryPage };
 
-  /** Lists the namespaces that have entries. Nodes of version 0.2.0 and earlier fail with `METHOD_NOT_FOUND`. */
+  /** Lists the namespaces that have entries. */
   "kv/namespaces": { params: KvNamespacesParams; result: NamespacePage };
 
   /** Returns several entries, all read from the same state. Missing entries are null. */

@@ -103,9 +103,9 @@ export interface ClusterStatus {
   problem?: ErrorMessage;
   /**
    * Time by which the clock of the node's machine is ahead of the time of the store, in milliseconds. Negative if it is behind. The node
-   * warns in its log from one second on. Omitted by version 0.1.0.
+   * warns in its log from one second on.
    */
-  clockDifferenceMs?: number;
+  clockDifferenceMs: number;
   /** Reason why the node rejects its current TLS files. It uses the previous ones, and would not start again. Absent if they are valid. */
   tlsProblem?: ErrorMessage;
 }
@@ -214,10 +214,7 @@ export interface ErrorData {
   operation?: Count;
   /** For `COMPACTED`: the lowest revision from which changes are available. */
   compactedTo?: Revision;
-  /**
-   * For `COMPACTED`: the cluster of the node. The node has confirmed that it is not merely behind the requested revision. Omitted by
-   * version 0.1.0.
-   */
+  /** For `COMPACTED`: the cluster of the node. The node has confirmed that it is not merely behind the requested revision. */
   clusterId?: ClusterId;
   /** For `NOT_LEADER`: the address of the leader. Null if there is none. */
   leader?: Address | null;
@@ -307,7 +304,7 @@ export interface KvMgetParams {
   forward?: boolean;
 }
 
-/** Lists the namespaces that have entries. Nodes of version 0.2.0 and earlier fail with `METHOD_NOT_FOUND`. */
+/** Lists the namespaces that have entries. */
 export interface KvNamespacesParams {
   /** Return only this namespace and those below it, at any depth. Omit it for the whole store. */
   namespace?: Namespace;
@@ -457,8 +454,8 @@ export interface StreamNotification {
 export interface Subscribed {
   /** Changes with higher revisions will be sent. With `sinceRevision`, the changes up to this revision are sent first. */
   revision: Revision;
-  /** Cluster that the revision belongs to. Pass it with `sinceRevision`. Omitted by version 0.1.0. */
-  clusterId?: ClusterId;
+  /** Cluster that the revision belongs to. Pass it with `sinceRevision`. */
+  clusterId: ClusterId;
 }
 
 /** Unix time in milliseconds. */

@@ -74,7 +74,7 @@ export class ScriptedStore {
         if (since < this.compactedTo || since > this.revision) return new Rejection("COMPACTED", { compactedTo: this.compactedTo });
         const { namespace } = params;
         setImmediate(() => this.#subscribe(connection, namespace, since));
-        return { revision: this.revision };
+        return { revision: this.revision, clusterId: "scripted" };
       }
       case "watch/unsubscribe":
         return { unsubscribed: this.#subscribers.get(connection)?.delete(params.namespace) === true };

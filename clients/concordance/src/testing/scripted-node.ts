@@ -166,6 +166,7 @@ export function statusOf({ id, members, leader, term = 1, cluster = "a-cluster" 
     commitIndex: 1,
     appliedIndex: 1,
     revision: 1,
+    clockDifferenceMs: 0,
     members: members.map((member) => ({
       nodeId: member.id,
       address: member.address,

@@ -11,8 +11,6 @@ import type { RoutedSubscription, WatchConnections } from "./watch-connections.t
 const MAX_CHANGES = 10_000;
 const MAX_BYTES = 32 * 1024 * 1024;
 const RESUME_SHARE = 0.25;
-/** Delay before a node that is behind the cursor is tried again, after the others, in ms. */
-const BEHIND_MS = 100;
 
 /** Revision after which a subscription starts, and its cluster. Null if not given. */
 export interface StartPosition {
@@ -40,8 +38,6 @@ export class Subscription implements RoutedSubscription {
   #isPaused = false;
   #isOver = false;
   #failures = 0;
-  /** Time since which nodes report that they are behind the cursor. */
-  #aheadSince: number | null = null;
   #clusterId: ClusterId | null;
 
   constructor(connections: WatchConnections, namespace: string, { since, clusterId, isLinearizable }: StartPosition, buffer: ChangeBuffer) {
@@ -160,9 +156,8 @@ export class Subscription implements RoutedSubscription {
 
   #confirmed({ revision, clusterId }: Subscribed): void {
     this.#isLive = true;
-    this.#clusterId = clusterId ?? null;
+    this.#clusterId = clusterId;
     this.#failures = 0;
-    this.#aheadSince = null;
     const isFirst = this.#cursor.since === null;
     this.#cursor.confirmed(revision);
     this.#cursor.restarted();
@@ -174,7 +169,7 @@ export class Subscription implements RoutedSubscription {
     const { router } = this.#connections;
     router.handleError(error, this, connection, false);
     if (error.code === "COMPACTED") {
-      this.#compacted(error, connection);
+      this.failed(new CompactedError(error.message, error.data.compactedTo ?? 0, { cause: error }));
     } else if (error.code === "TOO_MANY_SUBSCRIPTIONS") {
       this.#connections.isFull(connection);
       this.#subscribeAgain();
@@ -185,26 +180,12 @@ export class Subscription implements RoutedSubscription {
     }
   }
 
-  /** Changes were missed, or a node of version 0.1.0 is behind the cursor: both have the same error code. */
-  #compacted(error: ConcordanceError, connection: Connection): void {
-    const { router } = this.#connections;
-    const { compactedTo = Number.MAX_SAFE_INTEGER, clusterId } = error.data;
-    const now = performance.now();
-    this.#aheadSince ??= now;
-    if (clusterId !== undefined || compactedTo > (this.#cursor.since ?? 0) || now - this.#aheadSince > router.timeoutMs) {
-      this.failed(new CompactedError(error.message, error.data.compactedTo ?? 0, { cause: error }));
-      return;
-    }
-    router.nodes.at(connection.address).avoid(BEHIND_MS * 2);
-    this.#subscribeAgain(BEHIND_MS);
-  }
-
   /** Subscribes again after a delay. */
-  #subscribeAgain(pauseMs = retryDelay(this.#failures, Math.random())): void {
+  #subscribeAgain(): void {
     this.#leave();
     if (this.#isOver || this.#isPaused) return;
+    this.notBefore = performance.now() + retryDelay(this.#failures, Math.random());
     this.#failures += 1;
-    this.notBefore = performance.now() + pauseMs;
     this.#connections.router.wait(this);
   }
 

@@ -162,23 +162,6 @@ test("changes that are not kept any more end it, with what can be continued from
   await expect(watch.opened).rejects.toBe(error);
 });
 
-test("a node that has not come as far as the cursor is not believed: another one has, or it will", async () => {
-  const cluster = await ScriptedCluster.start(2);
-  const [behind, ahead] = cluster.nodes as [ScriptedNode, ScriptedNode];
-  cluster.store.write([{ key: "a", value: 1 }]);
-  const works = cluster.scriptOf(behind);
-  behind.script = (call) => (call.method === "watch/subscribe" ? new Rejection("COMPACTED", { compactedTo: 0 }) : works(call));
-  const client = testClient(cluster.addresses);
-  await client.watch("a", { since: 1 }).opened;
-  expect(ahead.callsOf("watch/subscribe")).toHaveLength(1);
-  const alone = testClient([behind.address]);
-  ahead.stop();
-  setTimeout(() => {
-    behind.script = works;
-  }, 300);
-  await alone.watch("a", { since: 1 }).opened;
-});
-
 test("a cursor belongs to its cluster: another one at the same address rejects it, and the watch ends at once", async () => {
   const node = await ScriptedNode.start({ script: () => ({ revision: 7, clusterId: "one" }) });
   const client = testClient([node.address]);
@@ -194,9 +177,9 @@ test("a cursor belongs to its cluster: another one at the same address rejects i
   await client.watch("a", { since: 7, clusterId: "other" }).opened;
 });
 
-test("a cursor that no node ever comes to is given up after a while", async () => {
+test("a cursor that the cluster has not reached ends it", async () => {
   const cluster = await ScriptedCluster.start(1);
-  const watch = testClient(cluster.addresses, { timeoutMs: 300 }).watch("a", { since: 1_000_000 });
+  const watch = testClient(cluster.addresses).watch("a", { since: 1_000_000 });
   await expect(watch.next()).rejects.toMatchObject({ name: "CompactedError", compactedTo: 0 });
 });
 

@@ -17,7 +17,7 @@ export interface Watch extends AsyncIterableIterator<Change, undefined> {
   readonly revision: Revision | null;
   /**
    * Cluster that the revision belongs to. Pass it with `since`, so that a revision of a cluster that was replaced is not used in the new
-   * one. Null until the watch has started, and with nodes of version 0.1.0.
+   * one. Null until the watch has started.
    */
   readonly clusterId: ClusterId | null;
   /** Resolves when the watch is active: it delivers every later change. Rejects if it ends before. */

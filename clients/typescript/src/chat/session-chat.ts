@@ -11,8 +11,8 @@ export interface ChatOptions {
   /**
    * Number of turns with which the chat opens, and which `loadEarlier` adds. A positive integer. By default it has all turns.
    *
-   * The view's `files` and `workspaceEvents` cover only the loaded turns; the rest of it is complete. Gateways up to 0.2.0 provide the plan
-   * only with its turn. Rewound turns do not count. If a rewind removes all loaded turns, the chat loads earlier ones.
+   * The view's `files` and `workspaceEvents` cover only the loaded turns; the rest of it is complete. Rewound turns do not count. If a
+   * rewind removes all loaded turns, the chat loads earlier ones.
    */
   readonly lastTurns?: number | undefined;
 }

@@ -292,10 +292,9 @@ export class ViewDraft {
 
 /** Returns the parts of a view that only a snapshot repeats, if the agent reported them earlier. */
 function reportedBy({ queuedTurns, settings, context, plan, replayFrom, session }: StateSnapshot): Partial<SessionView> {
-  // Gateways of earlier versions do not send them.
-  const { commands, ...reported }: StateSnapshot["settings"] = settings ?? { modes: null, options: [], commands: [] };
+  const { commands, ...reported } = settings;
   return {
-    queue: queuedTurns ?? [],
+    queue: queuedTurns,
     ...(reported.modes === null && reported.options.length === 0 && reported.account === undefined ? {} : { settings: reported }),
     ...(commands.length === 0 ? {} : { commands }),
     ...(context === undefined ? {} : { context }),

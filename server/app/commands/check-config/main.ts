@@ -11,9 +11,4 @@ await orExit(() => configuredRooms(config));
 await orExit(() => checkSandboxSettings(config, agents));
 if (config.sandbox.mode === "required") await orExit(() => checkSandboxSupport(config));
 
-if (process.argv.includes(HANDS_OVER)) process.stdout.write(HANDS_OVER);
-else if (config.port !== 0) {
-  // Version 0.2.0 is about to close its port. A holder binds it at once.
-  const hold = await (await import("../../handover/start-holder.ts")).prepareHolder(config);
-  await hold([]);
-}
+process.stdout.write(HANDS_OVER);

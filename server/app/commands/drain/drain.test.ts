@@ -12,11 +12,10 @@ const FAILURE = { code: 1, output: expect.stringContaining("killed before it was
 const SUCCESS = { code: 0, output: expect.stringContaining("has exited") };
 
 test.each([
-  ["is killed before it handles the signal", { report: null, isOlder: false }, FAILURE],
-  ["leaves its report empty on a full disk", { report: "", isOlder: false }, FAILURE],
-  ["reports its exit", { report: EXITED, isOlder: false }, SUCCESS],
-  ["is of a version without reports", { report: null, isOlder: true }, SUCCESS],
-])("the drain of a gateway that %s", async (_, { report, isOlder }, expected) => {
+  ["is killed before it handles the signal", null, FAILURE],
+  ["leaves its report empty on a full disk", "", FAILURE],
+  ["reports its exit", EXITED, SUCCESS],
+])("the drain of a gateway that %s", async (_, report, expected) => {
   const dataDir = await temporaryFolder();
   onTestFinished(lockFolder(dataDir));
   // The report of an earlier drain must not count.
@@ -26,9 +25,9 @@ test.each([
   const gateway = spawn(process.execPath, ["-e", script], { cwd: dataDir });
   onTestFinished(() => void gateway.kill());
   await once(gateway.stdout, "data");
-  await recordProcess(dataDir, { url: "http://127.0.0.1:1", version: "0.3.0" });
+  await recordProcess(dataDir, { url: "http://127.0.0.1:1", version: "1.0.0" });
   const [, ...fields] = (await readProcess(dataDir))?.split(" ") ?? [];
-  await writeFile(join(dataDir, "process"), [gateway.pid, ...(isOlder ? fields.slice(0, 3) : fields)].join(" "));
+  await writeFile(join(dataDir, "process"), [gateway.pid, ...fields].join(" "));
 
   const result = await new Promise((resolve) => {
     execFile(process.execPath, [join(import.meta.dirname, "main.ts")], { env: { DATA_DIR: dataDir } }, (error, stdout, stderr) =>

@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { drainLossText } from "../../../../packages/text-files/unstored-warnings.ts";
 import { EXIT_FAILURE } from "../../bootstrap.ts";
 import { prepareDrain, readDrainReport } from "../../drain-report.ts";
-import { readProcess, reportsDrain } from "../../gateway-process.ts";
+import { readProcess } from "../../gateway-process.ts";
 import { CommandFailure, explain } from "../command-failure.ts";
 import { signalGateway } from "../signal-gateway.ts";
 
@@ -34,7 +34,6 @@ async function whenExited(pid: number, record: string | null): Promise<void> {
     if (report?.state === "blocked" && !acceptsLoss) throw new CommandFailure(drainLossText(report.sessionIds, false));
     await delay(PAUSE_MS);
   }
-  if (!reportsDrain(record)) return;
   const report = readDrainReport(dataDir);
   if (report?.state !== "exited")
     throw new CommandFailure("The gateway was killed before it was drained, or its disk is full. Start it again on this data folder.");

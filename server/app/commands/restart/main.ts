@@ -1,10 +1,8 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { readFact } from "../../../core/platform/gateway-facts.ts";
 import { EXIT_FAILURE } from "../../bootstrap.ts";
 import { KEEPS_RUNNING, readProcess, takeRejectedRestart } from "../../gateway-process.ts";
 import { installationOf, linkedVersion, OWN_ROOT } from "../../versions/installation.ts";
 import { CommandFailure, explain } from "../command-failure.ts";
-import { openHost } from "../operator/host.ts";
 import { signalGateway } from "../signal-gateway.ts";
 
 /** Time in which a gateway has to be back, in ms. An upgrade also migrates the data, and may fall back. */
@@ -28,7 +26,7 @@ try {
 async function restartGateway(dataDir: string): Promise<void> {
   const before = await readProcess(dataDir);
   await takeRejectedRestart(dataDir);
-  signalGateway(dataDir, before ?? (await readFormerRecord(dataDir)), "SIGUSR2");
+  signalGateway(dataDir, before, "SIGUSR2");
   const deadline = performance.now() + TIMEOUT_MS;
   while ((await readProcess(dataDir)) === before) {
     const problems = await takeRejectedRestart(dataDir);
@@ -37,10 +35,4 @@ async function restartGateway(dataDir: string): Promise<void> {
       throw new CommandFailure(`The gateway was told to restart, but is not back after ${TIMEOUT_MS / 1000} seconds. See its log.`);
     await delay(PAUSE_MS);
   }
-}
-
-/** Returns the record of the process where earlier versions keep it. */
-async function readFormerRecord(dataDir: string): Promise<string | null> {
-  const host = openHost(dataDir);
-  return readFact(host.platform, "process").finally(() => host.close());
 }

@@ -2,7 +2,7 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
 import { lockFolder } from "../../../core/storage/data-folder/folder-lock.ts";
-import { folderOf, linkedVersion, supportsUpgrades } from "../../versions/installation.ts";
+import { folderOf, linkedVersion } from "../../versions/installation.ts";
 import { readTrial } from "../../versions/trial-state.ts";
 import { CommandFailure } from "../command-failure.ts";
 import type { Gateway } from "./gateway.ts";
@@ -33,7 +33,6 @@ export async function upgrade(options: UpgradeOptions): Promise<boolean> {
     report(`Installing ${source.hash} beside the running version.`);
     const time = new Date().toISOString().replace(/\.\d+|\D/g, "");
     const root = await source.install(join(versions, `${time}-${source.hash}`));
-    if (!supportsUpgrades(root)) throw new CommandFailure("This is not a version of Diminuendo after 0.2.0.");
     report("Checking it.");
     await gateway.check(root);
     await setFallback(installation, running);

@@ -182,23 +182,6 @@ test.each([
   expect([session.hasUnstoredFiles, [...new Set(types)]]).toEqual([true, expected]);
 });
 
-test("beside a gateway of version 0.3, a session warns without the events that this version cannot list", async () => {
-  const cluster = await startCluster();
-  const bucket = await startFaultyBucket(cluster.env["OBJECTS_URL"] ?? "");
-  const gateway = await cluster.start({ env: { OBJECTS_URL: bucket.url } });
-  const { isDrainLate: _, ...ofOlderVersion } = gateway.cluster.placement.load ?? expect.fail();
-  vi.spyOn(gateway.cluster.placement, "load", "get").mockReturnValue(ofOlderVersion);
-  const client = await gateway.connect();
-  const id = await client.createSession();
-  await client.join(id);
-  await client.runTurn(id, "One");
-  bucket.state = "read-only";
-  await writeFile(join(gateway.workspaceOf(id), "late"), "late");
-  await client.runTurn(id, "Two");
-  expect(client.eventsOf(id).filter(({ type }) => /^(files_|agent\.notice)/.test(type))).toMatchObject([{ severity: "warning" }]);
-  expect((await apiOf(gateway.url, "dev")("GET", `sessions/${id}`)).body.hasUnstoredFiles).toBe(true);
-});
-
 test("gateways that start without the bucket mark it at its first use, and never write to another one", async () => {
   const [cluster, other] = [await startCluster(), await startCluster()];
   const [own, wrong] = await Promise.all([cluster, other].map(({ env }) => startFaultyBucket(env["OBJECTS_URL"] ?? "")));

@@ -1,4 +1,4 @@
-/** Roles and loads of gateways, and the workers of sessions. The defaults describe a gateway of version 0.2. */
+/** Roles and loads of gateways, and the workers of sessions. */
 export const PLACEMENT_TABLES = `
   ALTER TABLE gateways
     ADD COLUMN role text NOT NULL DEFAULT 'all',

@@ -219,12 +219,12 @@ export class Conversations {
     const { tenantId, background, participants, store } = this.#options;
     const session = await background.summary({ tenantId, sessionId }, this.#closing.signal);
     const recipient = await store.recipientOf(sessionId);
-    if (recipient === null || (isReader(session.readers ?? null, userId) && (await participants.mayShowTo(recipient)))) return session;
+    if (recipient === null || (isReader(session.readers, userId) && (await participants.mayShowTo(recipient)))) return session;
     throw new GatewayError("SESSION_NOT_FOUND", "You have no access to the session of this thread. Start a new thread.");
   }
 
   /** Gives a member who takes part in a thread access to its session. Call `#find` first. */
-  async #admit({ sessionId }: Conversation, { readers = null }: SessionSummary, { userId }: Member): Promise<void> {
+  async #admit({ sessionId }: Conversation, { readers }: SessionSummary, { userId }: Member): Promise<void> {
     const { tenantId, background } = this.#options;
     if (!isReader(readers, userId)) await background.invite({ tenantId, sessionId, userId }, this.#closing.signal);
   }

@@ -88,7 +88,7 @@ export class ThreadDelivery {
 
   async #propose(proposals: UnattendedProposals, { turnId, finalText }: FinishedTurn): Promise<void> {
     const { key, posts, background, signal } = this.#options;
-    const { name, createdBy, hasRepository, readers = null } = await background.summary(key, signal);
+    const { name, createdBy, hasRepository, readers } = await background.summary(key, signal);
     // A pull request would publish the name and the answer of a private session.
     if (!hasRepository || readers !== null) return;
     const title = shortened(withoutCommands(name), SCALARS.GithubTitle.maxLength);

@@ -53,9 +53,8 @@ test("nodes that are down, fail or lag behind are passed over, and a failure giv
   for (const value of [1, 2, 3]) await service.set({ scope: "user", key: "k", value }, testCaller());
   const failing = await node((respond) => respond(500, { error: { code: "INTERNAL" } }));
   const behind = await node((respond) => respond(200, { changes: [], revision: 1 }));
-  const unborn = await node((respond) => respond(410, { error: { code: "COMPACTED", compactedTo: 0 } }));
   const strange = await node((respond) => respond(200, "no page"));
-  const reader = readerOf("127.0.0.1:1", failing, behind, unborn, strange, ...cluster.addresses);
+  const reader = readerOf("127.0.0.1:1", failing, behind, strange, ...cluster.addresses);
   const { changes, revision } = await reader.read(NAMESPACE, 1);
   expect([changes.map(({ version }) => version), revision]).toEqual([[2, 3], 3]);
   const dead = readerOf("127.0.0.1:1");

@@ -91,11 +91,8 @@ export class ChangeReader implements StoreHistory {
       const found = parseExact(await response.text()) as Changes;
       return found.revision > since ? found : null;
     }
-    const { error } = (await response.json()) as { error?: { code?: string; compactedTo?: number; clusterId?: string } };
+    const { error } = (await response.json()) as { error?: { code?: string; compactedTo?: number } };
     if (error?.code !== "COMPACTED") throw new Error(`The node ${address} answered with ${response.status} ${error?.code ?? ""}.`);
-    const { compactedTo = 0, clusterId } = error;
-    // A node of version 0.1.0 reports a revision that it has not reached yet with the same code, but never its cluster.
-    if (since >= compactedTo && clusterId === undefined) return null;
-    throw new CompactedError("The changes were compacted.", compactedTo);
+    throw new CompactedError("The changes were compacted.", error.compactedTo ?? 0);
   }
 }

@@ -1,4 +1,5 @@
-import { ConcordanceClient, ConcordanceError } from "#concordance-client";
+import { ConcordanceClient, type Operation } from "#concordance-client";
+import { LIMITS as STORE } from "../../../../generated/concordance/limits.ts";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { parseExact } from "../../../../packages/text-files/exact-json.ts";
 import type { ConnectStore } from "../store-connection.ts";
@@ -25,10 +26,7 @@ export function concordanceAt(nodes: StoreNodes): ConnectStore {
       history,
       position: () => client.status({ consistency: "linearizable" }),
       namespaces: (root) => listNamespaces(client, root),
-      async deleteTree(root, temporary) {
-        const { deleteTree } = await import("./delete-tree.ts");
-        await deleteTree({ ...nodes, client, temporary }, root, await listNamespaces(client, root));
-      },
+      deleteTree: (root) => deleteTree(client, root),
       close() {
         history.close();
         client.close();
@@ -37,11 +35,18 @@ export function concordanceAt(nodes: StoreNodes): ConnectStore {
   };
 }
 
-async function listNamespaces(client: ConcordanceClient, root: string): Promise<string[] | null> {
-  try {
-    return await Array.fromAsync(client.namespaces(root, { consistency: "linearizable" }));
-  } catch (error) {
-    if (error instanceof ConcordanceError && error.code === "METHOD_NOT_FOUND") return null;
-    throw error;
+function listNamespaces(client: ConcordanceClient, root: string): Promise<string[]> {
+  return Array.fromAsync(client.namespaces(root, { consistency: "linearizable" }));
+}
+
+async function deleteTree(client: ConcordanceClient, root: string): Promise<void> {
+  const deletions: Operation[] = [];
+  const flush = () => client.batch(deletions.splice(0), { actor: "system" });
+  // One at a time, because several full pages would exceed the send buffer of the node.
+  for (const namespace of await listNamespaces(client, root)) {
+    for await (const { key } of client.entries(namespace, { consistency: "linearizable" })) {
+      if (deletions.push({ op: "delete", namespace, key }) === STORE.batchOperations) await flush();
+    }
   }
+  if (deletions.length > 0) await flush();
 }

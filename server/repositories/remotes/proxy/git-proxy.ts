@@ -38,7 +38,7 @@ interface Listening {
   readonly secret: string;
 }
 
-/** The transfers of Git LFS, and agents of earlier gateways, have the key in the path. Others have `-` there. */
+/** The transfers of Git LFS have the key in the path. Others have `-` there. */
 const PATH = /^\/git\/([\w-]+)(\/.*)$/;
 const KEY_HEADER = "git-proxy-key";
 

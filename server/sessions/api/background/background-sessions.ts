@@ -31,10 +31,9 @@ export interface BackgroundSessionsOptions extends Pick<ModuleContext, "storage"
 export interface SessionSummary {
   readonly name: string;
   readonly createdBy: string;
-  /** Absent if a gateway of an earlier version owns the session. */
-  readonly readers?: Readers;
-  /** Whether it works in a clone. Absent like `readers`. */
-  readonly hasRepository?: boolean;
+  readonly readers: Readers;
+  /** Whether it works in a clone. */
+  readonly hasRepository: boolean;
   readonly openPullRequest?: { readonly number: number; readonly url: string };
   readonly isArchived: boolean;
   /** Whether it has subscribers. */

@@ -148,8 +148,6 @@ export class WorkspaceReducer {
     const { signal } = this.#closed;
     const { tenantId, id } = queued.log;
     if (signal.aborted) return true;
-    // Version 0.2 would take the files of a reduced workspace for deleted.
-    if (this.#options.gateways.hasLegacyPeer) return false;
     // It may have left the memory while it waited.
     const session = await directory.find(tenantId, id);
     const { record } = session;

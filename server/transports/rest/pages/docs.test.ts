@@ -12,18 +12,6 @@ test("the manual is served with its images, and its examples keep their addresse
 });
 
 test.each([
-  ["/docs/rest", "/docs"],
-  ["/docs/rest/", "/docs"],
-  ["/docs/reference/gateway/rest-turns", "/docs/reference/gateway/rest-sessions"],
-  ["/docs/reference/gateway/rest-session-queue/", "/docs/reference/gateway/rest-sessions"],
-  ["/docs/reference/gateway/rest-audit.md", "/docs/reference/gateway/rest-journal.md"],
-])("%s redirects to %s", async (from, to) => {
-  const gateway = await useGateway({ withTokens: true });
-  const { status, url } = await gateway.request("HEAD", from);
-  expect([status, url]).toEqual([200, gateway.url + to]);
-});
-
-test.each([
   "/docs/manifest.json",
   "/docs/gateway/limits.ts",
   "/docs/reference/index.html",

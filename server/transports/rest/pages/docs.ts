@@ -61,7 +61,7 @@ export function addDocs(app: FastifyInstance, { logger, proxies }: DocsOptions):
 /** @throws GatewayError NOT_FOUND */
 async function sendFile(address: string, { raw }: FastifyRequest, reply: FastifyReply, proxies: ReverseProxies): Promise<FastifyReply> {
   const file = await readDocsFile(address);
-  if (file === null) return reply.redirect(proxies.rootFor(raw) + (await movedPath(address)), 301);
+  if (file === null) throw unknownPathError();
   const { contentType, content } = file;
   reply.headers({ "content-type": contentType, "content-security-policy": REFERENCE_POLICY, "x-content-type-options": "nosniff" });
   if (!/^text\/(?:html|markdown|plain)/.test(contentType)) return reply.send(content);
@@ -70,15 +70,6 @@ async function sendFile(address: string, { raw }: FastifyRequest, reply: Fastify
   const root = url === null || contentType.startsWith("text/html") ? proxies.rootFor(raw) : `${url}/`;
   const page = content.toString().replaceAll(LINK, () => root);
   return reply.send(WITH_OWN_ADDRESS.test(address) ? page.replaceAll(EXAMPLE_ADDRESS, url ?? EXAMPLE_ADDRESS) : page);
-}
-
-/** Returns the path, from the root of the gateway, that replaces a page of release 0.2. @throws GatewayError NOT_FOUND */
-async function movedPath(path: string): Promise<string> {
-  if (/^rest(?:\/|$)/.test(path)) return "docs";
-  const redirects = await readProjectFile("server/dist/docs/redirects.json");
-  const moved = new Map<string, string>(JSON.parse(redirects?.toString() ?? "[]")).get(path.replace(/\/$|\.md$/, ""));
-  if (moved === undefined) throw unknownPathError();
-  return `docs/${moved}${path.endsWith(".md") ? ".md" : ""}`;
 }
 
 /** A file of the documentation. */

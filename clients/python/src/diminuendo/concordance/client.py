@@ -132,7 +132,7 @@ class ConcordanceClient:
         self, namespace: str | None = None, *, limit: int | None = None, consistency: Consistency | None = None
     ) -> AsyncIterator[str]:
         """Iterates over the namespaces that have entries, sorted by name: all of them, or one and those nested in it. Each page is
-        read separately. Fails with `NOT_FOUND` on a node of version 0.2.0 or earlier.
+        read separately.
         """
         return self.rest.namespaces.list_all(namespace=namespace, limit=limit, consistency=consistency)
 

@@ -3,7 +3,6 @@
 import asyncio
 import random
 import ssl
-import time
 from collections.abc import Awaitable, Callable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
@@ -33,8 +32,6 @@ OPEN_TIMEOUT = 1.0
 PING_INTERVAL = 3.0
 PING_TIMEOUT = 2.0
 """Interval of pings and time limit of their responses, in seconds."""
-BEHIND = 0.1
-"""Delay before a node that is behind the cursor is tried again, after the others, in seconds."""
 SUBPROTOCOL = Subprotocol(f"{SUBPROTOCOL_PREFIX}{PROTOCOL_VERSION}")
 CHANGE_FIELDS = ("namespace", "key", "op", "value", "version", "revision", "updatedBy", "updatedAt")
 
@@ -74,12 +71,8 @@ class Watch:
         self._buffer = ChangeBuffer(since)
         self._is_linearizable = is_linearizable
         self._failures = 0
-        self._ahead_since: float | None = None
-        """Time since which nodes report that they are behind the cursor."""
         self.cluster_id = cluster_id
-        """Cluster that the revision belongs to. Pass it with `since` to resume in another process. None until the watch has started,
-        and with nodes of version 0.1.0.
-        """
+        """Cluster that the revision belongs to. Pass it with `since` to resume in another process. None until the watch has started."""
         self._opening: asyncio.Future[None] = asyncio.get_running_loop().create_future()
         self._ending: asyncio.Future[None] = asyncio.get_running_loop().create_future()
         self._task = asyncio.ensure_future(self._live())
@@ -144,15 +137,11 @@ class Watch:
         nodes = self._options.nodes
         while True:
             address = nodes.destination(False).address
-            delay: float | None = None
             try:
                 await self._follow(address)
             except CompactedError as error:
-                if not self._is_only_behind(error):
-                    self._finish(error)
-                    return
-                nodes.failed(address, error, BEHIND * 2)
-                delay = BEHIND
+                self._finish(error)
+                return
             except ConcordanceError as error:
                 nodes.handle_error(address, error, goes_to_leader=False)
                 if not error.retryable:
@@ -166,7 +155,7 @@ class Watch:
                 # The error would occur on every node.
                 self._finish(error)
                 return
-            await asyncio.sleep(pause(self._failures, random.random()) if delay is None else delay)
+            await asyncio.sleep(pause(self._failures, random.random()))
             self._failures += 1
 
     async def _follow(self, address: str) -> None:
@@ -215,9 +204,8 @@ class Watch:
                 raise CompactedError(rejection.message, rejection.data.get("compactedTo", 0), rejection.data.get("clusterId"))
             raise rejection
         revision: int = answer["result"]["revision"]
-        self.cluster_id = answer["result"].get("clusterId")
+        self.cluster_id = answer["result"]["clusterId"]
         self._failures = 0
-        self._ahead_since = None
         is_first = self._cursor.since is None
         self._cursor.begun(revision)
         self._cursor.restarted()
@@ -238,16 +226,6 @@ class Watch:
         elif message.get("method") == WATCH_PROGRESS:
             self._cursor.reached(params["revision"])
             self._buffer.mark(params["revision"])
-
-    def _is_only_behind(self, error: CompactedError) -> bool:
-        """Whether the node is only behind the cursor. One of version 0.1.0 reports the same error code as for changes that were
-        missed, and never its cluster.
-        """
-        if "clusterId" in error.data:
-            return False
-        now = time.monotonic()
-        self._ahead_since = self._ahead_since or now
-        return error.compacted_to <= (self._cursor.since or 0) and now - self._ahead_since <= self._options.timeout
 
     def _finish(self, error: Exception | None) -> None:
         if self._ending.done():

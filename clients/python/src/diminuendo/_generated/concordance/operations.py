@@ -314,7 +314,7 @@ class NamespacesOperations:
         cursor: Optional[Cursor] = None,
         consistency: Optional[Consistency] = None,
     ) -> NamespacePage:
-        """Lists the namespaces that have entries. Nodes of version 0.2.0 and earlier fail with `NOT_FOUND`.
+        """Lists the namespaces that have entries.
 
         `GET /api/v1/namespaces`.
 

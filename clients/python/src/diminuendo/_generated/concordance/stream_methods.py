@@ -168,7 +168,7 @@ class StreamMethods(ABC):
         cursor: Optional[Cursor] = None,
         consistency: Optional[Consistency] = None,
     ) -> NamespacePage:
-        """Lists the namespaces that have entries. Nodes of version 0.2.0 and earlier fail with `METHOD_NOT_FOUND`.
+        """Lists the namespaces that have entries.
 
         Arguments:
 

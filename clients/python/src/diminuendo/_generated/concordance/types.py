@@ -103,8 +103,8 @@ class ChangePage(TypedDict):
     """Changes, in the order in which they were made."""
     revision: Revision
     """Revision up to which the page is complete. Pass it as `since` to get the next changes."""
-    clusterId: NotRequired[ClusterId]
-    """Cluster that the revision belongs to. Pass it with `since`. Omitted by version 0.1.0."""
+    clusterId: ClusterId
+    """Cluster that the revision belongs to. Pass it with `since`."""
 
 
 class CheckOperation(TypedDict):
@@ -203,9 +203,9 @@ class ClusterStatus(TypedDict):
     """Members of the cluster, in the order in which they joined."""
     problem: NotRequired[ErrorMessage]
     """Reason why the node serves no entries, with the remedy. Absent if it does."""
-    clockDifferenceMs: NotRequired[int]
+    clockDifferenceMs: int
     """Time by which the clock of the node's machine is ahead of the time of the store, in milliseconds. Negative if it is behind. The node
-    warns in its log from one second on. Omitted by version 0.1.0.
+    warns in its log from one second on.
     """
     tlsProblem: NotRequired[ErrorMessage]
     """Reason why the node rejects its current TLS files. It uses the previous ones, and would not start again. Absent if they are valid."""
@@ -364,9 +364,7 @@ class RestError(TypedDict):
     compactedTo: NotRequired[Revision]
     """For `COMPACTED`: the lowest revision from which changes are available."""
     clusterId: NotRequired[ClusterId]
-    """For `COMPACTED`: the cluster of the node. The node has confirmed that it is not merely behind the requested revision. Omitted by
-    version 0.1.0.
-    """
+    """For `COMPACTED`: the cluster of the node. The node has confirmed that it is not merely behind the requested revision."""
     leader: NotRequired[Optional[Address]]
     """For `NOT_LEADER`: the address of the leader. Null if there is none."""
     details: NotRequired[list[ErrorDetail]]
@@ -394,9 +392,7 @@ class ErrorData(TypedDict):
     compactedTo: NotRequired[Revision]
     """For `COMPACTED`: the lowest revision from which changes are available."""
     clusterId: NotRequired[ClusterId]
-    """For `COMPACTED`: the cluster of the node. The node has confirmed that it is not merely behind the requested revision. Omitted by
-    version 0.1.0.
-    """
+    """For `COMPACTED`: the cluster of the node. The node has confirmed that it is not merely behind the requested revision."""
     leader: NotRequired[Optional[Address]]
     """For `NOT_LEADER`: the address of the leader. Null if there is none."""
     details: NotRequired[list[ErrorDetail]]
@@ -511,7 +507,7 @@ class KvMgetParams(TypedDict):
 
 
 class KvNamespacesParams(TypedDict):
-    """Lists the namespaces that have entries. Nodes of version 0.2.0 and earlier fail with `METHOD_NOT_FOUND`."""
+    """Lists the namespaces that have entries."""
 
     namespace: NotRequired[Namespace]
     """Return only this namespace and those below it, at any depth. Omit it for the whole store."""
@@ -606,8 +602,8 @@ class Subscribed(TypedDict):
 
     revision: Revision
     """Changes with higher revisions will be sent. With `sinceRevision`, the changes up to this revision are sent first."""
-    clusterId: NotRequired[ClusterId]
-    """Cluster that the revision belongs to. Pass it with `sinceRevision`. Omitted by version 0.1.0."""
+    clusterId: ClusterId
+    """Cluster that the revision belongs to. Pass it with `sinceRevision`."""
 
 
 class Successor(TypedDict):

@@ -2469,8 +2469,7 @@ class FilesUnstored(TypedDict):
     continues, and the worker keeps trying. The event precedes the end of each turn, and the reply to each change, whose files are not stored.
     The warning lasts until `files_stored` or `files_lost`.
 
-    The worker waits 10 seconds for the bucket before the first warning, and 2 seconds before further ones. It retries every 5 seconds. While
-    a gateway of version 0.3.0 is in the cluster, turns warn with an `agent.notice` instead of this event.
+    The worker waits 10 seconds for the bucket before the first warning, and 2 seconds before further ones. It retries every 5 seconds.
     """
 
     type: Literal["files_unstored"]
@@ -3208,7 +3207,6 @@ cannot start one, `exempt` if the agent's entry runs without one. Later versions
 SandboxExceptionKind: TypeAlias = Union[
     str,
     Literal["network"],
-    Literal["home_files"],
     Literal["agent_folder"],
     Literal["shared_sign_in"],
     Literal["exempt_agent"],
@@ -3216,8 +3214,7 @@ SandboxExceptionKind: TypeAlias = Union[
 ]
 """Kind of an exception: `network` for the machine's network, `agent_folder` for a folder that the agent's entry names in place of a home
 folder, `shared_sign_in` for a sign-in that is stored for all tenants, `exempt_agent` for another agent that runs without a sandbox,
-`unknown_gateway` for a gateway of the cluster that has not reported its state. Only gateways up to version 0.4.0 report `home_files`, for
-sign-ins and `.npmrc` in their home folder. Later versions may add others.
+`unknown_gateway` for a gateway of the cluster that has not reported its state. Later versions may add others.
 """
 
 
@@ -6660,14 +6657,14 @@ class GatewayStatus(TypedDict):
     labels: NotRequired[list[WorkerLabel]]
     """Its `WORKER_LABELS`. Absent for a gateway without `DATABASE_URL`."""
     load: NotRequired[GatewayLoad]
-    """Absent for a gateway without `DATABASE_URL`, for one that is starting, and for version 0.2.0."""
+    """Absent for a gateway without `DATABASE_URL`, and for one that is starting."""
     unstoredSessions: NotRequired[list[SessionId]]
     """Sessions with changes that are only on its disk, because the bucket fails; the first 1,000 by ID. Absent if there are none."""
     isDrainBlocked: NotRequired[bool]
     """True if `DRAIN_TIME` is over, and it keeps running because of `unstoredSessions`; absent otherwise."""
     isDrained: NotRequired[bool]
     """Whether the drain of a gateway without `DATABASE_URL` is complete. The gateway then exits within 2 seconds, so poll more often than
-    that. Absent for version 0.3.0 and earlier, and in a cluster, where the takeovers show how a gateway has ended.
+    that. Absent in a cluster, where the takeovers show how a gateway has ended.
     """
 
 
@@ -6949,9 +6946,9 @@ class History(TypedDict):
     nextBeforeSeq: Optional[Seq]
     """Pass it as `beforeSeq` to get the messages before this page. Null if there are none."""
     lastSeq: NotRequired[Count]
-    """`seq` of the newest event of the log; 0 if the log is empty. Gateways of earlier versions omit it."""
+    """`seq` of the newest event of the log; 0 if the log is empty."""
     epoch: NotRequired[Epoch]
-    """Epoch of the log, for a `join_session` that continues after this page. Gateways of earlier versions omit it."""
+    """Epoch of the log, for a `join_session` that continues after this page."""
 
 
 HoldingKind: TypeAlias = Union[
@@ -7790,7 +7787,6 @@ class McpConnection(TypedDict):
     - When a member is removed, their sessions lose the tokens at once. The job `member.revoke_mcp_connection` revokes and deletes them. If
     it still fails after a day, it only deletes them.
     - A new client secret keeps the tokens. Existing connections keep using the stored issuer, even if the server names another.
-    - A server that was connected by version 0.3.0 gets the issuer of its least recently renewed connection.
     """
 
     name: McpServerName

@@ -8,8 +8,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * Changes to the session's files are only on the disk of its worker, because the bucket has failed or has not answered in time. Work
  * continues, and the worker keeps trying. The event precedes the end of each turn, and the reply to each change, whose files are not stored.
  * The warning lasts until {@code files_stored} or {@code files_lost}.
- * <p>The worker waits 10 seconds for the bucket before the first warning, and 2 seconds before further ones. It retries every 5 seconds. While
- * a gateway of version 0.3.0 is in the cluster, turns warn with an {@code agent.notice} instead of this event.
+ * <p>The worker waits 10 seconds for the bucket before the first warning, and 2 seconds before further ones. It retries every 5 seconds.
  * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
  * @param seq Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
  * @param ts Time of the event, in Unix milliseconds.

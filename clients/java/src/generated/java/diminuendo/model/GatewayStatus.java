@@ -19,11 +19,11 @@ import java.util.List;
  * @param runningTurns Number of the turns that it runs. Absent if the gateway does not answer. Optional.
  * @param role Absent for a gateway without {@code DATABASE_URL}. See {@link GatewayRole}. Optional.
  * @param labels Its {@code WORKER_LABELS}. Absent for a gateway without {@code DATABASE_URL}. Optional.
- * @param load Absent for a gateway without {@code DATABASE_URL}, for one that is starting, and for version 0.2.0. Optional.
+ * @param load Absent for a gateway without {@code DATABASE_URL}, and for one that is starting. Optional.
  * @param unstoredSessions Sessions with changes that are only on its disk, because the bucket fails; the first 1,000 by ID. Absent if there are none. Optional.
  * @param isDrainBlocked True if {@code DRAIN_TIME} is over, and it keeps running because of {@code unstoredSessions}; absent otherwise. Optional.
  * @param isDrained Whether the drain of a gateway without {@code DATABASE_URL} is complete. The gateway then exits within 2 seconds, so poll more often than
- * that. Absent for version 0.3.0 and earlier, and in a cluster, where the takeovers show how a gateway has ended. Optional.
+ * that. Absent in a cluster, where the takeovers show how a gateway has ended. Optional.
  */
 public record GatewayStatus(
     String id,
@@ -84,7 +84,7 @@ public record GatewayStatus(
     public Builder role(String value) { this.role = value; return this; }
     /** Its {@code WORKER_LABELS}. Absent for a gateway without {@code DATABASE_URL}. Optional. */
     public Builder labels(List<String> value) { this.labels = value; return this; }
-    /** Absent for a gateway without {@code DATABASE_URL}, for one that is starting, and for version 0.2.0. Optional. */
+    /** Absent for a gateway without {@code DATABASE_URL}, and for one that is starting. Optional. */
     public Builder load(GatewayLoad value) { this.load = value; return this; }
     /** Sessions with changes that are only on its disk, because the bucket fails; the first 1,000 by ID. Absent if there are none. Optional. */
     public Builder unstoredSessions(List<String> value) { this.unstoredSessions = value; return this; }
@@ -92,7 +92,7 @@ public record GatewayStatus(
     public Builder isDrainBlocked(boolean value) { this.isDrainBlocked = value; return this; }
     /**
      * Whether the drain of a gateway without {@code DATABASE_URL} is complete. The gateway then exits within 2 seconds, so poll more often than
-     * that. Absent for version 0.3.0 and earlier, and in a cluster, where the takeovers show how a gateway has ended. Optional.
+     * that. Absent in a cluster, where the takeovers show how a gateway has ended. Optional.
      */
     public Builder isDrained(boolean value) { this.isDrained = value; return this; }
 

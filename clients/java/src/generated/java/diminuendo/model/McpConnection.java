@@ -14,7 +14,6 @@ package diminuendo.model;
  * <li>Connecting again replaces the former tokens. They are also revoked, unless the client ID stays the same, because the provider might then end the new tokens too.
  * <li>When a member is removed, their sessions lose the tokens at once. The job {@code member.revoke_mcp_connection} revokes and deletes them. If it still fails after a day, it only deletes them.
  * <li>A new client secret keeps the tokens. Existing connections keep using the stored issuer, even if the server names another.
- * <li>A server that was connected by version 0.3.0 gets the issuer of its least recently renewed connection.
  * </ul>
  * @param name Name of the server.
  * @param status {@code expired} if the gateway cannot renew the token, so that the member has to connect again. A revocation shows after the next use. Values: {@code disconnected}, {@code connected}, {@code expired}.
