@@ -114,11 +114,10 @@ export class StoreClock {
     if (message.kind === "heartbeat" || (message.kind === "read_response" && message.index !== null)) {
       if (message.time !== undefined && message.term >= this.#raft.term) this.#follow(message.time);
     } else if (message.kind === "heartbeat_response" || message.kind === "vote_response") {
-      let { clock } = message;
-      if (message.kind === "vote_response" && message.time !== undefined) {
-        if (message.isTimeGuessed) clock ??= message.time;
+      const { clock } = message;
+      if (message.kind === "vote_response" && message.time !== undefined && !message.isTimeGuessed) {
         // One voter alone does not advance the time beyond a clock that has earned its trust.
-        else this.#learn(this.#isGuessed || this.#trusted === null ? message.time : Math.min(message.time, this.#clocks.wall()));
+        this.#learn(this.#isGuessed || this.#trusted === null ? message.time : Math.min(message.time, this.#clocks.wall()));
       }
       if (clock === undefined) this.#readings.delete(message.from);
       else this.#readings.set(message.from, clock - this.#clocks.elapsed());

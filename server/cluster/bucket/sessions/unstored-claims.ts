@@ -12,7 +12,7 @@ const MAX_LISTED = 1000;
 /** Returns the SQL for the key of the claim. @param sessionId SQL for the ID of the session */
 export const unstoredKey = (sessionId: string): string => `'${UNSTORED}/' || ${sessionId}::uuid`;
 
-/** Has `session_id`, `tenant_id` and `disk`. Version 0.3 leaves the claim behind if it continues such a session. */
+/** Has `session_id`, `tenant_id` and `disk`. A stored claim can remain after its session has continued. */
 export const OVERDUE_SESSIONS = `(
   SELECT session_id, claims.tenant_id, disk FROM claims JOIN gateways ON gateways.id = owner
   JOIN session_files ON session_id = CASE WHEN key LIKE '${UNSTORED}/%' THEN split_part(key, '/', 2)::uuid END
