@@ -91,9 +91,9 @@ class Nodes:
         elif error.code == "NO_LEADER":
             self._follow(None)
 
-    def failed(self, address: str, problem: Exception, pause: float = AVOID) -> None:
+    def failed(self, address: str, problem: Exception) -> None:
         """A node is unreachable or unavailable."""
-        self._avoided[address] = time.monotonic() + pause
+        self._avoided[address] = time.monotonic() + AVOID
         if self._preferred == address:
             self._preferred = None
         if self._leader == address and self._has_other(address):
