@@ -5,7 +5,7 @@ import { runStep, type Step } from "./steps.ts";
 /** Arguments of `npm run`, by the name of the check. */
 const SOURCE_CHECKS = {
   "the generated files match the spec": "generate -- --check",
-  "clients of the last release still work, or the protocol's version was raised": "spec:diff -- --last-release",
+  "clients of the last release still work, or the changelog has their upgrade steps": "spec:diff -- --last-release",
   "the traces cover the whole spec": "conformance:coverage -- --check",
   // Each further thread checks the shared types again, and no later run would read what an incremental one saves.
   types: "types -- --singleThreaded --incremental false",

@@ -35,7 +35,7 @@ export function compareLimits(changes: Changes, before: ProtocolModel, after: Pr
     changes.keeps("limit-removed", name, value, undefined, "it no longer applies");
   }
   for (const { name, value } of added) {
-    // A new limit usually belongs to a new feature. If it restricts an existing one, raise the protocol version.
+    // A new limit usually belongs to a new feature. If it restricts an existing one, add an upgrade step.
     changes.keeps("limit-added", name, undefined, value, "it is assumed to apply to a new feature");
   }
   for (const [old, now] of both) {

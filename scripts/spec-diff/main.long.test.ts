@@ -88,45 +88,27 @@ test("a breaking change is exit 1 and names the protocol, the change and the rem
   const { code, out } = await withSample().spec(narrowed).run("HEAD");
   expect(out).toContain("chat (version 1): 1 breaking, 0 additive");
   expect(out).toContain("BREAKING  bound-narrowed  Name maxLength: 10 → 9");
-  expect(out).toContain("raise the version of: chat");
+  expect(out).toContain('under "Unreleased" in CHANGELOG.md that name: `Name`');
   expect(code).toBe(1);
 });
 
-test("a breaking change with the version raised is exit 0, and still told", async () => {
-  const { code, out } = await withSample()
-    .spec((after) => {
-      narrowed(after);
-      after.chat.version = 2;
-      after.chat.supportedVersions.push(2);
-    })
-    .run("HEAD");
-  expect(out).toContain("chat (version 1 → 2): 1 breaking, 2 additive");
+test("a breaking change with an upgrade step is exit 0, and still reported", async () => {
+  const made = withSample().spec(narrowed);
+  made.write("CHANGELOG.md", "## Unreleased\n\n- Shorten each `Name` to nine characters.\n");
+  const { code, out } = await made.run("HEAD");
+  expect(out).toContain("chat (version 1): 1 breaking, 0 additive");
   expect(code).toBe(0);
 });
 
-test("raising the version of one protocol does not excuse another", async () => {
-  const both = (edit: (sample: Sample) => void) => (written: Sample) => {
-    const other = { ...structuredClone(written.chat), name: "mail", operations: [] };
-    edit(written);
-    written.document.protocols.push(other);
-  };
-  const { code, out } = await repository()
-    .spec(both(() => {}))
-    .commit()
-    .spec((after) => {
-      both(() => {})(after);
-      after.chat.version = 2;
-      after.document.protocols[1]?.errorCodes.pop();
-    })
-    .run("HEAD");
-  expect(out).toContain("raise the version of: mail");
-  expect(code).toBe(1);
-});
-
-test("a removed protocol cannot be excused by its version", async () => {
-  const { code } = await withSample()
-    .spec(({ document }) => document.protocols.pop())
-    .run("HEAD");
+test("neither a raised version nor the step for another name excuses a break", async () => {
+  const made = withSample().spec((after) => {
+    narrowed(after);
+    after.chat.version = 2;
+    after.chat.supportedVersions.push(2);
+  });
+  made.write("CHANGELOG.md", "## Unreleased\n\n- Shorten each `Title`.\n");
+  const { code, out } = await made.run("HEAD");
+  expect(out).toContain("chat (version 1 → 2): 1 breaking, 2 additive");
   expect(code).toBe(1);
 });
 
@@ -137,12 +119,12 @@ test("--json says the same for programs", async () => {
     ref: "HEAD",
     commit: made.git("rev-parse", "HEAD"),
     ok: false,
+    missingSteps: ["Name"],
     protocols: [
       {
         protocol: "chat",
         versionBefore: 1,
         versionAfter: 1,
-        versionRaised: false,
         changes: [{ kind: "bound-narrowed", path: "Name maxLength", before: 10, after: 9, breaking: true }],
       },
     ],

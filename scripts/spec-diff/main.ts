@@ -1,7 +1,8 @@
 import { parseArgs } from "node:util";
 import { classify } from "./classify.ts";
-import { asJson, asText, offending } from "./report.ts";
-import { CannotCompare, commitOf, committedSpec, git, lastRelease, workingSpec } from "./spec-version.ts";
+import { asJson, asText } from "./report.ts";
+import { CannotCompare, commitOf, committedSpec, git, lastRelease, readChangelog, workingSpec } from "./spec-version.ts";
+import { missingSteps } from "./upgrade-steps.ts";
 
 const USAGE = `Usage: npm run spec:diff -- [--json] GIT-REF
        npm run spec:diff -- [--json] --last-release
@@ -11,10 +12,12 @@ that version.
 
   --last-release   compare with the last tag v*, or without tags with the commit that added the last release to CHANGELOG.md;
                    succeeds if there is no release
-  --json           machine-readable output: {ref, commit, ok, protocols: [{protocol, versionBefore, versionAfter, versionRaised,
+  --json           machine-readable output: {ref, commit, ok, missingSteps, protocols: [{protocol, versionBefore, versionAfter,
                    changes: [{kind, path, before, after, breaking, reason}]}]}
 
-Exit code: 0 if no client breaks, or every protocol with breaking changes has a higher version; 1 otherwise; 2 if the comparison fails.
+A break needs an upgrade step: the section "Unreleased" of CHANGELOG.md has its name in backticks.
+
+Exit code: 0 if every break has one; 1 otherwise; 2 if the comparison fails.
 `;
 
 interface Arguments {
@@ -53,9 +56,10 @@ try {
   if (ref !== undefined) {
     const commit = await commitOf(root, ref);
     const protocols = classify(await committedSpec(root, commit, ref), await workingSpec(root));
-    console.log(isJson ? asJson(ref, commit, protocols) : asText(ref, protocols));
-    process.exitCode = offending(protocols).length > 0 ? 1 : 0;
-  } else if (isJson) console.log(JSON.stringify({ ref: null, commit: null, ok: true, protocols: [] }));
+    const missing = missingSteps(protocols, readChangelog(root));
+    console.log(isJson ? asJson(ref, commit, protocols, missing) : asText(ref, protocols, missing));
+    process.exitCode = missing.length > 0 ? 1 : 0;
+  } else if (isJson) console.log(JSON.stringify({ ref: null, commit: null, ok: true, missingSteps: [], protocols: [] }));
 } catch (error) {
   if (!(error instanceof CannotCompare)) throw error;
   console.error(error.message);

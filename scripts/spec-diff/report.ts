@@ -1,27 +1,16 @@
 import type { Change } from "./change.ts";
 import type { ProtocolChanges } from "./classify.ts";
 
-/** Returns true if the protocol version was raised, which permits breaking changes. */
-export function isRaised({ versionBefore, versionAfter }: ProtocolChanges): boolean {
-  return versionBefore !== null && versionAfter !== null && versionAfter > versionBefore;
-}
-
-/** Returns the protocols with breaking changes whose version was not raised. */
-export function offending(protocols: readonly ProtocolChanges[]): ProtocolChanges[] {
-  return protocols.filter((protocol) => !isRaised(protocol) && protocol.changes.some(({ breaking }) => breaking));
-}
-
 /** Formats the comparison as JSON. */
-export function asJson(ref: string, commit: string, protocols: readonly ProtocolChanges[]): string {
-  const described = protocols.map((protocol) => ({ ...protocol, versionRaised: isRaised(protocol) }));
-  return JSON.stringify({ ref, commit, ok: offending(protocols).length === 0, protocols: described }, null, 2);
+export function asJson(ref: string, commit: string, protocols: readonly ProtocolChanges[], missingSteps: readonly string[]): string {
+  return JSON.stringify({ ref, commit, ok: missingSteps.length === 0, missingSteps, protocols }, null, 2);
 }
 
 /** Formats the comparison as text, breaking changes first. */
-export function asText(ref: string, protocols: readonly ProtocolChanges[]): string {
+export function asText(ref: string, protocols: readonly ProtocolChanges[], missingSteps: readonly string[]): string {
   const changed = protocols.filter(({ changes }) => changes.length > 0);
   if (changed.length === 0) return `The spec has not changed since ${ref}.`;
-  return [...changed.map(sectionOf), verdict(ref, protocols)].join("\n\n");
+  return [...changed.map(sectionOf), verdict(ref, protocols, missingSteps)].join("\n\n");
 }
 
 function sectionOf(protocol: ProtocolChanges): string {
@@ -50,10 +39,12 @@ function words(value: unknown): string {
   return value === undefined ? "nothing" : JSON.stringify(value);
 }
 
-function verdict(ref: string, protocols: readonly ProtocolChanges[]): string {
-  const names = offending(protocols).map(({ protocol }) => protocol);
-  if (names.length > 0) return `Clients written for ${ref} break. Revert the changes, or raise the version of: ${names.join(", ")}`;
+function verdict(ref: string, protocols: readonly ProtocolChanges[], missingSteps: readonly string[]): string {
+  if (missingSteps.length > 0) {
+    const names = missingSteps.map((name) => `\`${name}\``).join(", ");
+    return `Clients written for ${ref} break. Revert the changes, or add upgrade steps under "Unreleased" in CHANGELOG.md that name: ${names}`;
+  }
   return protocols.some(({ changes }) => changes.some(({ breaking }) => breaking))
-    ? "The breaking changes are covered by a raised version."
+    ? "CHANGELOG.md has an upgrade step for each breaking change."
     : `Clients written for ${ref} continue to work.`;
 }

@@ -72,6 +72,11 @@ async function readSpec(where: string, read: (path: string) => Promise<string | 
   return { document, openapi };
 }
 
+/** Reads the changelog of the working tree. It is empty if the file is missing. */
+export function readChangelog(root: string): string {
+  return readOrNull(join(root, "CHANGELOG.md"))?.toString() ?? "";
+}
+
 /** Git reference of the last release, with an explanation of how it was found. `ref` is undefined if there is no release. */
 interface LastRelease {
   ref: string | undefined;
@@ -85,8 +90,7 @@ interface LastRelease {
 export async function lastRelease(root: string): Promise<LastRelease> {
   const tag = await git(root, "describe", "--tags", "--abbrev=0", "--match", "v*");
   if (tag !== undefined) return { ref: tag.trim(), note: `The last release is tagged ${tag.trim()}.` };
-  const changelog = readOrNull(join(root, "CHANGELOG.md"))?.toString() ?? "";
-  const [heading, version] = RELEASE_HEADING.exec(changelog) ?? [];
+  const [heading, version] = RELEASE_HEADING.exec(readChangelog(root)) ?? [];
   if (heading === undefined) return { ref: undefined, note: "No release yet: there is no tag v*, and CHANGELOG.md lists no release." };
   const without = `There is no tag v*, but CHANGELOG.md lists release ${version}`;
   if ((await git(root, "rev-parse", "--is-shallow-repository"))?.trim() !== "false") {
