@@ -19,6 +19,7 @@ import type { GithubRepositories } from "./github-repositories.ts";
 import type { GithubIntegration } from "./hosts/github/github-integration.ts";
 import { HostGrantStore } from "./network-grants/host-grant-store.ts";
 import { HostGrantsOperations, SessionHostGrantsOperations } from "./network-grants/host-grants-operations.ts";
+import { OutgoingCheck } from "./outgoing/outgoing-check.ts";
 import { deleteRulesOf, PermissionRules } from "./permission-rules/permission-rules.ts";
 import { PreparedClones, provisionalBranch } from "./prepared-clones.ts";
 import { DeliveryWaysOperations } from "./pull-requests/delivery-ways.ts";
@@ -74,8 +75,9 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
   const registration = new Registration(folders, networks);
   const hosts = new CodeHosts({ ...basics, networks });
   const trust = new RepositoryTrust(basics);
-  const services = { ...basics, trust, diffs: changes.diffs, conventions, registration, hostGrants, hosts };
-  const commits = new CommitsOperations(context, parts, remotes, conventions, names);
+  const outgoing = new OutgoingCheck(basics);
+  const services = { ...basics, outgoing, trust, diffs: changes.diffs, conventions, registration, hostGrants, hosts };
+  const commits = new CommitsOperations(context, parts, remotes, conventions, names, outgoing);
   const questions = new SideQuestions({ ...context, ...parts });
   const drafts = new DraftsOperations({ ...services, questions, hooks: needs.hooks });
   const permissionRules = new PermissionRules(context);
@@ -110,7 +112,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     /** The services that bring work into its base. */
     delivery: {
       ...{ repositories: store, remotes, gitAccess, mirrors, diffs: changes.diffs, hooksPath: bases.hooksPath },
-      ...{ ways, drafts, commits, conventions, branch, pusher, pullRequests },
+      ...{ ways, drafts, commits, conventions, branch, pusher, pullRequests, outgoing },
     },
     proposals: unattendedProposals({ ...services, commits, pullRequests, members: needs.people.members }),
     operations: {

@@ -16,6 +16,7 @@ import type { SessionCall } from "../../sessions/session-call.ts";
 import { workspaceOf } from "../../sessions/session-record.ts";
 import { authorOf } from "../deliveries/commits-operations.ts";
 import type { GitConventions } from "../deliveries/git-conventions.ts";
+import type { OutgoingCheck } from "../outgoing/outgoing-check.ts";
 import { lackingCommits } from "../pull-requests/push/rebased-commits.ts";
 import type { RepositoryTrust } from "../trust/repository-trust.ts";
 import { BranchTips, type BranchTipsOptions, type Side, type Tip, type Tips } from "./branch-tips.ts";
@@ -26,6 +27,7 @@ import { actionError, UpdateWorkspace, type UpdateWorkspaceOptions } from "./upd
 export interface BranchOperationsOptions extends BranchTipsOptions, UpdateWorkspaceOptions {
   readonly diffs: Pick<Diffs, "current">;
   readonly conventions: Pick<GitConventions, "of">;
+  readonly outgoing: Pick<OutgoingCheck, "check">;
   readonly trust: Pick<RepositoryTrust, "restrictedFiles">;
 }
 
@@ -122,6 +124,7 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
     const update = new BranchUpdate({
       record: session.record,
       isRestricted,
+      checkMerge: (tree, parents) => this.#options.outgoing.check(membership.tenantId, session, { tree, parents, ignoresWorkspace: true }),
       message,
       workspace,
       store,

@@ -32,6 +32,8 @@ export interface UpdateSituation {
   readonly conventions: SessionConventions | null;
   /** See `RepositoryTrust.restrictedFiles`. */
   readonly isRestricted: ((path: string) => boolean) | null;
+  /** See `OutgoingCheck`. */
+  readonly checkMerge: (tree: string, parents: readonly string[]) => Promise<void>;
 }
 
 /** The response to a request, and the fields of its event if it has changed something. */
@@ -166,6 +168,7 @@ export class BranchUpdate {
 
   async #commitMerge(tree: string, others: readonly string[], message: string): Promise<string> {
     const { store, checkpoint, author, conventions } = this.#situation;
+    await this.#situation.checkMerge(tree, [checkpoint.head, ...others]);
     const input = (await conventions?.checkMerge(message)) ?? message;
     const parents = [checkpoint.head, ...others].flatMap((parent) => ["-p", parent]);
     const commit = await store.git.text(["commit-tree", ...parents, tree], { input, environment: authorVariables(author) });

@@ -12,6 +12,7 @@ import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import type { Author } from "../folders/user-git.ts";
+import type { OutgoingCheck } from "../outgoing/outgoing-check.ts";
 import type { BranchNames } from "../remotes/branch-names.ts";
 import { deliverApply } from "./deliver-apply.ts";
 import { deliverBranch } from "./deliver-branch.ts";
@@ -45,9 +46,11 @@ export class CommitDelivery {
   readonly #history: CheckpointHistory;
   readonly #queue: Queue;
   readonly #names: BranchNames;
+  readonly #outgoing: Pick<OutgoingCheck, "check">;
 
   /** @param queue orders the deliveries to a folder on all gateways */
-  constructor(storage: Storage, checkpoints: Checkpoints, queue: Queue, names: BranchNames) {
+  constructor(storage: Storage, checkpoints: Checkpoints, queue: Queue, names: BranchNames, outgoing: Pick<OutgoingCheck, "check">) {
+    this.#outgoing = outgoing;
     this.#names = names;
     this.#queue = queue;
     this.#storage = storage;
@@ -67,6 +70,9 @@ export class CommitDelivery {
       if ((await store.read(commit)) === null) throw new GatewayError("NOT_FOUND", `The session has no commit ${commit}.`);
       if (how !== "apply") throw new GatewayError("INVALID_STATE", "A checkpoint can only be applied. Commit the files first.");
     }
+    // `apply` delivers files, and none of their history.
+    const work = how === "apply" ? { tree: commit, parents: (await this.#basesOf(session, store)).slice(-1) } : { commit };
+    await this.#outgoing.check(tenantId, session, work);
     const run = async (staging: Staging): Promise<Omit<DeliveryReceipt, "how"> & { isChanged: boolean }> => {
       if (how === "merge")
         return deliverMerge(staging, await this.#names.follow(tenantId, session), commit, conventions, {

@@ -6,6 +6,7 @@ import { changedPaths } from "../../sessions/changes/tree-diff.ts";
 import { isAncestor, treeOf } from "../../sessions/git/store-queries.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { abbreviatedPaths } from "../git-commands.ts";
+import { expectNoSubmoduleEdits } from "../outgoing/submodules.ts";
 import type { CommitsOperations } from "./commits-operations.ts";
 import { expectReviewed } from "./committer.ts";
 
@@ -43,6 +44,8 @@ export async function commitWork({ diffs, commits }: CommitWorkParts, call: Sess
   if (failure !== undefined) throw failure;
   const { tree, head } = checkpoint;
   expectReviewed(tree, reviewed);
+  // Also if nothing else has changed.
+  expectNoSubmoduleEdits(checkpoint.skipped);
   const headTree = await treeOf(store.git, head);
   if (tree === from) return null;
   const { uncommitted, committed } = await diffs.personalFiles(session, diff);

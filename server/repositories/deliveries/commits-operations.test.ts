@@ -15,7 +15,9 @@ const COMMIT = "1".repeat(40);
 function startOperations(folder: string, { devMode = true, email = "ada@acme.example" } = {}, fields: Partial<SessionRecord> = {}) {
   const ofSession = vi.fn(async () => remoteOf(folder));
   const context = { storage: {}, config: { devMode }, gateways: { queue: vi.fn() } } as never;
-  const operations = new CommitsOperations(context, { git: {} } as never, { ofSession }, { of: async () => null }, {} as never);
+  const operations = new CommitsOperations(context, { git: {} } as never, { ofSession }, { of: async () => null }, {} as never, {
+    check: async () => undefined,
+  });
   const session = {
     record: recordOf("a", fields),
     scope: { admit: vi.fn() },

@@ -10,6 +10,7 @@ import type { SessionCall } from "../../sessions/session-call.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import { expectAccepted } from "../folders/folder-programs.ts";
 import { type Author, folderAuthor } from "../folders/user-git.ts";
+import type { OutgoingCheck } from "../outgoing/outgoing-check.ts";
 import type { BranchNames } from "../remotes/branch-names.ts";
 import type { Remote } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
@@ -31,10 +32,11 @@ export class CommitsOperations implements rest.SessionCommitsOperations<SessionC
     remotes: Pick<Remotes, "ofSession">,
     conventions: Pick<GitConventions, "of">,
     names: BranchNames,
+    outgoing: Pick<OutgoingCheck, "check">,
   ) {
     this.#conventions = conventions;
-    this.#committer = new Committer(parts, new CheckpointHistory(storage));
-    this.#delivery = new CommitDelivery(storage, parts.git.checkpoints, gateways.queue("deliveries"), names);
+    this.#committer = new Committer(parts, new CheckpointHistory(storage), outgoing);
+    this.#delivery = new CommitDelivery(storage, parts.git.checkpoints, gateways.queue("deliveries"), names, outgoing);
     this.#remotes = remotes;
     this.#devMode = config.devMode;
   }

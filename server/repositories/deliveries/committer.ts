@@ -13,6 +13,8 @@ import type { SessionCall } from "../../sessions/session-call.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { Author } from "../folders/user-git.ts";
 import { abbreviatedPaths, overlay } from "../git-commands.ts";
+import type { OutgoingCheck } from "../outgoing/outgoing-check.ts";
+import { expectNoSubmoduleEdits } from "../outgoing/submodules.ts";
 import type { SessionConventions } from "./git-conventions.ts";
 import { commitInWorkspace, mayRunHooks, type PlannedCommit } from "./workspace-commit.ts";
 
@@ -29,8 +31,10 @@ interface Selection {
 export class Committer {
   readonly #parts: Parts;
   readonly #history: CheckpointHistory;
+  readonly #outgoing: Pick<OutgoingCheck, "check">;
 
-  constructor(parts: Parts, history: CheckpointHistory) {
+  constructor(parts: Parts, history: CheckpointHistory, outgoing: Pick<OutgoingCheck, "check">) {
+    this.#outgoing = outgoing;
     this.#history = history;
     this.#parts = parts;
   }
@@ -46,11 +50,14 @@ export class Committer {
     const before = await checkpoints.take(tenantId, session);
     if (before === null) throw noRepository();
     expectReviewed(before.tree, tree);
+    if (paths === undefined) expectNoSubmoduleEdits(before.skipped);
     const store = await checkpoints.storeOf(tenantId, session.record);
     const runsHooks = !skipHooks && (await mayRunHooks(this.#parts, tenantId, session.record.agentType));
     const { uncommitted: personal } = await findPersonalFiles(this.#history, session, { store, checkpoint: before, since: before.head });
     const omitted = paths === undefined ? [...personal.keys()].filter((path) => omitPersonal || personal.get(path) === "settings") : [];
     const trees = await planTrees(store, before, { paths, omitted: new Set(omitted), personal });
+    const parents = [trees.headTree, ...(before.merging ?? [])];
+    await this.#outgoing.check(tenantId, session, { tree: trees.tree, parents, ignoresWorkspace: true });
     const plan = { ...trees, store: store.git, head: before.head, message, author, runsHooks, isOfUser: conventions !== null };
     if (runsHooks) await this.#parts.git.rebuild(session);
     const committing = sandboxes.useForHooks(tenantId, session.record, async (place) =>

@@ -102,7 +102,9 @@ test("apply knows the files of the last ten deliveries, needs the first checkpoi
   await mkdir(layout.session("a"), { recursive: true });
   const store = { path: options.store, git: Git.outside(options.workspace), read: async () => ({}) };
   const queue = { run: vi.fn((_key: string, deliver: () => Promise<unknown>) => deliver()) };
-  const commitDelivery = new CommitDelivery({ layout } as never, { storeOf: async () => store } as never, queue as never, {} as never);
+  const commitDelivery = new CommitDelivery({ layout } as never, { storeOf: async () => store } as never, queue as never, {} as never, {
+    check: async () => undefined,
+  });
   const [append, storeResponse] = [vi.fn(), vi.fn()];
   const apply = async (content: string, deletion: object | null = null) => {
     await writeFile(join(folder, "a"), `${content}\n`);

@@ -53,7 +53,7 @@ test("a new HEAD counts as the commit unless another one was checked out, and ho
   const { workspace, head, headTree } = await startCommit();
   const [filesPlaced, storeResponse] = [vi.fn(), vi.fn()];
   const commit = (code: "CONFLICT" | "INVALID_STATE", isolation?: object) => {
-    const take = vi.fn().mockResolvedValueOnce({ head: null, tree: headTree }).mockResolvedValue({ head });
+    const take = vi.fn().mockResolvedValueOnce({ head: null, tree: headTree, skipped: [] }).mockResolvedValue({ head });
     const checkpoints = { take, storeOf: async () => ({ git: Git.outside(workspace) }) };
     const committer = new Committer(
       {
@@ -62,6 +62,7 @@ test("a new HEAD counts as the commit unless another one was checked out, and ho
         sandboxPolicy: { isolationOf: () => isolation },
       } as never,
       { beforeWork: async () => null } as never,
+      { check: async () => undefined },
     );
     const session = { record: {}, workspace: { filesPlaced }, append: vi.fn(), log: { storeResponseToChange: storeResponse } };
     const call = { session, membership: {}, responseToStore: (response: object) => response };

@@ -8,7 +8,7 @@ import { expectUnchanged, Hold, type Step } from "./step.ts";
 
 /** Merges the work with the newest commit of the base. That happens in the session's store, so its branch and files stay as they are. */
 export async function prepare(step: Step): Promise<LandingEvent> {
-  const { landing, workspace, session } = step;
+  const { parts, key, landing, workspace, session, signal } = step;
   const { work, approval } = landing;
   const ended = await endedElsewhere(step);
   if (ended !== null) return ended;
@@ -17,6 +17,7 @@ export async function prepare(step: Step): Promise<LandingEvent> {
   const base = await workspace.fetchBase();
   const { git } = await workspace.store();
   await expectSameHistory(step, base.commit);
+  await parts.outgoing.check(key.tenantId, session, { commit: work.head, known: [base.commit], isForBase: true, signal });
   const { tree, isClean, conflicts } = await mergeTree(git, work.head, base.commit);
   const candidate = { base, baseTree: await treeOf(git, base.commit), tree };
   if (!isClean) return { type: "prepared", candidate, conflicts: conflicts.length > 0 ? conflicts : ["a folder"] };

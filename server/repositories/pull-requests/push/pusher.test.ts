@@ -52,6 +52,7 @@ async function prepared(source: object = { branch: OWN, ref: "v1" }) {
     checkpoints: stub({ storeOf: async () => ({ path: join(workspace, ".git"), git: Git.outside(workspace) }), take: () => keep(third) }),
     gitAccess: { forGateway: (_remote, work) => work({ url, environment: { GIT_ALLOW_PROTOCOL: "file" }, secrets: [] }) },
     sandboxes,
+    outgoing: { check: async () => undefined },
     conventions: { of: async () => stub({ checkPush, signWork: async (commit: string) => commit }) },
     logger: createLogger("silent"),
   });

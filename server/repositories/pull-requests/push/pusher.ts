@@ -16,6 +16,7 @@ import type { GitConventions, SessionConventions } from "../../deliveries/git-co
 import { nullIfGitFails } from "../../failures.ts";
 import { pushServer } from "../../folders/folder-servers.ts";
 import { passiveGit } from "../../git-commands.ts";
+import type { OutgoingCheck } from "../../outgoing/outgoing-check.ts";
 import type { BranchNames } from "../../remotes/branch-names.ts";
 import type { GitAccess } from "../../remotes/git-access.ts";
 import type { Remote } from "../../remotes/remote.ts";
@@ -37,6 +38,7 @@ export interface PusherOptions extends Pick<ModuleContext, "logger"> {
   readonly gitAccess: Pick<GitAccess, "forGateway">;
   readonly sandboxes: Pick<GitSandboxes, "use">;
   readonly conventions: Pick<GitConventions, "of">;
+  readonly outgoing: Pick<OutgoingCheck, "check">;
 }
 
 export interface PushRequest extends Omit<NewPush, "pushBack"> {
@@ -95,6 +97,7 @@ export class Pusher {
         const { session, remote, skipHooks = false, skipSigning = false } = request;
         const conventions = await this.#options.conventions.of(remote.tenantId, session, { skipHooks, skipSigning });
         let { commit } = request;
+        await this.#options.outgoing.check(remote.tenantId, session, { commit, known: [...branches.values()], signal });
         if (request.isOfProgram) await conventions?.checkSigned(commit, [...branches.values()]);
         else commit = (await conventions?.signWork(commit, [...branches.values()])) ?? commit;
         const url = remote.kind === "folder" ? access.url : undefined;

@@ -1,0 +1,58 @@
+import { changedPaths, type TreeFile } from "../../sessions/changes/tree-diff.ts";
+import { decodePath, type Git, splitBytes } from "../../sessions/git/git.ts";
+import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
+
+/** A version of a path that the work adds. A merge adds only the versions that none of its parents has. */
+export interface OutgoingFile extends TreeFile {
+  /** The path as clients see it. */
+  readonly path: string;
+  /** The path as git stores it. */
+  readonly bytes: Buffer;
+  /** The commit that adds the version, or the tree if the work has no commit yet. */
+  readonly revision: string;
+}
+
+/** Work that is about to be committed, or to leave its session. */
+export interface OutgoingWork {
+  readonly tenantId: string;
+  readonly session: SessionRuntime;
+  /** Git outside of any sandbox that has the objects of the work. */
+  readonly git: Git;
+  /** The newest commit, or the tree if the work has no commit yet. */
+  readonly tip: string;
+  /** The files that any new commit adds or changes, newest first. Later commits may have replaced or deleted them. */
+  readonly files: readonly OutgoingFile[];
+  readonly signal: AbortSignal;
+}
+
+/** `--ignore-missing` must precede `--stdin`. */
+const LOG = ["log", "--ignore-missing", "--stdin", "--topo-order", "--format=%H", "-z", "--raw", "-c", "--root", "--no-abbrev"];
+
+/** Returns the files of the commits that `commit` contains and `known` do not. Ignores known commits that git lacks. */
+export async function filesOfCommits(git: Git, commit: string, known: readonly string[], signal: AbortSignal): Promise<OutgoingFile[]> {
+  const input = [commit, ...known.map((id) => `^${id}`), ""].join("\n");
+  const records = splitBytes(await git.bytes([...LOG, "--no-renames", "--ignore-submodules=none"], { input, signal }), "\0");
+  const files: OutgoingFile[] = [];
+  let revision = commit;
+  for (let at = 0; at < records.length; at++) {
+    const record = String(records[at]).trim();
+    if (!record.startsWith(":")) {
+      revision = record || revision;
+      continue;
+    }
+    // A colon for each parent, the modes of the parents and the commit, their IDs, and the status.
+    const [words, parents] = [record.split(" "), record.lastIndexOf(":") + 1];
+    const [mode = "", id = "", bytes = Buffer.alloc(0)] = [words[parents], words.at(-2), records[++at]];
+    if (Number(mode) !== 0) files.push({ path: decodePath(bytes), bytes, mode, id, revision });
+  }
+  return files;
+}
+
+/** Returns the files of a tree that none of its parents has. */
+export async function filesOfTree(git: Git, tree: string, parents: readonly string[]): Promise<OutgoingFile[]> {
+  const [changes = [], ...others] = await Promise.all(parents.map((parent) => changedPaths(git, parent, tree)));
+  const changed = others.map((each) => new Set(each.map(({ path }) => path)));
+  return changes.flatMap(({ path, bytes, after }) =>
+    after !== null && changed.every((paths) => paths.has(path)) ? { ...after, path, bytes, revision: tree } : [],
+  );
+}
