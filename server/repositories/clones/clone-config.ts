@@ -4,6 +4,7 @@ import { readIfExists } from "../../core/util/files.ts";
 import { statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { readInside } from "../../files/workspace/workspace-path.ts";
 import { ALTERNATES, alternatesLine } from "../../sessions/git/checkpoint-store.ts";
+import { configText, quoted } from "../../sessions/git/drivers.ts";
 import { Git } from "../../sessions/git/git.ts";
 import { mirroredRef, NAMESPACES } from "../../sessions/git/session-base.ts";
 import type { Author, Setting } from "../folders/user-git.ts";
@@ -175,18 +176,7 @@ function lineOf(key: string, value: string): string {
 
 /** Replaces the settings that a clone has from the user's git. Its own settings take precedence. */
 export async function writeConventions(root: string, settings: readonly Pick<Setting, "key" | "value">[]): Promise<void> {
-  const lines = settings.map(({ key, value }) => {
-    const [section = "", ...rest] = key.split(".");
-    const name = rest.pop();
-    // Aliases can have several lines.
-    const text = value.replace(/["\\]/g, "\\$&").replaceAll("\n", "\\n");
-    return `[${section}${rest.length === 0 ? "" : ` ${quoted(rest.join("."))}`}]\n\t${name} = "${text}"\n`;
-  });
-  await writeWorkspaceFile(root, `${CONVENTIONS}/config`, lines.join(""));
+  await writeWorkspaceFile(root, `${CONVENTIONS}/config`, configText(settings));
   const config = await readConfig(root);
   if (config !== "" && !config.includes(INCLUDE)) await writeWorkspaceFile(root, ".git/config", INCLUDE + config);
-}
-
-function quoted(text: string): string {
-  return `"${text.replace(/["\\]/g, "\\$&").replace(/\p{Cc}/gu, " ")}"`;
 }

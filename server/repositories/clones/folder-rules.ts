@@ -97,12 +97,13 @@ export async function copyIgnoreRules(source: Folder, clone: string): Promise<vo
   await prependExclusions(clone, await Promise.all([global ?? usualFile("ignore"), own].map((file) => readRules(folder, file))));
 }
 
-function usualFile(name: string): string {
+/** Returns the path of one of the user's global files of git, for the case that no setting names it. */
+export function usualFile(name: string): string {
   return join(process.env["XDG_CONFIG_HOME"] || join(homedir(), ".config"), "git", name);
 }
 
 /** Like git, skips a file that cannot be read. Follows no symlink out of the working files, because an agent may have written it. */
-async function readRules(folder: string, given: string | null): Promise<Buffer> {
+export async function readRules(folder: string, given: string | null): Promise<Buffer> {
   if (given === null) return Buffer.alloc(0);
   const [file, inside] = [resolve(folder, given), workingPath(folder, given)];
   if (inside !== null) return (await readInside(folder, inside, LIMITS.fileBytes).catch(nullIfOutside)) ?? Buffer.alloc(0);

@@ -74,10 +74,18 @@ export function runScript(git: Git, script: string, args: readonly string[], cal
  * them on to git, use `settingsOf`, which considers consent.
  */
 export function folderSettings(folder: string): Promise<Setting[]> {
+  return listSettings(userGit(folder, []), folder, globalFiles());
+}
+
+/** Returns the settings that the user's git has outside of any repository. */
+export function globalSettings(): Promise<Setting[]> {
+  return listSettings(userGit("/", []).with({ GIT_DIR: "/dev/null" }), "/", globalFiles(), false);
+}
+
+function globalFiles(): string[] {
   const { GIT_CONFIG_GLOBAL, GIT_CONFIG_SYSTEM, XDG_CONFIG_HOME } = process.env;
   const usual = [join(homedir(), ".gitconfig"), join(XDG_CONFIG_HOME || join(homedir(), ".config"), "git/config")];
-  const files = [GIT_CONFIG_GLOBAL ?? usual, GIT_CONFIG_SYSTEM ?? SYSTEM_FILES].flat();
-  return listSettings(userGit(folder, []), folder, files);
+  return [GIT_CONFIG_GLOBAL ?? usual, GIT_CONFIG_SYSTEM ?? SYSTEM_FILES].flat();
 }
 
 /**
@@ -85,8 +93,9 @@ export function folderSettings(folder: string): Promise<Setting[]> {
  * include or a linked worktree.
  *
  * @param outer the files outside of the folder that this git reads if they exist; null always runs git
+ * @param isRepository false if the folder has no settings of its own
  */
-export async function listSettings(git: Git, folder: string, outer: readonly string[] | null): Promise<Setting[]> {
+export async function listSettings(git: Git, folder: string, outer: readonly string[] | null, isRepository = true): Promise<Setting[]> {
   const files = outer && [...decidingPaths(folder), ...outer].map((file) => resolve(folder, file));
   const listed = String(await cachedOutput(git, ["config", "--list", "-z", "--show-scope", "--show-origin"], files));
   const records = [...listed.matchAll(/(\w+)\0(?:file:)?([^\0]*)\0([^\n\0]*)(?:\n([^\0]*))?\0/gy)];
@@ -97,7 +106,7 @@ export async function listSettings(git: Git, folder: string, outer: readonly str
     isLocal: scope === "local" || scope === "worktree",
   }));
   const isCovered = ({ key, file }: Setting) => !key.startsWith("include") && files?.includes(resolve(folder, file));
-  const isCurrent = files === null || (settings.some(({ isLocal }) => isLocal) && settings.every(isCovered));
+  const isCurrent = files === null || ((!isRepository || settings.some(({ isLocal }) => isLocal)) && settings.every(isCovered));
   return isCurrent ? settings : listSettings(git, folder, null);
 }
 

@@ -21,6 +21,7 @@ import { reportAsLines } from "../agent/sandbox-reports.ts";
 import { withGrants } from "../grant-files.ts";
 import type { SessionRecord } from "../session-record.ts";
 import { workspaceOf } from "../session-record.ts";
+import { type Drivers, NO_DRIVERS, withDrivers } from "./drivers.ts";
 import { globalIgnoreRules } from "./global-ignore-rules.ts";
 import { ReducedWorkspaces } from "./reduced-workspaces.ts";
 import { existingMirror } from "./session-base.ts";
@@ -52,6 +53,8 @@ export interface GitPlace {
   readonly mirror: string | null;
   /** See `globalIgnoreRules`. */
   readonly ignoreRules?: string;
+  /** The filters and merge drivers that `openWorkTree` runs; none by default. */
+  readonly drivers?: Drivers;
   /** False if programs have the gateway's rights. */
   readonly isIsolated: boolean;
   /** Variables by which hooks find the tools and packages of the session. */
@@ -60,12 +63,13 @@ export interface GitPlace {
   readonly reports?: readonly string[];
 }
 
-type GitSession = Pick<SessionRecord, "id" | "agentType" | "source" | "inPlaceFolder" | "restrictions">;
+export type GitSession = Pick<SessionRecord, "id" | "agentType" | "source" | "inPlaceFolder" | "restrictions">;
 
 /** Folders and rules of a sandbox. */
 interface Plan extends Pick<GitPlace, "workspace" | "mirror"> {
   readonly isolation: Isolation | undefined;
   readonly ignoreRules: string;
+  readonly drivers: Drivers;
   /** A clone replaces the folder of the workspace. */
   readonly inode: number | undefined;
 }
@@ -85,6 +89,8 @@ interface KeptPlace {
 export class GitSandboxes {
   /** A workspace is restored before git works on it. */
   readonly workspaces: ReducedWorkspaces;
+  /** Returns the drivers that a session may run. The module for repositories sets it. */
+  driversOf: (tenantId: string, session: GitSession) => Promise<Drivers> = async () => NO_DRIVERS;
   readonly #options: GitSandboxesOptions;
   /** Scratch folders that are in use. */
   readonly #used = new Set<string>();
@@ -139,7 +145,7 @@ export class GitSandboxes {
     }
   }
 
-  /** Like `use`, but the next call may get the same sandbox and scratch folder. Only for work that runs no program of the workspace. */
+  /** Like `use`, but the next call may get the same sandbox and scratch folder. Only for work that runs no programs but drivers. */
   async reuse<Result>(tenantId: string, session: GitSession, work: (place: GitPlace) => Promise<Result>): Promise<Result> {
     const plan = await this.#plan(tenantId, session);
     const kept = this.#takeKept(session.id);
@@ -182,18 +188,19 @@ export class GitSandboxes {
     await createWorkspace(layout, session.id);
     const { agentType, restrictions } = session;
     const ofAgent = policy.isolationOf(agentType, restrictions?.hosts, tenantId) ?? policy.isolationOf(agentType, undefined, tenantId);
-    const rules = withGrants(ofAgent, layout, tenantId, session);
+    const drivers = await this.driversOf(tenantId, session);
+    const rules = withDrivers(withGrants(ofAgent, layout, tenantId, session), drivers);
     const isolation = rules !== undefined && session.inPlaceFolder !== null ? { ...rules, inPlace: { supportFolder: own } } : rules;
     const mirror = rules === undefined || mountsOtherFolders(rules.launcher) ? await existingMirror(layout, tenantId, session) : null;
     const ignoreRules = await globalIgnoreRules(session);
     const inode = (await stat(workspace).catch(nullIfAbsent))?.ino;
     await this.workspaces.restore(tenantId, session);
-    return { workspace, mirror, isolation, ignoreRules, inode };
+    return { workspace, mirror, isolation, ignoreRules, drivers, inode };
   }
 
   async #open(sessionId: string, plan: Plan, { home, ...given }: Pick<AgentLaunchSettings, "gitProxy" | "home">): Promise<GitPlace> {
     const { layout, logger } = this.#options;
-    const { workspace, mirror, isolation, ignoreRules } = plan;
+    const { workspace, mirror, isolation, ignoreRules, drivers } = plan;
     const scratch = resolve(layout.session(sessionId), `git-${randomUUID()}`);
     const mounts = mirror === null ? [] : [{ source: join(mirror, "objects"), target: join(mirror, "objects"), isWritable: false }];
     if (home !== undefined) mounts.push(...home.mounts, { source: scratch, target: scratch, isWritable: true });
@@ -217,7 +224,7 @@ export class GitSandboxes {
       this.#used.delete(scratch);
       throw error;
     });
-    return { sandbox, workspace, scratch, mirror, ignoreRules, reports, isIsolated: isolation !== undefined };
+    return { sandbox, workspace, scratch, mirror, ignoreRules, drivers, reports, isIsolated: isolation !== undefined };
   }
 
   async #close(place: GitPlace): Promise<void> {

@@ -9,6 +9,7 @@ import { ownerMayRead } from "../../files/workspace/file-mode.ts";
 import { foldCase, Spellings } from "../../files/workspace/spellings.ts";
 import { statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { nullIfOutside, readInside, withFolder } from "../../files/workspace/workspace-path.ts";
+import { configText, linkKeys, NO_DRIVERS } from "./drivers.ts";
 import { Git, joinRecords, splitBytes } from "./git.ts";
 import type { GitPlace } from "./git-sandboxes.ts";
 
@@ -27,7 +28,6 @@ const COARSE_CLOCK_LAG_MS = 2000 + CLOCK_LAG_MS;
 const CONFIG = `[core]
 	repositoryformatversion = 0
 	excludesFile = /dev/null
-	attributesFile = /dev/null
 	looseCompression = 1
 	safecrlf = false
 	splitIndex = false
@@ -40,14 +40,21 @@ const written = new WeakMap<GitPlace, string>();
 /**
  * Returns git on the files and objects of a workspace, with a separate git directory. The workspace's configuration and hooks do not
  * count, and new objects go to the scratch folder. Only use commands that do not run git in nested repositories, as `add` does.
+ *
+ * It runs the `drivers` of the place, with the user's attributes. A filter that fails leaves its file as it is, so that checkpoints keep
+ * working. Such a file is rejected before it is committed.
  */
 export async function openWorkTree(place: GitPlace): Promise<Git> {
-  const { sandbox, workspace, scratch, ignoreRules = "" } = place;
+  const { sandbox, workspace, scratch, ignoreRules = "", drivers = NO_DRIVERS } = place;
+  const attributesFile = { key: "core.attributesFile", value: join(scratch, OWN_GIT, "attributes") };
+  const settings = [attributesFile, ...drivers.settings.filter(({ key }) => !/^filter\..*\.required$/s.test(key))];
   const copied = async (path: string) =>
     (await readInside(workspace, `.git/${path}`, MAX_COPIED_BYTES).catch(nullIfOutside)) ?? Buffer.alloc(0);
   const files = {
     HEAD: "ref: refs/heads/none\n",
-    config: CONFIG + (await largeFileSettings(workspace)),
+    config: CONFIG + configText(settings) + (await largeFileSettings(workspace)),
+    attributes: drivers.globalAttributes,
+    "info/attributes": drivers.localAttributes,
     "objects/info/alternates": `${join(workspace, ".git/objects")}\n`,
     "info/exclude": Buffer.concat([Buffer.from(ignoreRules), await copied("info/exclude")]),
     shallow: await copied("shallow"),
@@ -58,6 +65,7 @@ export async function openWorkTree(place: GitPlace): Promise<Git> {
       ...Object.entries(files).map(([path, content]) => writeWorkspaceFile(scratch, `${OWN_GIT}/${path}`, content)),
       withFolder(scratch, `${OWN_GIT}/refs`, { createsFolders: true }, async () => undefined),
     ]);
+    if (drivers.keys !== null) await linkKeys(scratch, OWN_GIT, drivers.keys);
     written.set(place, text);
   }
   return new Git(sandbox, workspace, { GIT_DIR: join(scratch, OWN_GIT), GIT_WORK_TREE: workspace, GIT_LITERAL_PATHSPECS: "1" });
