@@ -24,7 +24,7 @@ let location: string;
 let printed: () => string;
 const rest = {
   me: { read: async () => ({ body: { userId: "ann" } }) },
-  sessions: { list: () => SESSIONS },
+  sessions: { list: ({ idPrefix = "" } = {}) => SESSIONS.filter(({ id }) => id.startsWith(idPrefix)) },
   repositories: { list: () => [{ id: "here", name: "shop", location }], read: async () => ({ body: { uncommittedFiles: 1 } }) },
 } as unknown as RestClient;
 

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { range, useSample } from "../../../scripts/test/sample.ts";
 import { exceededBound, parsedJson } from "./json.ts";
 import { parseInSlices } from "./sliced-json.ts";
@@ -30,6 +30,10 @@ test("has the bounds of exceededBound", async () => {
 });
 
 test.each([`[${"{},".repeat(100_000)}0]`, `"${"\\n".repeat(1_000_000)}"`])("lets other work run: %#", async (text) => {
+  // Each piece takes a millisecond, however fast the machine is.
+  let now = performance.now();
+  const clock = vi.spyOn(performance, "now").mockImplementation(() => now++);
+  onTestFinished(() => clock.mockRestore());
   const other = new Promise((resolve) => setImmediate(resolve, "other"));
   const parsing = parseInSlices(text, UNBOUNDED);
   expect(await Promise.race([parsing, other])).toBe("other");

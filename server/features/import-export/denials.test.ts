@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { expect, test, vi } from "vitest";
 import type { Import, Permission } from "../../../generated/gateway/types.ts";
-import { AgentCatalogue, Catalogues } from "../../agents/catalogue.ts";
+import { AgentCatalogue } from "../../agents/catalogue.ts";
 import { testCatalogues } from "../../agents/testing/test-catalogues.ts";
 import type { Member } from "../../core/request/membership.ts";
 import {
@@ -16,6 +16,7 @@ import {
 import { AccessTenant } from "../../test/fixtures/access-tenant.ts";
 import { importedRecord } from "../rooms/room-changes.ts";
 import { runExport } from "./export-job.ts";
+import { LoggedSessions } from "./logged-sessions.ts";
 import { FIRST_PARTS, PARTS } from "./parts/all-parts.ts";
 import { archiveOf, tenantOf } from "./testing/archives.ts";
 import { TransferClient } from "./testing/transfer-client.ts";
@@ -95,16 +96,18 @@ test("importing the file of another user needs file:read", async () => {
 });
 
 test.each([
-  // A batch has at most 100 sessions.
-  ["its next sessions", 101],
+  // Each of two threads has one batch of at most 100 sessions under way.
+  ["its next sessions", 201],
   ["its next item", 1],
 ])("an import ends before %s when its caller loses access", async (_what, count) => {
-  const catalogue = new AgentCatalogue();
-  const tenant = await AccessTenant.open({ catalogue });
-  // An import looks up the agent after it has stored its first sessions.
-  vi.spyOn(Catalogues.prototype, "of").mockImplementation(async (_tenantId, agentType) => {
-    if (agentType === "echo") await tenant.limitBob("session:create");
-    return catalogue;
+  const tenant = await AccessTenant.open();
+  const { complete } = LoggedSessions.prototype;
+  let limited: Promise<unknown> | undefined;
+  // Each batch gets here after its check.
+  vi.spyOn(LoggedSessions.prototype, "complete").mockImplementation(async function (this: LoggedSessions, sessions) {
+    limited ??= tenant.limitBob("session:create");
+    await limited;
+    return complete.call(this, sessions);
   });
   const bob = new TransferClient(tenant.gateway, "acme~bob");
   const { id } = await bob.call("POST", "imports", { fileId: await bob.upload(await archiveOf(await tenantOf(count))) });

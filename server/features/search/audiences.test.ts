@@ -72,9 +72,11 @@ test("a file is indexed for its uploader and the readers of its sessions, and a 
   ];
   const operations = new SearchOperations(stub({ find: async () => ({ result: { items: hits } }) }), stub({ storage }));
   const { body } = await operations.find(stub({ q: "word", limit: 50 }), stub({ membership: memberWithout() }));
-  expect(body.items.map(({ subject }) => subject)).toEqual(["files/archive", "sessions/open", "members/gone"]);
+  expect(body.items.map(({ subject }) => subject)).toEqual(["sessions/open", "members/gone"]);
+  expect(await currentHits(storage, { tenantId: "acme", userId: "dan" }, hits)).toContainEqual(
+    expect.objectContaining({ subject: "files/archive" }),
+  );
   expect((await currentHits(storage, { tenantId: "acme", userId: "eve" }, hits)).map(({ subject }) => subject)).toEqual([
-    "files/archive",
     "files/hidden",
     "sessions/open",
     "sessions/secret",

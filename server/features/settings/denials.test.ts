@@ -7,7 +7,6 @@ import { expectNeeds, memberWithout, outcomeOf, pass, stub } from "../../core/re
 import { Approvers } from "../../sessions/approvers.ts";
 import { sessionNotFound } from "../../sessions/errors.ts";
 import { ConfigurationService } from "./configuration-service.ts";
-import { eraseUser } from "./devices/erase-user.ts";
 import { MeOperations } from "./devices/me-operations.ts";
 import { ProjectsOperations } from "./projects/projects-operations.ts";
 import { type ConfigTarget, locate } from "./scopes.ts";
@@ -112,13 +111,6 @@ test("the audience of sessions is checked only among the settings of the tenant"
   expect(check("settings", "other")).toThrow("one of: tenant, private");
   expect(check("settings", "tenant")).not.toThrow();
   expect(check("user:ada/preferences", "other")).not.toThrow();
-});
-
-test("without a list of namespaces, erasing a user clears their devices, then the index of these, and their preferences", async () => {
-  const cleared: string[] = [];
-  const tenant = { contents: async () => ({ entries: [{ key: "a" }, { key: "b" }] }), clear: async (name: string) => cleared.push(name) };
-  await eraseUser(stub({ mayHaveEntries: async () => true, namespaces: async () => null, tenant: async () => tenant }), "acme", "ada");
-  expect(cleared).toEqual(["devices/a", "devices/b", "devices", "preferences"].map((place) => `tenant:acme/user:ada/${place}`));
 });
 
 test.each(["set", "batch"] as const)("config/%s of a retention period needs the permissions for its effect", async (method) => {

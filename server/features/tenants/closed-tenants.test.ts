@@ -1,7 +1,6 @@
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
-import { engine } from "../../test/fixtures/engine.ts";
 import { startWithOperator, whenPurged } from "./testing/test-tenants.ts";
 
 /** Returns a stopped gateway's data, in which `acme` was closed, with its `platform.db` from before. */
@@ -28,7 +27,7 @@ async function closedBy(action: "suspend" | "purge") {
   return { layout, older, replace, start };
 }
 
-test.skipIf(engine.isPostgres).each([
+test.each([
   ["suspend", 503],
   ["purge", 410],
 ] as const)("%s: the tenant stays closed with a damaged, missing or older platform.db, and others work", async (action, status) => {
@@ -41,21 +40,18 @@ test.skipIf(engine.isPostgres).each([
   }
 });
 
-test.skipIf(engine.isPostgres)(
-  "an operator resumes a tenant whose state was restored, and an outdated copy does not close it",
-  async () => {
-    const { layout, replace, start } = await closedBy("suspend");
-    const copy = await readFile(layout.closedTenants);
-    await replace(null);
-    const { gateway, operator } = await start();
-    expect((await operator("POST", "tenants/acme/resume")).body).toMatchObject({ state: "active" });
-    await gateway.close();
-    await writeFile(layout.closedTenants, copy);
-    expect((await start()).statuses).toEqual([200, 200]);
-  },
-);
+test("an operator resumes a tenant whose state was restored, and an outdated copy does not close it", async () => {
+  const { layout, replace, start } = await closedBy("suspend");
+  const copy = await readFile(layout.closedTenants);
+  await replace(null);
+  const { gateway, operator } = await start();
+  expect((await operator("POST", "tenants/acme/resume")).body).toMatchObject({ state: "active" });
+  await gateway.close();
+  await writeFile(layout.closedTenants, copy);
+  expect((await start()).statuses).toEqual([200, 200]);
+});
 
-test.skipIf(engine.isPostgres)("the gateway does not start if neither platform.db nor the copy can be read", async () => {
+test("the gateway does not start if neither platform.db nor the copy can be read", async () => {
   const { layout, replace, start } = await closedBy("suspend");
   await replace("damaged");
   await rm(layout.closedTenants);

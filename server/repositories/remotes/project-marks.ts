@@ -1,5 +1,6 @@
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
+import { OBJECT_ID } from "../../sessions/git/checkpoint.ts";
 import { Git } from "../../sessions/git/git.ts";
 import { folderGit } from "../folders/folder-git.ts";
 
@@ -9,7 +10,6 @@ import { folderGit } from "../folders/folder-git.ts";
  */
 
 const MAX_MARKS = 50;
-const COMMIT = /^[0-9a-f]{40}$/;
 
 /** The project at a location, compared with the one that was there. */
 export interface Sighting {
@@ -25,7 +25,7 @@ export async function sightFolder(folder: string, known: readonly string[] | und
   const git = folderGit(folder);
   const { ino, birthtimeMs } = await stat(join(folder, ".git")).catch(() => stat(folder));
   const directory = `${ino}@${birthtimeMs}`;
-  const commits = known?.filter((mark) => COMMIT.test(mark)) ?? [];
+  const commits = known?.filter((mark) => OBJECT_ID.test(mark)) ?? [];
   const present = commits.length === 0 ? [] : await existing(git, commits);
   const isSame = known === undefined || present.length > 0 || known.includes(directory);
   const fresh = await firstCommits(git, ["HEAD", "--branches", ...present.map((commit) => `^${commit}`)]);

@@ -14,7 +14,7 @@ function prepared({ end = {}, session = {}, state = {} as DeliveryState } = {}) 
   begin("turn");
   posts.apply(stub({ type: "turn_complete", turnId: "turn", stopReason: "end_turn", finalText: "Done.", ...end }));
   const proposals = { commit: vi.fn(async (): Promise<string | null> => "new"), propose: vi.fn(async (_work: object) => "url") };
-  const background = { summary: async () => ({ name: "Door", createdBy: "ada", hasRepository: true, ...session }) };
+  const background = { summary: async () => ({ name: "Door", createdBy: "ada", hasRepository: true, readers: null, ...session }) };
   const closing = new AbortController();
   const delivery = new ThreadDelivery(stub({ key: {}, posts, background, proposals, signal: closing.signal }), state);
   return { posts, delivery, begin, closing, ...proposals };
@@ -25,6 +25,7 @@ test.each([
   [{ end: { stopReason: "max_tokens" } }, "failed"],
   [{ end: { background: [{}] }, session: OPEN }, "working"],
   [{ session: { hasRepository: false } }, "ready"],
+  [{ session: { readers: ["ada"] } }, "done"],
   [{ state: { commit: "new" } }, "done"],
 ])("nothing is proposed with %j, and the progress is %s", async (given, progress) => {
   const { posts, delivery, propose } = prepared(given);
