@@ -161,18 +161,6 @@ test("a response keeps each of its types", () => {
   expect(read("clients/typescript/src/generated/rest-resources.ts").includes("Answer<Position | Old>")).toBe(true);
 });
 
-test.each([
-  ["clients/typescript/src/generated/*.ts", "@deprecated REASON"],
-  ["clients/python/src/diminuendo/_generated/gateway/*.py", "Deprecated: REASON"],
-  ["clients/go/*.go", "// Deprecated: REASON"],
-  ["clients/java/src/generated/**/*.java", "REASON[^/]*/\\s*@Deprecated"],
-  ["generated/reference/**/*.md", "Deprecated: REASON"],
-])("%s marks a deprecated type, field, endpoint, parameter and value", (files, mark) => {
-  const code = read(files);
-  expect(["Box", "size", "list", "names"].filter((name) => !new RegExp(mark.replace("REASON", `Use ${name}\\.`)).test(code))).toEqual([]);
-  expect(code.includes(": Use c.")).toBe(true);
-});
-
 test("a time is escaped, because no validator checks its format", () => {
   const value = { ...VALUE, at: '","added":"' };
   expect(JSON.parse(route("list").serializers[200]?.(value as never) ?? "").at).toBe(value.at);

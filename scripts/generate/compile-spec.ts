@@ -58,8 +58,6 @@ async function emittedFiles(main: string, emit: string[], dependOn: (path: strin
     emit,
     outputDir: OUTPUT,
     warningAsError: true,
-    // A deprecated type stays in use until it is removed.
-    ignoreDeprecated: true,
     options: {
       "@typespec/openapi3": { "openapi-versions": ["3.1.0"], "file-type": "json", "omit-unreachable-types": true },
       "@typespec/json-schema": { "file-type": "json" },

@@ -1,5 +1,4 @@
 import type { MessageModel, OperationModel } from "@diminuendo/typespec-protocol/model";
-import { splitDeprecation } from "../../../spec/protocol/src/emit/source-code.ts";
 
 /** Names the permissions that a message or an endpoint requires; empty if there are none. */
 export function permissionsText({ permission, furtherPermissions = [] }: MessageModel | OperationModel, format = asCode): string {
@@ -35,10 +34,4 @@ export function messageDoc(message: MessageModel): string {
 export function operationDoc(operation: OperationModel): string {
   const { doc, permission, method, path } = operation;
   return `${doc}\n\n\`${method} ${path}\`.${permission === null ? "" : ` Requires ${permissionsText(operation)}.`}`;
-}
-
-/** Returns the paragraph that marks a declaration as deprecated, to append to another description; empty if there is none. */
-export function deprecationOf({ doc }: { readonly doc: string }): string {
-  const { reason } = splitDeprecation(doc);
-  return reason === undefined ? "" : `\n\nDeprecated: ${reason}`;
 }

@@ -9,7 +9,6 @@ enum Lang {
   `中国`,
   quoted: "a\"b\\",
 
-  #deprecated "Use c."
   b,
 }
 
@@ -56,7 +55,6 @@ model Box<T> {
   value: T;
 }
 
-#deprecated "Use Box."
 model Old {
   name: string;
 }
@@ -108,7 +106,6 @@ model Process {
   parent?: Process;
   size?: int32 = 3;
 
-  #deprecated "Use size."
   count?: int32;
 }
 
@@ -144,13 +141,11 @@ interface Awkward {
   @publicAccess
   either(): Position | Old | Problem;
 
-  /** Is deprecated. */
-  #deprecated "Use list."
+  /** Has an optional parameter. */
   @get
   @route("/old")
   @publicAccess
   old(
-    #deprecated "Use names."
     @query name?: string,
   ): Position | Problem;
 }

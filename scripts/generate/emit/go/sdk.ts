@@ -37,9 +37,9 @@ function declarations(model: SdkModel): string[] {
   ];
 }
 
-/** Starts a description with a name. Tools recognize a deprecation only at the start of a paragraph. */
+/** Starts a description with a name. */
 function titled(title: string, doc: string, change = (text: string) => text): string {
-  return comment(doc.startsWith("Deprecated: ") ? doc : doc && `${title} ${change(doc)}`);
+  return comment(doc && `${title} ${change(doc)}`);
 }
 
 function typeHead(name: string, doc: string): string {
@@ -47,8 +47,8 @@ function typeHead(name: string, doc: string): string {
 }
 
 function enumeration(type: EnumType): string {
-  const rows = constantsOf(type).map(({ name, value, doc }) => ({
-    doc,
+  const rows = constantsOf(type.values).map(({ name, value }) => ({
+    doc: "",
     cells: [goName(`${type.name} ${goName(name) ? name : "any"}`), `= ${JSON.stringify(value)}`],
   }));
   return `${typeHead(type.name, type.doc)} = string\n\n// Known values of [${goName(type.name)}].\nconst (\n${indented(commented(rows), "\t")})`;

@@ -3,7 +3,6 @@ import { join } from "node:path";
 import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { ROOT } from "../../files.ts";
 import { SpecError } from "../../spec-error.ts";
-import { deprecationOf } from "../needed-permissions.ts";
 import { underBanner } from "../source-file.ts";
 import { type Method, type SdkModel, sdkModel } from "../typed/model.ts";
 import {
@@ -34,15 +33,9 @@ const GETTERS = {
 export function emitJava(protocol: ProtocolModel): Map<string, string> {
   const model = sdkModel(protocol);
   const files = new Map<string, string>();
-  const declared = [...model.types.unions.values(), ...model.types.objects.values()];
-  const deprecated = declared
-    .filter((one) => deprecationOf(one) || ("fields" in one && one.fields.some(deprecationOf)))
-    .map(({ name }) => name);
   const writer = (scope: string, imported: readonly string[]) => (name: string, code: string) => {
     if (!isClassName(name)) throw new SpecError(name, `${name} cannot name a type in Java. Rename it.`);
-    // Only the programs that use the SDK should get warnings.
-    const warns = deprecated.some((one) => code.includes(one));
-    const source = `package ${scope};\n\n${importsOf(code, imported)}${warns ? code.replace(/^public /m, '@SuppressWarnings("deprecation")\n$&') : code}\n`;
+    const source = `package ${scope};\n\n${importsOf(code, imported)}${code}\n`;
     files.set(`${FOLDER}/${scope.replace(".", "/")}/${name}.java`, underBanner("spec/main.tsp", source));
   };
   const addType = writer("diminuendo.model", ["diminuendo.Json", "diminuendo.OrNull", "diminuendo.Variant"]);
@@ -58,9 +51,7 @@ export function emitJava(protocol: ProtocolModel): Map<string, string> {
 }
 
 function constants({ name, doc, values }: EnumType): string {
-  const lines = constantsOf({ name, doc, values }).map(
-    (one) => `${documented(one.doc)}public static final String ${constantName(one.name)} = ${JSON.stringify(one.value)};`,
-  );
+  const lines = constantsOf(values).map((one) => `public static final String ${constantName(one.name)} = ${JSON.stringify(one.value)};`);
   return documented(doc) + block(`public final class ${name}`, [lines.join("\n"), `private ${name}() {}`]);
 }
 
@@ -85,7 +76,7 @@ function record({ name, doc, fields }: ObjectType, { types, inputs }: SdkModel):
   const components = own.map((field) => {
     const renamed = javaName(field.name) === field.name ? "" : `@JsonProperty("${field.name}") `;
     const keepsNull = field.isRequired && field.type.isNullable ? "@JsonInclude " : "";
-    return `\n    ${deprecationOf(field) && "@Deprecated "}${renamed}${keepsNull}${fieldType(field)} ${javaName(field.name)}`;
+    return `\n    ${renamed}${keepsNull}${fieldType(field)} ${javaName(field.name)}`;
   });
   const fixed = fields
     .filter(({ constant }) => constant !== undefined)
@@ -134,7 +125,7 @@ function builder(name: string, fields: readonly Field[], isInput: boolean): stri
 function setters(field: Field): string {
   const name = javaName(field.name);
   const setter = (doc: string, head: string, value: string) =>
-    `${javadoc(doc)}${deprecationOf(field) && "@Deprecated "}public Builder ${head} { this.${name} = ${value}; return this; }`;
+    `${javadoc(doc)}public Builder ${head} { this.${name} = ${value}; return this; }`;
   if (field.type.kind === "json") return setter(fieldDoc(field), `${name}(Object value)`, "Json.tree(value)");
   const head = `${name}(${javaType(field.type, false)} value)`;
   if (!hasThreeStates(field)) return setter(fieldDoc(field), head, "value");

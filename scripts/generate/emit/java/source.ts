@@ -1,4 +1,3 @@
-import { splitDeprecation } from "../../../../spec/protocol/src/emit/source-code.ts";
 import { blocksOf, indented } from "../typed/docs.ts";
 import { type Field, hasThreeStates, type Primitive, type Type, upperFirst, wordsOf } from "../typed/types.ts";
 
@@ -31,7 +30,7 @@ const CLASSES = [
 
 /** Whether a type can have a name: it is no keyword, and hides nothing that generated classes use without an import. */
 export function isClassName(name: string): boolean {
-  const used = [...Object.values(PRIMITIVES).flat(), "Override", "Deprecated", "SuppressWarnings"];
+  const used = [...Object.values(PRIMITIVES).flat(), "Override"];
   return ![...RESERVED, ...used, "record", "sealed", "permits"].includes(name);
 }
 
@@ -73,12 +72,9 @@ export function javadoc(...parts: readonly string[]): string {
   return text.includes("\n") ? `/**\n${indented(text, " * ")}\n */\n` : text && `/** ${text} */\n`;
 }
 
-/** Returns the doc comment for a description of the spec, and the annotation if it is deprecated. @param notes HTML or tags */
+/** Returns the doc comment for a description of the spec. @param notes HTML or tags */
 export function documented(doc: string, ...notes: readonly string[]): string {
-  const { text, reason } = splitDeprecation(doc);
-  return reason === undefined
-    ? javadoc(html(text), ...notes)
-    : `${javadoc(html(text), ...notes, `@deprecated ${html(reason)}`)}@Deprecated\n`;
+  return javadoc(html(doc), ...notes);
 }
 
 export function block(head: string, members: readonly string[], separator = "\n\n"): string {

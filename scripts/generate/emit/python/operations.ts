@@ -1,6 +1,6 @@
 import type { OperationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { operationError } from "../../spec-error.ts";
-import { deprecationOf, operationDoc } from "../needed-permissions.ts";
+import { operationDoc } from "../needed-permissions.ts";
 import { EVENT_STREAM, finalResponses, isSlow, operationsOf, ownParameters, resourcesOf } from "../operations.ts";
 import { specFiles } from "../source-file.ts";
 import { type Argument, argumentsOf, declaration, gathered, methodDoc, methodHead } from "./parameters.ts";
@@ -141,7 +141,7 @@ function method(protocol: ProtocolModel, operation: OperationModel, style: Style
 function pagingMethod(protocol: ProtocolModel, operation: OperationModel, item: string, style: Style): string {
   const args = givenTo(protocol, operation).filter(({ wireName }) => wireName !== "cursor" && !isOfStream(operation, wireName));
   const doc = docString(
-    `Iterates over all items of \`${snakeCase(operation.name)}\` and loads pages on demand. \`limit\` is the page size.${deprecationOf(operation)}`,
+    `Iterates over all items of \`${snakeCase(operation.name)}\` and loads pages on demand. \`limit\` is the page size.`,
     INNER,
   );
   const head = methodHead(`${snakeCase(operation.name)}_all`, args, style.iterator(item), [], "def");
@@ -158,7 +158,7 @@ function eventTypeOf({ method: verb, responses }: OperationModel): string | null
 function streamMethod(protocol: ProtocolModel, operation: OperationModel, event: string, style: Style): string {
   const args = givenTo(protocol, operation).filter(({ wireName }) => !["limit", "cursor"].includes(wireName));
   const doc = docString(
-    `Streams \`${snakeCase(operation.name)}\`. After a lost connection it reconnects and resumes after the last event.${deprecationOf(operation)}`,
+    `Streams \`${snakeCase(operation.name)}\`. After a lost connection it reconnects and resumes after the last event.`,
     INNER,
   );
   const head = methodHead(`${snakeCase(operation.name)}_stream`, args, style.iterator(`ServerSentEvent[${event}]`), [], "def");
@@ -172,7 +172,7 @@ function parsingMethod(protocol: ProtocolModel, operation: OperationModel, style
   const head = methodHead(`${name}_as`, args, "Parsed[Output]", [], style.def, ["output_type: OutputType[Output]"]);
   const doc = docString(
     `Like \`${name}\`, but returns the output as an object of \`output_type\`: a Pydantic model, a \`TypeAdapter\`, or anything with
-their methods. Raises OutputRejectedError if the output matches the schema of that type, and the type still rejects it.${deprecationOf(operation)}`,
+their methods. Raises OutputRejectedError if the output matches the schema of that type, and the type still rejects it.`,
     INNER,
   );
   const passed = [

@@ -1,7 +1,6 @@
 import type { JsonSchema, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { referencedName } from "../../../../spec/protocol/src/schema-parts.ts";
 import { referencesOf } from "../../client-parts.ts";
-import { deprecationOf } from "../needed-permissions.ts";
 import { specFiles } from "../source-file.ts";
 import { docString, INDENT, importFrom, isName, listed, pythonLiteral, pythonModule } from "./source.ts";
 
@@ -96,10 +95,7 @@ function typedDict(name: string, schema: JsonSchema, spelling: Spelling): string
     return { member, type: isRequired ? type : `NotRequired[${type}]`, doc: property.description };
   });
   if (members.some(({ member }) => !isName(member))) {
-    const items = members.map(
-      ({ member, type, doc = "" }) =>
-        `${INDENT}${INDENT}${pythonLiteral(member)}: ${type},${deprecationOf({ doc }).replace("\n\n", "  # ")}\n`,
-    );
+    const items = members.map(({ member, type }) => `${INDENT}${INDENT}${pythonLiteral(member)}: ${type},\n`);
     return `${name} = TypedDict(\n${INDENT}${pythonLiteral(name)},\n${INDENT}{\n${items.join("")}${INDENT}},\n)\n${docString(schema.description)}`;
   }
   const doc = docString(schema.description, INDENT);

@@ -1,6 +1,6 @@
 import type { OperationModel, ParameterModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { selectLimits } from "../../client-parts.ts";
-import { deprecationOf, operationDoc } from "../needed-permissions.ts";
+import { operationDoc } from "../needed-permissions.ts";
 import { EVENT_STREAM, finalResponses, isSlow, operationName } from "../operations.ts";
 import { isPage, responseBodyOf } from "../rest-client.ts";
 import { elementOf, type Field, type ObjectType, type Type, TypeTable } from "./types.ts";
@@ -123,7 +123,7 @@ function methodsOf(operation: OperationModel, types: TypeTable): Method[] {
   const page = "type" in method.result && "name" in method.result.type ? types.objects.get(method.result.type.name) : undefined;
   const items = page?.fields.find((field) => field.name === "items")?.type;
   if (isPage(operation) && items?.kind === "list") {
-    const doc = `Iterates over the items of all pages of ${endpoint}, and loads the pages on demand.${deprecationOf(operation)}`;
+    const doc = `Iterates over the items of all pages of ${endpoint}, and loads the pages on demand.`;
     methods.push({ ...method, name: `${name}All`, doc, result: { kind: "items", type: items.item } });
   }
   // Callers decode the events of exports, and of responses to POST, themselves.
@@ -133,7 +133,7 @@ function methodsOf(operation: OperationModel, types: TypeTable): Method[] {
     methods.push({
       ...method,
       name: `${name}Stream`,
-      doc: `Follows the server-sent events of ${endpoint}. After a lost connection, it reconnects and resumes.${deprecationOf(operation)}`,
+      doc: `Follows the server-sent events of ${endpoint}. After a lost connection, it reconnects and resumes.`,
       params: paramsOf("StreamParams", ["limit", "cursor"]),
       result: { kind: "events", type: types.typeOf(events, `${owner}Event`) },
     });

@@ -62,15 +62,12 @@ export function wordsOf(name: string): string[] {
 }
 
 /** Returns the constants of an enum. Values with the same words, such as `c` and `c++`, get words for their other characters. */
-export function constantsOf({ values, doc }: EnumType): { value: string; name: string; doc: string }[] {
+export function constantsOf(values: EnumType["values"]): { value: string; name: string }[] {
   const alike = Map.groupBy(new Set(values), (value) => wordsOf(value).join());
-  const reasons = new Map(
-    [...doc.matchAll(/^Deprecated value `(.*?)`(: .*)/gm)].map(([, value, reason]) => [value, `Deprecated${reason}`]),
-  );
   return [...alike.values()].flatMap((group) =>
     group.map((value) => {
       const spelled = value.replaceAll(/\W/gu, (symbol) => ` ${SYMBOLS[symbol] ?? `u${symbol.codePointAt(0)?.toString(16)}`} `);
-      return { value, name: group.length > 1 ? spelled : value, doc: reasons.get(value) ?? "" };
+      return { value, name: group.length > 1 ? spelled : value };
     }),
   );
 }
@@ -150,7 +147,7 @@ export class TypeTable {
       values.every((value) => about.includes(value)) ? "" : `Values: ${values.join(", ")}.`,
       schema.default === undefined ? "" : `Default: \`${JSON.stringify(schema.default)}\`.`,
     ];
-    return { name, type, isRequired, doc: `${about}${/\n|^Deprecated: /.test(about) ? "\n\n" : " "}${notes.join(" ").trim()}`.trim() };
+    return { name, type, isRequired, doc: `${about}${about.includes("\n") ? "\n\n" : " "}${notes.join(" ").trim()}`.trim() };
   }
 
   /** Reserves the name of a declaration for types of one shape. */
