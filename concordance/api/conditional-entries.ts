@@ -25,7 +25,7 @@ type EntryAddress = Pick<KvGetInput, "namespace" | "key" | "forward">;
 
 /**
  * Entries over REST, with the preconditions of RFC 9110. Each write is sent with the one version that it may replace, as `cas`, so that
- * the leader checks and writes atomically, also if it runs an older release.
+ * the leader checks and writes atomically.
  */
 export class ConditionalEntries {
   readonly #node: Pick<ConcordanceNode, "machine" | "nowForReaders">;

@@ -96,7 +96,7 @@ export function sample(): Sample {
       },
     ],
     operations: [endpoint],
-    requirements: [{ id: "order-1", profile: "chat-v1", group: "Order", level: "MUST", sentence: "One order.", source: "main.tsp:1" }],
+    requirements: [{ id: "order-1", profile: "chat", group: "Order", level: "MUST", sentence: "One order.", source: "main.tsp:1" }],
     published: ["Settings"],
     $defs: {
       Name: { type: "string", minLength: 1, maxLength: 10, pattern: "^[a-z]+$" },

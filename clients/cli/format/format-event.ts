@@ -275,7 +275,7 @@ export function retryLine({ reason, retryAt, message }: ModelRetry, now: number,
   return `${style("yellow", `${RETRY_REASONS[reason]} Retrying in ${seconds(Math.max(1000, retryAt - now))}.`)}${why}`;
 }
 
-/** Returns a line for each tool call that is still open at the end of its turn. Only version 0.1.0 of the gateway leaves any. */
+/** Returns a line for each tool call that is still open at the end of its turn. Only logs of version 0.1.0 have any. */
 function unfinished(turn: TurnView | null, style: Style): string[] {
   return (turn?.items ?? []).flatMap((item) =>
     item.type === "tool" && (item.status === "pending" || item.status === "in_progress")

@@ -410,17 +410,17 @@ const CASES: Case[] = [
   {
     code: "no-sentence",
     what: "a requirement that says nothing",
-    wrong: '@requirements("tower-v1") enum Rules { `BELL-1` }',
-    right: '@requirements("tower-v1") enum Rules { /** The bell rings. */ `BELL-1` }',
+    wrong: '@requirements("tower") enum Rules { `BELL-1` }',
+    right: '@requirements("tower") enum Rules { /** The bell rings. */ `BELL-1` }',
     says: 'Requirement "BELL-1" has no doc comment. The doc comment is the text of the requirement.',
   },
   {
     code: "duplicate-requirement",
     what: "an id that stands for two requirements",
     wrong:
-      '@requirements("tower-v1") enum Rules { /** It rings. */ `BELL-1` } @requirements("tower-v2") enum More { /** It tolls. */ `BELL-1` }',
+      '@requirements("tower") enum Rules { /** It rings. */ `BELL-1` } @requirements("steeple") enum More { /** It tolls. */ `BELL-1` }',
     right:
-      '@requirements("tower-v1") enum Rules { /** It rings. */ `BELL-1` } @requirements("tower-v2") enum More { /** It tolls. */ `BELL-2` }',
+      '@requirements("tower") enum Rules { /** It rings. */ `BELL-1` } @requirements("steeple") enum More { /** It tolls. */ `BELL-2` }',
     says: '"BELL-1" is already a requirement of Rules. Ids are permanent and must be unique.',
   },
 ];

@@ -241,7 +241,7 @@ test("what is published stands in the document though no message refers to it", 
 });
 
 test("requirements are rules with an id, how much they bind, and their place", () => {
-  const rule = { profile: "house-v1", group: "HouseRules", source: expect.stringMatching(/^main\.tsp:\d+$/) };
+  const rule = { profile: "house", group: "HouseRules", source: expect.stringMatching(/^main\.tsp:\d+$/) };
   expect(chat.requirements).toEqual([
     { ...rule, id: "DOOR-1", level: "MUST", sentence: "The first event for a guest MUST be `admitted`." },
     { ...rule, id: "DOOR-2", level: "SHOULD", sentence: "A guest who is removed SHOULD be given a reason." },

@@ -4,7 +4,7 @@ import { chat, protocolOf } from "./compile.ts";
 test("a requirement is its id, profile, group, level, sentence and place, in the order of the source", async () => {
   const { requirements } = await protocolOf(
     chat(`
-      @requirements("tower-v1")
+      @requirements("tower")
       enum Bells {
         /**
          * The bell rings
@@ -18,8 +18,8 @@ test("a requirement is its id, profile, group, level, sentence and place, in the
     `),
   );
   expect(requirements).toEqual([
-    { id: "BELL-1", profile: "tower-v1", group: "Bells", level: "MUST", sentence: "The bell rings at noon.", source: expect.any(String) },
-    { id: "BELL-2", profile: "tower-v1", group: "Bells", level: "SHOULD", sentence: "It rings loudly.", source: expect.any(String) },
+    { id: "BELL-1", profile: "tower", group: "Bells", level: "MUST", sentence: "The bell rings at noon.", source: expect.any(String) },
+    { id: "BELL-2", profile: "tower", group: "Bells", level: "SHOULD", sentence: "It rings loudly.", source: expect.any(String) },
   ]);
   const lines = requirements.map(({ source }) => Number(/:(\d+)$/.exec(source)?.[1]));
   expect((lines[1] ?? 0) - (lines[0] ?? 0)).toBeGreaterThan(3);

@@ -3933,9 +3933,9 @@ export interface History {
   messages: HistoryMessage[];
   /** Pass it as `beforeSeq` to get the messages before this page. Null if there are none. */
   nextBeforeSeq: Seq | null;
-  /** `seq` of the newest event of the log; 0 if the log is empty. */
+  /** `seq` of the newest event of the log; 0 if the log is empty. A server of the core profile may omit it. */
   lastSeq?: Count;
-  /** Epoch of the log, for a `join_session` that continues after this page. */
+  /** Epoch of the log, for a `join_session` that continues after this page. A server of the core profile may omit it. */
   epoch?: Epoch;
 }
 

@@ -6946,9 +6946,9 @@ class History(TypedDict):
     nextBeforeSeq: Optional[Seq]
     """Pass it as `beforeSeq` to get the messages before this page. Null if there are none."""
     lastSeq: NotRequired[Count]
-    """`seq` of the newest event of the log; 0 if the log is empty."""
+    """`seq` of the newest event of the log; 0 if the log is empty. A server of the core profile may omit it."""
     epoch: NotRequired[Epoch]
-    """Epoch of the log, for a `join_session` that continues after this page."""
+    """Epoch of the log, for a `join_session` that continues after this page. A server of the core profile may omit it."""
 
 
 HoldingKind: TypeAlias = Union[
