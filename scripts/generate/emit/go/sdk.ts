@@ -47,11 +47,11 @@ function typeHead(name: string, doc: string): string {
 }
 
 function enumeration(type: EnumType): string {
-  const rows = constantsOf(type.values).map(({ name, value }) => ({
-    doc: "",
-    cells: [goName(`${type.name} ${goName(name) ? name : "any"}`), `= ${JSON.stringify(value)}`],
-  }));
-  return `${typeHead(type.name, type.doc)} = string\n\n// Known values of [${goName(type.name)}].\nconst (\n${indented(commented(rows), "\t")})`;
+  const rows = constantsOf(type.values).map(({ name, value }) => [
+    goName(`${type.name} ${goName(name) ? name : "any"}`),
+    `= ${JSON.stringify(value)}`,
+  ]);
+  return `${typeHead(type.name, type.doc)} = string\n\n// Known values of [${goName(type.name)}].\nconst (\n${indented(aligned(rows), "\t")})`;
 }
 
 /** Lays out rows in columns, below their comments. A comment ends the columns of the rows above it. */
