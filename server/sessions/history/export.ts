@@ -13,6 +13,10 @@ const CHUNK_UNITS = 256 * 1024;
 const CONTAINED = new MarkdownPool<string | null>(new URL("../../core/markdown/contained.worker.ts", import.meta.url));
 /** Characters without which a text needs no change in a Markdown export. */
 const MARKUP = /[<\]#`~]/;
+/** Characters without which a title needs no change. Its emphasis is escaped too. */
+const LINE_MARKUP = /[`*_~[\]<>#&|]|\\(?![\w\s])/;
+/** End tag of an element that cannot contain a viewer's content. In a text without other markup, it has nothing to end. */
+const STRAY_END_TAG = /<\/(?:script|style|textarea)>/gi;
 
 /** Exports the log of a session with one event per line. Linked media files are embedded. */
 export async function* exportJsonLines(
@@ -49,7 +53,7 @@ export async function* exportMarkdown(
   name: string,
   tenantId: string,
 ): AsyncGenerator<string> {
-  yield `# ${inlineMarkdown(name)}\n`;
+  yield `# ${lineText(name)}\n`;
   for (let after = 0; ; ) {
     const messages = await history.messagesAfter(session, after, PAGE_MESSAGES);
     const last = messages[PAGE_MESSAGES - 1];
@@ -65,7 +69,15 @@ export async function* exportMarkdown(
 
 /** Returns a text in a form that cannot run in a viewer, or reach into the next section. */
 async function sectionText(tenantId: string, text: string): Promise<string> {
-  return MARKUP.test(text) ? ((await CONTAINED.convert(tenantId, text)) ?? fenced(text)) : text;
+  return has(MARKUP, text) ? ((await CONTAINED.convert(tenantId, text)) ?? fenced(text)) : text;
+}
+
+function lineText(text: string): string {
+  return has(LINE_MARKUP, text) ? inlineMarkdown(text) : text.replaceAll(/\s+/g, " ");
+}
+
+function has(markup: RegExp, text: string): boolean {
+  return markup.test(text.replaceAll(STRAY_END_TAG, "/"));
 }
 
 function startMarkdown({ agentType, ts }: ConversationStarted, summary: string): string {
@@ -82,7 +94,7 @@ function messageMarkdown(message: HistoryMessage, text: string): string {
 }
 
 function toolMarkdown({ title, toolName, status, inBackground }: HistoryToolCall): string {
-  return `- ${inlineMarkdown(title ?? toolName)} (${inBackground ? "started in the background" : status})\n`;
+  return `- ${lineText(title ?? toolName)} (${inBackground ? "started in the background" : status})\n`;
 }
 
 function remarkOn({ isUntaken, isPaused, emptyReason, stopReason }: HistoryMessage): string | undefined {

@@ -65,6 +65,17 @@ test("Markdown shows HTML as text, and ends each message's code", async () => {
   expect(markdown).toContain("&lt;script>a()&lt;/script>\n```js\nlet b\n```\n\n## Agent");
 });
 
+test.each([
+  ["C:\\work\\ </script>", "C:\\work\\ </script>"],
+  ["<scr</script>ipt>", "&lt;scr&lt;/script"],
+  ["</div>", "&lt;/div"],
+])("Markdown changes a title or a message only if it can affect a viewer: %j", async (text, expected) => {
+  const log = new Log();
+  log.turn("t1", text, "Done.");
+  const [title, message] = await chunksOf(exportMarkdown(serviceOf(log), log.session, text, "acme"));
+  expect([title, message]).toEqual([expect.stringContaining(expected), expect.stringContaining(expected)]);
+});
+
 test("Markdown marks background work, a pause, untaken guidance and an empty turn", async () => {
   const log = new Log();
   log.add(started("t1", "Go."), call("t1", "a"), { type: "tool_result", turnId: "t1", toolCallId: "a", inBackground: true });
