@@ -137,6 +137,11 @@ export async function pendingMigrations(query: Query): Promise<number> {
   return version > WITH_SNAPSHOTS ? Math.max(0, MIGRATIONS.length - version) : 0;
 }
 
+/** Whether all gateways have to stop for the newest migrations. Pure. @param pending their number */
+export function needsStop(pending: number, migrations: readonly string[] = MIGRATIONS): boolean {
+  return pending > 0 && migrations.slice(-pending).some((step) => NOT_ROLLING.includes(step));
+}
+
 /** Polls for the lock, because a statement that waits for it would run into time limits. */
 async function migrateInTurn(
   database: Database,
@@ -175,8 +180,7 @@ async function applyMissing(
     for (const step of migrations.slice(version)) await query(step);
     await query("UPDATE cluster SET version = $1", [migrations.length]);
   };
-  if (version > WITH_SNAPSHOTS && migrations.slice(version).some((step) => NOT_ROLLING.includes(step)))
-    await excludeOlderGateways(query, logger);
+  if (version > WITH_SNAPSHOTS && needsStop(migrations.length - version, migrations)) await excludeOlderGateways(query, logger);
   if (version === 0 || version > WITH_SNAPSHOTS) await applyMigrations();
   else if (conversion === undefined) return "has snapshots";
   else {

@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { checkDatabase } from "../../../cluster/database/checks/check-database.ts";
 import type { Database, Query } from "../../../cluster/database/database.ts";
-import { pendingMigrations } from "../../../cluster/database/schema.ts";
+import { needsStop, pendingMigrations } from "../../../cluster/database/schema.ts";
 import { checkFileStore, IN_BUCKET, readStore } from "../../../cluster/files-folder.ts";
 import { withConnection } from "../../../cluster/operators/with-database.ts";
 import type { ClusterConfig } from "../../../core/config/cluster.ts";
@@ -27,6 +27,10 @@ const ONE_WAY_UPGRADE: Finding = {
   message: "This version will migrate the database. Older gateways then keep running, but cannot start again.",
   remedy: 'Only a backup lets you roll back. See "Upgrade" in docs/operate/cluster.md.',
 };
+const STOPPING_UPGRADE: Finding = {
+  ...ONE_WAY_UPGRADE,
+  message: "This version will migrate the database. All older gateways have to stop first, and cannot start again.",
+};
 
 /** Checks the database of a cluster, and its shared folder or bucket. Changes nothing. */
 export async function checkCluster(config: ClusterConfig, hasAccounts = false): Promise<Finding[]> {
@@ -42,7 +46,9 @@ async function runChecks(database: Database, config: ClusterConfig, hasAccounts:
   if (findings.some(({ check, status }) => status === "failed" && ["database", "schema"].includes(check))) return findings;
   const [used] = (await database.once(HAS_TABLES)).length > 0 ? await database.once<{ id: string }>(USED) : [];
   const query: Query = (sql, params) => database.once<never>(sql, params);
-  if ((await pendingMigrations(query)) > 1) findings.push(ONE_WAY_UPGRADE);
+  const pending = await pendingMigrations(query);
+  if (needsStop(pending)) findings.push(STOPPING_UPGRADE);
+  else if (pending > 1) findings.push(ONE_WAY_UPGRADE);
   if (used !== undefined && (await query(ONLY_FRONTS)).length > 0) findings.push(NO_WORKER);
   if (config.filesBucket !== null) return used === undefined ? findings : [...findings, await checkOwnBucket(query, config.filesBucket)];
   if (used !== undefined && (await readStore(query)).hasBucket)
