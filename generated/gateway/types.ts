@@ -9365,6 +9365,8 @@ export interface RepositoryPatch {
  * with `INTEGRATION_NOT_CONNECTED` if GitHub is not connected, with `NOT_FOUND` if the repository or `ref` does not exist, and with
  * `CONFLICT` if the tenant cannot register more `repositories`.
  *
+ * If the owner has renamed a registered repository, naming it by its former name updates its location.
+ *
  * A project or an import can name a repository before GitHub is connected. Its location then has the server `github.invalid`, until it is
  * used with a connection.
  */

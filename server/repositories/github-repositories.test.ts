@@ -31,16 +31,27 @@ async function prepared() {
   return { ...githubRepositoriesModule(context, stub({ integrations: { github } })), context, storage, github, store, remotes };
 }
 
-test("a repository is registered once for each tenant, without trust, credential or commands, and is found after its renaming", async () => {
-  const { service, store, github } = await prepared();
+test("a repository is registered once for each tenant, without trust, credential or commands", async () => {
+  const { service, store } = await prepared();
   const [one, other] = await Promise.all([service.expand(SITE, CALL), service.expand({ ...SITE, ref: "main" }, CALL)]);
   expect(other).toEqual({ ...one, ref: "main" });
   expect(await service.expand({ owner: "ACME", name: "Site" }, CALL)).toEqual(one);
-  github.ask.mockResolvedValueOnce({ owner: { login: "acme" }, name: "renamed", default_branch: "main" });
-  expect(await service.expand(SITE, CALL)).toEqual(one);
   const safe = { isTrusted: false, credential: null, setupCommand: null, testCommand: null, runCommand: null };
   expect(await store.all("acme")).toMatchObject([{ ...safe, id: one.repositoryId, location: "https://git.example/acme/site.git" }]);
   expect(await service.convert("globex", SITE, "bob")).not.toEqual(one);
+});
+
+test.each([
+  ["acme", [{ location: "https://git.example/acme/next.git", isTrusted: true }]],
+  ["other", [{ location: "https://git.example/other/next.git", isTrusted: false }, { location: "https://git.example/acme/site.git" }]],
+])("a repository that is now %s/next gets that location, and keeps its consent only with its owner", async (login, expected) => {
+  const { service, store, github } = await prepared();
+  await service.convert("acme", SITE, "ada");
+  github.ask.mockResolvedValueOnce({ owner: { login }, name: "next", default_branch: "main" });
+  const { repositoryId } = await service.expand(SITE, CALL);
+  const all = await store.all("acme");
+  expect(all).toMatchObject(expected);
+  expect(all[0]?.id).toBe(repositoryId);
 });
 
 test("nothing is registered if GitHub lacks it or the limit is reached, except for stored data", async () => {

@@ -17,7 +17,7 @@ import { newSettings } from "./registration.ts";
 import type { RepositoryStore } from "./remotes/repository-store.ts";
 
 export interface GithubRepositoriesOptions extends Pick<ModuleContext, "now"> {
-  readonly store: Pick<RepositoryStore, "all" | "insert">;
+  readonly store: Pick<RepositoryStore, "all" | "insert" | "update">;
   readonly github: Pick<GithubIntegration, "ask" | "apiUrl">;
 }
 
@@ -61,25 +61,32 @@ export class GithubRepositories {
   /**
    * Finds or registers a repository without asking GitHub, which need not be connected.
    *
-   * @param former the name that it may be registered under, if it was renamed
+   * @param former its earlier name. A registration under it moves, because git follows no redirect. Another owner inherits no consent
    * @throws GatewayError CONFLICT at the limit
    */
   async register(reference: RepositoryReference, by: Registrant, former: Repository = reference): Promise<SourceReference> {
     const { store, github, now } = this.#options;
     const { tenantId, userId: createdBy, actor, isConversion = false } = by;
     const server = await github.apiUrl(tenantId).then(gitHostOf, orElse(UNKNOWN_GITHUB, "INTEGRATION_NOT_CONNECTED"));
-    const known = [reference, former].flatMap((each) => [cloneUrl(server, each), cloneUrl(UNKNOWN_GITHUB, each)]);
+    const location = cloneUrl(server, reference);
     const limit = isConversion ? Number.MAX_SAFE_INTEGER : LIMITS.repositories;
     const name = `${reference.owner}/${reference.name}`.slice(0, SCALARS.RepositoryTitle.maxLength);
     const repositoryId = await retryOnConflict(async () => {
       const all = await store.all(tenantId);
-      const [registered] = known.flatMap((url) => all.filter((each) => isSameRepository(each, url)));
+      const find = (named: Repository) =>
+        [server, UNKNOWN_GITHUB].flatMap((host) => all.filter((each) => isSameRepository(each, cloneUrl(host, named))))[0];
+      const registered = find(reference);
       if (registered !== undefined) return registered.id;
+      const renamed = former.owner.toLowerCase() === reference.owner.toLowerCase() ? find(former) : undefined;
+      if (renamed !== undefined) {
+        await store.update(tenantId, renamed, { ...renamed, location }, actor);
+        return renamed.id;
+      }
       if (all.length >= limit) {
         const problem = `${name} cannot be registered, because the tenant has reached the maximum of ${limit} repositories.`;
         throw new GatewayError("CONFLICT", `${problem} An administrator can remove one.`);
       }
-      const [id, location] = [randomUUID(), cloneUrl(server, reference)];
+      const id = randomUUID();
       const settings = newSettings({ name, isTrusted: isConversion }, location);
       await store.insert(
         tenantId,

@@ -23,13 +23,14 @@ export const AGENT_AND_NAME_OPTIONS = {
 
 export const REPOSITORY_OPTION = {
   value: "OWNER/NAME[@REF]",
-  about: "repository of GitHub that the new session begins with, optionally with a branch or tag, or the number or URL of a pull request",
+  about: "repository of GitHub that the new session begins with, optionally with a branch or tag; it is registered if needed",
 } as const;
 
 export const SOURCE_OPTIONS = {
   source: {
     value: "REPOSITORY[@REF][#PR]",
-    about: "registered repository to begin with, by name, ID or folder, optionally with a branch or tag",
+    about:
+      "registered repository to begin with, by name, ID or folder, optionally with a branch or tag, or the number or URL of a pull request",
   },
   uncommitted: { about: "with --source: also copy the uncommitted files of the folder" },
 } as const satisfies Options;

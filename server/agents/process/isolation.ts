@@ -35,7 +35,7 @@ export interface GrantFiles {
   readonly session: string;
   /** The grants of all repositories. */
   readonly tenant: string;
-  /** Not a path: the ID of the session's repository, or `owner/name` for one of the GitHub integration. Null if it has none. */
+  /** Not a path: the ID of the session's repository. Null if it has none. */
   readonly repository: string | null;
 }
 

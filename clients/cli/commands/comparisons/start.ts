@@ -6,8 +6,8 @@ import { CommandError, UsageError } from "../../errors.ts";
 import { ATTACH_OPTION, uploadAttachments } from "../../local-file.ts";
 import { noteMissingSandbox } from "../../options/agent-settings.ts";
 import { NEW_SESSION_OPTIONS } from "../../options/new-session.ts";
-import { readTaskSource } from "../../options/repository-options.ts";
-import { SOURCE_OPTIONS } from "../../options/shared-options.ts";
+import { readRepository, readTaskSource } from "../../options/repository-options.ts";
+import { REPOSITORY_OPTION, SOURCE_OPTIONS } from "../../options/shared-options.ts";
 import { CONTINUE_OPTION, latestSession, sessionOptionOf } from "../../session-reference.ts";
 import { readPrompt, STDIN_OPTION } from "../sessions/piped-input.ts";
 import { readAttempt } from "./references.ts";
@@ -23,6 +23,7 @@ export const PLAN_OPTIONS = {
   session: { value: "ID", about: "begin with the conversation and files of this session (default: a new task)", isSession: true },
   ...CONTINUE_OPTION,
   ...SOURCE_OPTIONS,
+  repository: REPOSITORY_OPTION,
   project: NEW_SESSION_OPTIONS.project,
 } as const satisfies Options;
 
@@ -43,11 +44,12 @@ export async function planComparison(rest: RestClient, options: OptionValues<typ
   if (first === undefined || second === undefined)
     throw new UsageError("Give --agent for each attempt, at least twice. diminuendo agents lists them.");
   const chosenBy = sessionOptionOf(options);
-  if (chosenBy !== null && (options.source ?? options.project) !== undefined) {
-    throw new UsageError(`--source and --project apply only to a new task. Omit them with ${chosenBy}.`);
+  if (chosenBy !== null && (options.source ?? options.repository ?? options.project) !== undefined) {
+    throw new UsageError(`--source, --repository and --project apply only to a new task. Omit them with ${chosenBy}.`);
   }
   const sessionId = options.continue ? await latestSession(rest) : options.session;
   const { source } = await readTaskSource(rest, options);
+  const repository = options.repository === undefined ? {} : { repository: readRepository(options.repository) };
   const project = options.project === undefined ? {} : { projectId: options.project };
   const body = {
     attempts,
@@ -56,7 +58,12 @@ export async function planComparison(rest: RestClient, options: OptionValues<typ
     ...(source && { repositoryId: source.repositoryId }),
   };
   const { body: estimate } = await rest.comparisons.estimate({ body });
-  return { attempts, estimate, sessionId, newSession: { agentType: first.agentType, ...project, ...(source && { source }) } };
+  return {
+    attempts,
+    estimate,
+    sessionId,
+    newSession: { agentType: first.agentType, ...project, ...repository, ...(source && { source }) },
+  };
 }
 
 /** Shows the estimate, and starts a comparison. Returns null if the user declines. @throws UsageError */

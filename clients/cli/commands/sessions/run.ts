@@ -5,7 +5,7 @@ import { UsageError } from "../../errors.ts";
 import { ATTACH_OPTION, uploadAttachments } from "../../local-file.ts";
 import { noteMissingSandbox, readSettings } from "../../options/agent-settings.ts";
 import { NEW_SESSION_OPTIONS, newSession } from "../../options/new-session.ts";
-import { withCurrentSource } from "../../options/repository-options.ts";
+import { type SourceValues, withCurrentSource } from "../../options/repository-options.ts";
 import { DETACH_OPTION } from "../../options/shared-options.ts";
 import { CONTINUE_OPTION, latestSession, sessionOptionOf, shortId } from "../../session-reference.ts";
 import { harmless } from "../../style.ts";
@@ -95,10 +95,7 @@ export const COMMANDS = [
 ];
 
 /** Names the branch of a session without a name after the first words of its prompt. Pure. */
-function branchHintOf(
-  prompt: string,
-  { name, source }: { name?: string | undefined; source?: string | undefined },
-): { branchHint?: string } {
+function branchHintOf(prompt: string, { name, source, repository }: SourceValues & { name?: string | undefined }): { branchHint?: string } {
   const words = prompt.match(/[\p{L}\p{M}\p{N}]{1,30}/gu)?.slice(0, 5);
-  return name !== undefined || source === undefined || words === undefined ? {} : { branchHint: words.join(" ") };
+  return name !== undefined || (source ?? repository) === undefined || words === undefined ? {} : { branchHint: words.join(" ") };
 }

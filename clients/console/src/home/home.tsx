@@ -15,7 +15,7 @@ import { identity, may } from "../gateway/client.ts";
 import { decisions } from "../gateway/inbox.ts";
 import { chosenMcpNames, chosenMcpServers, usesMcp } from "../gateway/mcp-servers.ts";
 import { connected } from "../gateway/reconnection.ts";
-import { chosenProject, chosenRepository } from "../gateway/repositories.ts";
+import { chosenProject } from "../gateway/repositories.ts";
 import { runTurn } from "../gateway/run-turn.ts";
 import { groups, sessions } from "../gateway/sessions.ts";
 import { draftOf } from "../page/drafts.ts";
@@ -118,7 +118,6 @@ function NewTask(): JSX.Element {
   const [isPrivate, setPrivate] = useState(false);
   const [isComparing, setComparing] = useState(false);
   const optionsOf = async (prompt: string): Promise<TaskOptions> => {
-    const repository = chosenRepository.value;
     const project = chosenProject.value;
     if (agents.value === null) await connected().then(loadAgents);
     const source = await (await loadSources()).sourceOfTask(prompt);
@@ -129,7 +128,7 @@ function NewTask(): JSX.Element {
       ...(isPrivate ? { visibility: "private" as const } : {}),
       ...(settings === undefined ? {} : { settings }),
       // A person who has removed the repository of the project wants none.
-      ...(source ?? (repository === null && project === null ? {} : { repository })),
+      ...(source ?? (project === null ? {} : { repository: null })),
       ...(project === null ? {} : { projectId: project.id }),
       ...(Object.keys(chosenMcpServers.value).length === 0 ? {} : { mcpServers: chosenMcpServers.value }),
       ...(chosenMcpNames.value.length === 0 ? {} : { mcpServerNames: chosenMcpNames.value }),

@@ -106,7 +106,7 @@ export function SourceBar({ onIssue }: SourceBarProps): JSX.Element {
 /** The choice of uncommitted files for a new task, the place where its agent works, and its set-up command. */
 export function SourceOptions({ isSandboxed }: { isSandboxed: boolean }): JSX.Element {
   const repository = chosen.value;
-  const places = [isSandboxed && "in a sandbox", repository && "on its own copy and branch"].filter(Boolean);
+  const places = [isSandboxed && "in a sandbox", (repository ?? chosenRepository.value) && "on its own copy and branch"].filter(Boolean);
   return (
     <>
       {uncommittedFiles.value > 0 && (

@@ -82,13 +82,17 @@ export function reloadOffered(): Promise<void> {
 }
 
 /**
- * Returns the source of a new task, and the words for its branch; undefined if it has no source.
+ * Returns the repository of a new task, and the words for its branch; undefined if it has none.
  *
  * @throws Error rather than start without the chosen repository
  */
-export async function sourceOfTask(prompt: string): Promise<Pick<NewSession, "source" | "branchHint"> | undefined> {
+export async function sourceOfTask(prompt: string): Promise<Pick<NewSession, "repository" | "source" | "branchHint"> | undefined> {
   takeFromAddress();
-  if (choice.value.repositoryId === null || chosenRepository.value !== null) return undefined;
+  // A name in place of the hint would keep the agent from giving the session a title.
+  const words = prompt.match(/[\p{L}\p{M}\p{N}]{1,30}/gu)?.slice(0, BRANCH_WORDS);
+  const hint = words && { branchHint: words.join(" ") };
+  if (chosenRepository.value !== null) return { repository: chosenRepository.value, ...hint };
+  if (choice.value.repositoryId === null) return undefined;
   await (offered.value === null ? reloadOffered() : loading);
   if (chosen.value === undefined) {
     if (sourceProblem.value === null) return undefined;
@@ -101,9 +105,7 @@ export async function sourceOfTask(prompt: string): Promise<Pick<NewSession, "so
     ...(offersUpstream.value && !choice.value.keepsFolder && { preferUpstream: true }),
   };
   const source = { repositoryId: chosen.value.id, ...start, includeUncommitted: includeUncommitted && uncommittedFiles.value > 0 };
-  // A name in place of the hint would keep the agent from giving the session a title.
-  const words = prompt.match(/[\p{L}\p{M}\p{N}]{1,30}/gu)?.slice(0, BRANCH_WORDS);
-  return words === undefined ? { source } : { source, branchHint: words.join(" ") };
+  return { source, ...hint };
 }
 
 async function load(): Promise<void> {

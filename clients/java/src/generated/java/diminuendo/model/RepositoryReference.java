@@ -10,6 +10,7 @@ import java.util.Objects;
  * {@code integration:manage}. The new repository is named {@code owner/name}, has no credential and no commands, and is not trusted. The request fails
  * with {@code INTEGRATION_NOT_CONNECTED} if GitHub is not connected, with {@code NOT_FOUND} if the repository or {@code ref} does not exist, and with
  * {@code CONFLICT} if the tenant cannot register more {@code repositories}.
+ * <p>If the owner has renamed a registered repository, naming it by its former name updates its location.
  * <p>A project or an import can name a repository before GitHub is connected. Its location then has the server {@code github.invalid}, until it is
  * used with a connection.
  * @param owner Owner of a repository at GitHub: a user or an organization.
