@@ -3,7 +3,7 @@ import { createHash, randomUUID } from "node:crypto";
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
-import type { Repository, Session } from "../../../generated/gateway/types.ts";
+import type { Project, Repository, Session } from "../../../generated/gateway/types.ts";
 import { VersionBlobs } from "../../files/workspace/versions/version-blobs.ts";
 import { EMPTY_TREE, encodeCheckpoint } from "../../sessions/git/checkpoint.ts";
 import { STORED_LFS_CONTENT } from "../../sessions/git/checkpoint-store.ts";
@@ -140,6 +140,21 @@ test("an archive chooses no credential, forbidden folder, branch or program", as
   expect(await ada.call("GET", `sessions/${other}`)).not.toHaveProperty("source");
   const settings = join(gateway.dataDir, "sessions", id, "workspace", ".git");
   expect([await readdir(settings), await readFile(join(settings, "config"), "utf8")]).toEqual([["config"], "[user]\n\tname = Bob\n"]);
+});
+
+test("an import registers the repository that a session and a project name at GitHub, without trust or a connection", async () => {
+  const { ada } = await started();
+  const [id, projectId, at] = [randomUUID(), randomUUID(), "2025-01-02T03:04:05.678Z"];
+  const repository = { owner: "acme", name: "site", ref: "next" };
+  const project = { id: projectId, name: "Site", description: "", metadata: {}, createdBy: "bob", createdAt: at, updatedAt: at };
+  const session = described(sessionOf(id, "One"), id, { repository: { ...repository, state: "failed" } });
+  const { problems } = await ada.import(await archiveOf({ ...session, "projects.jsonl": lines({ ...project, repository }) }));
+  expect(problems).toEqual([]);
+  const { items } = await ada.call<{ items: Repository[] }>("GET", "repositories");
+  expect(items).toMatchObject([{ name: "acme/site", isTrusted: false }]);
+  const source = { repositoryId: items[0]?.id, ref: "next" };
+  expect((await ada.call<Session>("GET", `sessions/${id}`)).source).toMatchObject(source);
+  expect((await ada.call<Project>("GET", `projects/${projectId}`)).source).toEqual(source);
 });
 
 test("a damaged pack, or one that describes too many bytes, costs only the repository", async () => {

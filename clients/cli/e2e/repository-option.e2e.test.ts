@@ -3,17 +3,18 @@ import { readFile, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import Database from "better-sqlite3";
 import { expect, test } from "vitest";
-import type { RepositoryPage, Session } from "../../generated/gateway/types.ts";
-import { AgentCatalogue } from "../agents/catalogue.ts";
-import { Layout } from "../core/storage/data-folder/layout.ts";
-import { addFunctions } from "../core/storage/sqlite/database-files.ts";
-import { onPostgres } from "../test/fixtures/engine.ts";
-import { git } from "../test/fixtures/git-repository.ts";
-import { startTestGateway } from "../test/fixtures/test-gateway.ts";
-import { GITHUB_SESSIONS } from "./github-sessions-migration.ts";
-import { startGithub } from "./hosts/github/testing/mock-github-host.ts";
-import { startHosted } from "./landings/testing/test-hosted-landings.ts";
-import { landingAgents, landingClient } from "./landings/testing/test-landings.ts";
+import type { RepositoryPage, Session, SessionPage } from "../../../generated/gateway/types.ts";
+import { AgentCatalogue } from "../../../server/agents/catalogue.ts";
+import { Layout } from "../../../server/core/storage/data-folder/layout.ts";
+import { addFunctions } from "../../../server/core/storage/sqlite/database-files.ts";
+import { GITHUB_SESSIONS } from "../../../server/repositories/github-sessions-migration.ts";
+import { startGithub } from "../../../server/repositories/hosts/github/testing/mock-github-host.ts";
+import { startHosted } from "../../../server/repositories/landings/testing/test-hosted-landings.ts";
+import { landingAgents, landingClient } from "../../../server/repositories/landings/testing/test-landings.ts";
+import { onPostgres } from "../../../server/test/fixtures/engine.ts";
+import { git } from "../../../server/test/fixtures/git-repository.ts";
+import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
+import { CommandProcess } from "../testing/command-process.ts";
 
 /** Stores a session as it was before its repository had to be registered, and migrates it. */
 async function upgrade(layout: Layout, { id, source }: Session): Promise<void> {
@@ -31,15 +32,18 @@ async function upgrade(layout: Layout, { id, source }: Session): Promise<void> {
   registry.close();
 }
 
-test.for(["before", "after"])("a session that was created with `repository` %s the upgrade lands", async (time, { skip }) => {
+test.for(["before", "after"])("a session that was created with --repository %s the upgrade lands", async (time, { skip }) => {
   skip(time === "before" && (await onPostgres()) !== null);
   const host = await startGithub();
   const catalogue = new AgentCatalogue(landingAgents({ outlivesGateway: false }));
   const gateway = await startTestGateway({ catalogue, config: { integrationNetworks: ["127.0.0.1"] } });
-  const { call, post } = landingClient(gateway);
+  const { call } = landingClient(gateway);
   await call("PUT", "/integrations/github", { token: host.token, url: host.github.apiUrl });
-  const session = await post<Session>("/sessions", { agentType: "author", repository: { owner: "acme", name: "website" } });
-  await post("/turns", { sessionId: session.id, text: "echo done > work.txt" });
+  const task = ["run", "echo done > work.txt", "--agent", "author", "--repository", "acme/website", "--url", gateway.url];
+  const { code, errors } = await new CommandProcess(task).result;
+  expect(code, errors).toBe(0);
+  const session = (await call<SessionPage>("GET", "/sessions")).items[0] ?? expect.fail("no session");
+  expect(session.source?.branch).toContain("echo-done");
   await gateway.close();
   if (time === "before") await upgrade(new Layout(gateway.dataDir), session);
 
