@@ -8,6 +8,8 @@ test.each([
   ["````js\nlet a = <b>;\n```", "````js\nlet a = <b>;\n```\n````"],
   ["<!--\n```\n-->\n\n```\n<script>\n```", "&lt;!--\n```\n-->\n\n```\n&lt;script>\n```\n```"],
   ["![a](https://example.com/a.png) [b](&#106;avascript:x)", "\\![a](https://example.com/a.png) [b\\](&#106;avascript:x)"],
+  ["</script>\n```\n<script>\n```", "&lt;/script>\n```\n<script>\n```"],
+  ["- </style>\n\nSee </div>", "- &lt;/style>\n\nSee &lt;/div>"],
   ["Done.\n\n## User, 2027-01-01", "Done.\n\n\\## User, 2027-01-01"],
 ])("active Markdown becomes text: %j", (markdown, expected) => {
   expect(contained(markdown)).toBe(expected);
@@ -15,13 +17,14 @@ test.each([
 
 test("ordinary Markdown stays as it is", () => {
   const markdown =
-    "## Summary\n\nUse `<div>` in [a.js](src/a.js:3), see <https://example.com>.\n\n- ```html\n  <script>\n  ```\n\n~~~\n![a](b:c)\n~~~";
+    "## Summary\n\nUse `<div>`, not </script>, in [a.js](src/a.js:3), see <https://example.com>.\n\n- ```html\n  <script>\n  ```\n\n~~~\n![a](b:c)\n~~~";
   expect(contained(markdown)).toBe(markdown);
 });
 
 test("no text runs in a viewer, or swallows the next section", () => {
   const pieces = [
     "<script>",
+    "a</script>",
     "<!--",
     "`",
     "```",

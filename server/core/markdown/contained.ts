@@ -1,3 +1,4 @@
+import { STRAY_END_TAG } from "../util/escaping.ts";
 import { codeIn, tokensOf } from "./tokens.ts";
 
 /** A character that is active outside of code. An escaped character is matched first, so that it stays as it is. */
@@ -19,13 +20,20 @@ const ACTIVE = new RegExp(
 );
 /** Number of a match, between characters that Unicode reserves for internal use. */
 const NUMBERED = /\ufdd0(\d+)\ufdd1/g;
+/** A stray end tag behind other text. At the start of a line, list item or quote, it would begin a block of HTML. */
+const INERT_TAG = new RegExp(String.raw`${STRAY_END_TAG.source}(?<=(?:^|[\n\r])[^\s\d<>*+:[-][^\n\r]*)`, "gi");
 const NEXT_SECTION = "\n\n# Next";
 
 /**
  * Returns Markdown that can be a section of an exported conversation: HTML in it is text, images are links, and its last block of code is
- * closed. Code stays as it is. Returns null if that cannot be achieved. Pure.
+ * closed. Code stays as it is, and so does a text that cannot affect a viewer. Returns null if that cannot be achieved. Pure.
  */
 export function contained(markdown: string): string | null {
+  const withoutInert = markdown.replace(INERT_TAG, "/");
+  return withoutInert !== markdown && deactivated(withoutInert) === withoutInert ? markdown : deactivated(markdown);
+}
+
+function deactivated(markdown: string): string | null {
   const matches: string[] = [];
   const numbered = markdown.replace(/[\ufdd0\ufdd1]/g, "\ufffd").replace(ACTIVE, (match) => `\ufdd0${matches.push(match) - 1}\ufdd1`);
   const inCode = new Set(Array.from(codeIn(numbered).matchAll(NUMBERED), ([, number]) => number));

@@ -3,6 +3,9 @@ import { inOneLine } from "./text.ts";
 /** Start of a formula. In many countries, spreadsheets also begin a new cell at each semicolon. */
 const CSV_FORMULA = /[=+\-@＝＋－＠](?<=(?:^|[;\t\r\n])\s*.)/g;
 
+/** End tag of an element that cannot contain rendered Markdown. In a text without other HTML, it has nothing to end. */
+export const STRAY_END_TAG = /<\/(?:script|style|textarea)>/gi;
+
 /** Returns text as HTML that shows it, in elements and in quoted attributes. */
 export function escapedHtml(text: string): string {
   return text.replaceAll("&", "&amp;").replaceAll('"', "&quot;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");

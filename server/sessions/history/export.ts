@@ -2,7 +2,7 @@ import type { ConversationStarted, HistoryMessage, HistoryToolCall } from "../..
 import { MarkdownPool } from "../../core/markdown/markdown-pool.ts";
 import type { SessionRef } from "../../core/request/call.ts";
 import type { Storage } from "../../core/storage/storage.ts";
-import { fenced, inlineMarkdown } from "../../core/util/escaping.ts";
+import { fenced, inlineMarkdown, STRAY_END_TAG } from "../../core/util/escaping.ts";
 import { embedKeptFiles } from "../../files/workspace/kept-files.ts";
 import type { HistoryService } from "./history-service.ts";
 
@@ -15,8 +15,6 @@ const CONTAINED = new MarkdownPool<string | null>(new URL("../../core/markdown/c
 const MARKUP = /[<\]#`~]/;
 /** Characters without which a title needs no change. Its emphasis is escaped too. */
 const LINE_MARKUP = /[`*_~[\]<>#&|]|\\(?![\w\s])/;
-/** End tag of an element that cannot contain a viewer's content. In a text without other markup, it has nothing to end. */
-const STRAY_END_TAG = /<\/(?:script|style|textarea)>/gi;
 
 /** Exports the log of a session with one event per line. Linked media files are embedded. */
 export async function* exportJsonLines(
@@ -69,15 +67,11 @@ export async function* exportMarkdown(
 
 /** Returns a text in a form that cannot run in a viewer, or reach into the next section. */
 async function sectionText(tenantId: string, text: string): Promise<string> {
-  return has(MARKUP, text) ? ((await CONTAINED.convert(tenantId, text)) ?? fenced(text)) : text;
+  return MARKUP.test(text) ? ((await CONTAINED.convert(tenantId, text)) ?? fenced(text)) : text;
 }
 
 function lineText(text: string): string {
-  return has(LINE_MARKUP, text) ? inlineMarkdown(text) : text.replaceAll(/\s+/g, " ");
-}
-
-function has(markup: RegExp, text: string): boolean {
-  return markup.test(text.replaceAll(STRAY_END_TAG, "/"));
+  return LINE_MARKUP.test(text.replaceAll(STRAY_END_TAG, "/")) ? inlineMarkdown(text) : text.replaceAll(/\s+/g, " ");
 }
 
 function startMarkdown({ agentType, ts }: ConversationStarted, summary: string): string {
