@@ -58,3 +58,16 @@ test.for(["before", "after"])("a session that was created with --repository %s t
   const { source } = await landing.session();
   expect([source?.repositoryId, source && "mirror" in source]).toEqual([items[0]?.id, false]);
 });
+
+test("a comparison begins with --repository", async () => {
+  const host = await startGithub();
+  const catalogue = new AgentCatalogue(landingAgents({ outlivesGateway: false }));
+  const gateway = await startTestGateway({ catalogue, config: { integrationNetworks: ["127.0.0.1"] } });
+  const { call } = landingClient(gateway);
+  await call("PUT", "/integrations/github", { token: host.token, url: host.github.apiUrl });
+  const options = ["--agent", "author", "--agent", "author", "--repository", "acme/website", "--detach", "--url", gateway.url];
+  const { code, errors } = await new CommandProcess(["compare", "start", "echo done > work.txt", ...options]).result;
+  expect(code, errors).toBe(0);
+  const { items } = await call<SessionPage>("GET", "/sessions");
+  expect(new Set(items.map(({ source }) => source?.name))).toEqual(new Set(["acme/website-next"]));
+});

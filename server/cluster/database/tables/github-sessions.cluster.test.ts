@@ -4,7 +4,7 @@ import { expectConverted, formerRows, SERVERS } from "../../../repositories/test
 import { JOIN } from "../../membership/membership.ts";
 import { startTestCluster } from "../../testing/test-cluster.ts";
 import { Database } from "../database.ts";
-import { MIGRATIONS, migrate } from "../schema.ts";
+import { MIGRATIONS, migrate, needsStop, pendingMigrations } from "../schema.ts";
 import { SCOPE_SETTING } from "./scopes.ts";
 
 /** The migrations of the last release whose sessions could lack a registered repository. */
@@ -27,12 +27,14 @@ test("the sessions of each tenant are converted once the older gateways have sto
   await migrate(database, OLDER);
   for (const [at, [url]] of SERVERS.entries()) await inTenant(at, `DO $$ BEGIN ${formerRows(url)} END $$`);
 
+  expect(needsStop(await pendingMigrations(database.query))).toBe(true);
   await older.query(JOIN, [id, "http://older.invalid", "0.4.0", 1]);
   await expect(migrate(database)).rejects.toThrow("stop all of them");
   expect(await database.query("SELECT version FROM cluster")).toEqual([{ version: 14 }]);
   await older.close();
 
   await migrate(database);
+  expect(needsStop(await pendingMigrations(database.query))).toBe(false);
   for (const [at, [, server]] of SERVERS.entries()) await expectConverted(server, (sql) => inTenant(at, sql));
   await expect(migrate(database, OLDER)).rejects.toThrow("Use the newer version");
 });
