@@ -37,7 +37,7 @@ test("a person begins a session with an issue of a repository", async () => {
   await page.getByRole("button", { name: "acme/website" }).waitFor();
   await page.getByRole("textbox").press("Enter");
 
-  await page.getByText("acme/website · main").waitFor();
+  await page.getByText(/acme\/website · .*into main/).waitFor();
   await page.getByText("Once a day.").first().waitFor();
   expect(complaints).toEqual([]);
 });
@@ -57,10 +57,10 @@ test("a project names the agent and the repository of its new tasks", async () =
   await page.setViewportSize(PHONE);
   await expectNoOverflow(page);
   await page.getByRole("button", { name: "New task in Login" }).click();
-  await page.getByRole("button", { name: "acme/billing@main" }).waitFor();
+  await page.locator("span.cut", { hasText: "acme/billing" }).waitFor();
   await page.getByRole("textbox").fill("Hello");
   await page.getByRole("textbox").press("Enter");
-  await page.getByText("acme/billing · main").waitFor();
+  await page.getByText(/acme\/billing · .*hello.*into main/).waitFor();
   const { items } = (await (await gateway.request("GET", "/api/v1/sessions")).json()) as {
     items: { agentType: string; projectId: string }[];
   };

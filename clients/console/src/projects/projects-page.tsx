@@ -22,8 +22,12 @@ type Task = { readonly name: "edit"; readonly project?: Project } | { readonly n
 /** The projects of the tenant, and what their new sessions begin with. */
 export function ProjectsPage(): JSX.Element {
   const projects = useProjects();
-  const repositories = useRepositories().value;
-  const { task, show, close, done } = useDialog<Task>(projects.reload);
+  const repositories = useRepositories();
+  const { task, show, close, done } = useDialog<Task>(() => {
+    projects.reload();
+    // Saving a project can register its repository.
+    repositories.reload();
+  });
   const remove = async (projectId: string) => {
     await requested(() => rest.projects.delete({ projectId }));
     projects.reload();
@@ -49,7 +53,7 @@ export function ProjectsPage(): JSX.Element {
           <ProjectRow
             key={project.id}
             project={project}
-            sourceName={repositories?.find(({ id }) => id === project.source?.repositoryId)?.name}
+            sourceName={repositories.value?.find(({ id }) => id === project.source?.repositoryId)?.name}
             onEdit={() => show({ name: "edit", project })}
             onDelete={() => show({ name: "delete", project })}
           />
@@ -90,8 +94,9 @@ interface ProjectRowProps {
 }
 
 function ProjectRow({ project, sourceName, onEdit, onDelete }: ProjectRowProps): JSX.Element {
-  const { name, description, agentType } = project;
-  const defaults = [agentType === undefined ? [] : agentTitle(agentType), sourceName ?? []].flat();
+  const { name, description, agentType, source } = project;
+  const place = sourceName && [sourceName, source?.ref ?? []].flat().join("@");
+  const defaults = [agentType === undefined ? [] : agentTitle(agentType), place ?? []].flat();
   return (
     <div class="setting">
       <div class="project">
