@@ -1,4 +1,5 @@
-import { mkdir } from "node:fs/promises";
+import { mkdir, mkdtemp } from "node:fs/promises";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { removeTree } from "../core/storage/data-folder/remove-tree.ts";
@@ -48,6 +49,13 @@ export async function withEmptyRepository<Result>(folder: string, work: (git: Gi
   } finally {
     await removeTree(folder);
   }
+}
+
+/** Like `withEmptyRepository`, in a new temporary folder. */
+export async function withTemporaryRepository<Result>(work: (git: Git, folder: string) => Promise<Result>): Promise<Result> {
+  const parent = await mkdtemp(join(tmpdir(), "diminuendo-git-"));
+  const folder = join(parent, "repository");
+  return withEmptyRepository(folder, (git) => work(git, folder)).finally(() => removeTree(parent));
 }
 
 /** Returns the settings that `git config` lists with some options; none if it fails. */

@@ -58,8 +58,9 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
   const { storage, config } = context;
   const { devMode, integrationNetworks: networks } = config;
   const [{ github }, credentials] = [integrations, needs.credentials.store];
-  const pushes: Pick<GitAccessOptions, "push" | "onPush" | "onMoved"> = {
+  const pushes: Pick<GitAccessOptions, "push" | "checkWork" | "onPush" | "onMoved"> = {
     push: async (request) => pullRequests.pushForProgram(await directory.find(request.remote.tenantId, request.sessionId), request),
+    checkWork: async (tenantId, sessionId, ...push) => outgoing.checkPush(tenantId, await directory.find(tenantId, sessionId), ...push),
     async onPush(tenantId, sessionId, updates) {
       const session = await directory.find(tenantId, sessionId);
       for (const { ref } of updates) await pullRequests.stopAutoMerge(tenantId, session, ref.slice(BRANCHES.length));
@@ -78,7 +79,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
   const registration = new Registration(folders, networks);
   const hosts = new CodeHosts({ ...basics, networks });
   const trust = new RepositoryTrust(basics);
-  const outgoing = new OutgoingCheck(basics);
+  const outgoing: OutgoingCheck = new OutgoingCheck(basics);
   const services = { ...basics, outgoing, trust, drivers, diffs: changes.diffs, conventions, registration, hostGrants, hosts };
   const commits = new CommitsOperations(context, parts, remotes, conventions, names, outgoing);
   const questions = new SideQuestions({ ...context, ...parts });

@@ -342,6 +342,9 @@ interface SessionCommits {
    * the files differ from `tree`, and with `INVALID_STATE` if there is nothing to commit or a hook rejects it. The details then have
    * the last lines of the hook's output.
    *
+   * Also fails with `INVALID_STATE` if a submodule is at a commit that its server lacks, or, without `paths`, has uncommitted changes.
+   * Deliveries, pushes, pull requests and landings reject both too, the former in any new commit.
+   *
    * The hooks may run for 5 minutes. Without a sandbox, they run only for an agent that can run commands anyway. In a sandbox on an
    * editor's folder, the user's global hooks run for this request, but not for the agent's commits.
    *

@@ -1,5 +1,6 @@
+import { writeFile } from "node:fs/promises";
+import { join, resolve } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import type { Checkpoints } from "../../sessions/git/checkpoints.ts";
 import { Git } from "../../sessions/git/git.ts";
@@ -7,12 +8,17 @@ import type { GitSandboxes } from "../../sessions/git/git-sandboxes.ts";
 import { existingMirror } from "../../sessions/git/session-base.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import { workspaceOf } from "../../sessions/session-record.ts";
+import { nullIfGitFails, nullIfUnusable } from "../failures.ts";
+import { withTemporaryRepository } from "../git-commands.ts";
+import type { Mirrors } from "../remotes/mirrors.ts";
+import type { PushBody } from "../remotes/proxy/push-body.ts";
+import type { RefUpdate } from "../remotes/proxy/ref-updates.ts";
 import { filesOfCommits, filesOfTree, type OutgoingWork } from "./outgoing-work.ts";
-import { expectNoSubmoduleEdits } from "./submodules.ts";
+import { expectNoSubmoduleEdits, expectPublishedSubmodules, type SubmoduleOptions } from "./submodules.ts";
 
-export interface OutgoingCheckOptions {
-  readonly layout: Layout;
-  readonly checkpoints: Pick<Checkpoints, "storeOf" | "current">;
+export interface OutgoingCheckOptions extends SubmoduleOptions {
+  readonly mirrors: Pick<Mirrors, "refresh">;
+  readonly checkpoints: Pick<Checkpoints, "storeOf" | "current" | "between">;
   readonly sandboxes: Pick<GitSandboxes, "workspaces">;
 }
 
@@ -61,12 +67,47 @@ export class OutgoingCheck {
     const git = request.git ?? (await this.#options.checkpoints.storeOf(tenantId, session.record)).git;
     const work = { tenantId, session, git, signal };
     if ("tree" in request)
-      return this.#applyRules({ ...work, tip: request.tree, files: await filesOfTree(git, request.tree, request.parents) });
+      return this.#applyRules({ ...work, tip: request.tree, ...(await filesOfTree(git, request.tree, request.parents)) });
+    const checkBeyond = async (known: readonly string[]) =>
+      this.#applyRules({ ...work, tip: request.commit, ...(await filesOfCommits(git, request.commit, known, signal)) });
     const known = await this.#knownCommits(tenantId, session, request);
-    return this.#applyRules({ ...work, tip: request.commit, files: await filesOfCommits(git, request.commit, known, signal) });
+    await checkBeyond(known).catch(async (error: unknown) => {
+      // The agent may have merged commits of others that are newer than the mirror.
+      if (!request.isForBase) await this.#refreshMirror(tenantId, session);
+      const newer = await this.#knownCommits(tenantId, session, request);
+      if (newer.join() === known.join()) throw error;
+      await checkBeyond(newer);
+    });
   }
 
-  async #applyRules(_work: OutgoingWork): Promise<void> {}
+  /** Checks what the programs of a session push to a server. It reads their pack, which need not come from the workspace. */
+  async checkPush(tenantId: string, session: SessionRuntime, updates: readonly RefUpdate[], body: Pick<PushBody, "pack">): Promise<void> {
+    const { checkpoints } = this.#options;
+    const signal = AbortSignal.timeout(LIMITS.cloneTimeout);
+    await this.#checkWorkspace(tenantId, session, signal);
+    const known = updates.flatMap(({ previous, isCreation }) => (isCreation ? [] : previous));
+    const checkPack = async (git: Git, folder: string) => {
+      const store = await checkpoints.storeOf(tenantId, session.record);
+      await writeFile(join(folder, "objects/info/alternates"), `${JSON.stringify(resolve(store.path, "objects"))}\n`);
+      await git.bytes(["index-pack", "--stdin", "--fix-thin"], { input: await body.pack(), signal });
+      for (const { commit } of updates) await this.check(tenantId, session, { commit, known, git, signal, ignoresWorkspace: true });
+    };
+    if ((await withTemporaryRepository(checkPack).catch(nullIfGitFails)) !== null) return;
+    // The pack leaves out what the server has, and the store may lack that.
+    await this.#refreshMirror(tenantId, session);
+    await checkpoints.current(tenantId, session, signal);
+    await withTemporaryRepository(checkPack);
+  }
+
+  async #applyRules(work: OutgoingWork): Promise<void> {
+    await expectPublishedSubmodules(this.#options, work);
+  }
+
+  /** Does nothing if the repository is unreachable. */
+  async #refreshMirror(tenantId: string, { record }: SessionRuntime): Promise<void> {
+    const remote = await this.#options.remotes.ofSession(tenantId, record).catch(nullIfUnusable);
+    if (remote !== null) await this.#options.mirrors.refresh(remote).catch(nullIfUnusable);
+  }
 
   /** Takes a checkpoint only if the workspace has submodules. The files of a reduced one are in its checkpoint. */
   async #checkWorkspace(tenantId: string, session: SessionRuntime, signal: AbortSignal): Promise<void> {

@@ -22,17 +22,21 @@ export interface OutgoingWork {
   readonly tip: string;
   /** The files that any new commit adds or changes, newest first. Later commits may have replaced or deleted them. */
   readonly files: readonly OutgoingFile[];
+  /** The paths that any new commit deletes. */
+  readonly deleted: readonly string[];
   readonly signal: AbortSignal;
 }
+
+type Changes = Pick<OutgoingWork, "files" | "deleted">;
 
 /** `--ignore-missing` must precede `--stdin`. */
 const LOG = ["log", "--ignore-missing", "--stdin", "--topo-order", "--format=%H", "-z", "--raw", "-c", "--root", "--no-abbrev"];
 
 /** Returns the files of the commits that `commit` contains and `known` do not. Ignores known commits that git lacks. */
-export async function filesOfCommits(git: Git, commit: string, known: readonly string[], signal: AbortSignal): Promise<OutgoingFile[]> {
+export async function filesOfCommits(git: Git, commit: string, known: readonly string[], signal: AbortSignal): Promise<Changes> {
   const input = [commit, ...known.map((id) => `^${id}`), ""].join("\n");
   const records = splitBytes(await git.bytes([...LOG, "--no-renames", "--ignore-submodules=none"], { input, signal }), "\0");
-  const files: OutgoingFile[] = [];
+  const [files, deleted]: [OutgoingFile[], string[]] = [[], []];
   let revision = commit;
   for (let at = 0; at < records.length; at++) {
     const record = String(records[at]).trim();
@@ -43,16 +47,19 @@ export async function filesOfCommits(git: Git, commit: string, known: readonly s
     // A colon for each parent, the modes of the parents and the commit, their IDs, and the status.
     const [words, parents] = [record.split(" "), record.lastIndexOf(":") + 1];
     const [mode = "", id = "", bytes = Buffer.alloc(0)] = [words[parents], words.at(-2), records[++at]];
-    if (Number(mode) !== 0) files.push({ path: decodePath(bytes), bytes, mode, id, revision });
+    if (Number(mode) === 0) deleted.push(decodePath(bytes));
+    else files.push({ path: decodePath(bytes), bytes, mode, id, revision });
   }
-  return files;
+  return { files, deleted };
 }
 
 /** Returns the files of a tree that none of its parents has. */
-export async function filesOfTree(git: Git, tree: string, parents: readonly string[]): Promise<OutgoingFile[]> {
+export async function filesOfTree(git: Git, tree: string, parents: readonly string[]): Promise<Changes> {
   const [changes = [], ...others] = await Promise.all(parents.map((parent) => changedPaths(git, parent, tree)));
   const changed = others.map((each) => new Set(each.map(({ path }) => path)));
-  return changes.flatMap(({ path, bytes, after }) =>
-    after !== null && changed.every((paths) => paths.has(path)) ? { ...after, path, bytes, revision: tree } : [],
-  );
+  const own = changes.filter(({ path }) => changed.every((paths) => paths.has(path)));
+  return {
+    files: own.flatMap(({ path, bytes, after }) => (after === null ? [] : { ...after, path, bytes, revision: tree })),
+    deleted: own.flatMap(({ path, after }) => (after === null ? path : [])),
+  };
 }

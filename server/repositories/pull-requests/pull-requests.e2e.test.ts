@@ -232,7 +232,10 @@ test(
       code: "INVALID_STATE",
       detail: expect.stringContaining("The submodule a lib is at the commit"),
     });
-    expect(await push(`git -C 'a lib' checkout -q ${published} && ${add("three")}`)).toMatchObject({ branch });
+    expect(await push(`git -C 'a lib' checkout -q ${published} && ${add("three")}`)).toMatchObject({
+      detail: expect.stringContaining("An earlier commit has the submodule a lib"),
+    });
+    expect(await push(`git reset -q HEAD~2 && ${add("four")}`)).toMatchObject({ branch });
   },
   TIME_LIMIT_MS,
 );

@@ -62,6 +62,7 @@ async function prepared(server: GitServer, options: Partial<GitAccessOptions> = 
     push: async () => undefined,
     owns: () => true,
     onPush: async (_tenantId, _sessionId, updates) => pushes.push(...updates.map(({ ref }) => ref)),
+    checkWork: async () => undefined,
     onMoved: async () => undefined,
     ...options,
   });

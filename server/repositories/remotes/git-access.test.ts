@@ -54,6 +54,7 @@ async function prepared(kind: Remote["kind"], location: string, maxBytes = 2 ** 
     push: async () => undefined,
     owns: () => true,
     onPush: async () => undefined,
+    checkWork: async () => undefined,
     onMoved: async () => undefined,
   });
   const mirrors = new Mirrors({ gitAccess, files: FOLDER_MIRRORS, queue: new SerialQueue(), logger: createLogger("silent"), maxBytes });

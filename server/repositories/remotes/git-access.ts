@@ -95,12 +95,14 @@ export class GitAccess {
   /**
    * Calls a function with access for git that the gateway runs; never give it to programs of a repository. Git may push any ref. For
    * submodules it may also read other repositories of the server, with a token only if the tenant has registered them.
+   *
+   * @param otherServer origin of a server to reach instead of the remote's
    */
-  async forGateway<Result>(remote: Remote, work: (access: RemoteAccess) => Promise<Result>): Promise<Result> {
+  async forGateway<Result>(remote: Remote, work: (access: RemoteAccess) => Promise<Result>, otherServer?: string): Promise<Result> {
     const url = remote.location;
     if (remote.kind === "folder") return work({ url, environment: { GIT_ALLOW_PROTOCOL: "file" }, secrets: [] });
     const { proxy, remotes } = this.#options;
-    const [holder, server] = [randomUUID(), new URL(url).origin];
+    const [holder, server] = [randomUUID(), otherServer ?? new URL(url).origin];
     const targetOf = async (location: string): Promise<Target> => {
       if (isSameRepository(remote, location)) return { ...(await this.#targetOf(remote)), push: { check: async () => null } };
       const registered = (await remotes.list(remote.tenantId)).find((other) => isSameRepository(other, location));

@@ -19,7 +19,7 @@ export function createRemoteParts(
   { directory, git, outdateAgents }: SessionParts,
   github: GithubIntegration,
   credentials: RemotesOptions["credentials"],
-  pushes: Pick<GitAccessOptions, "push" | "onPush" | "onMoved">,
+  pushes: Pick<GitAccessOptions, "push" | "checkWork" | "onPush" | "onMoved">,
   hostGrants: CheckedRepositoriesOptions["hostGrants"],
 ) {
   const { layout } = storage;

@@ -154,6 +154,8 @@ test("a submodule is reported while it has uncommitted changes, also in its own 
     ["git commit -qm new", false],
     ["echo x >> in/a", true],
     ["rm -rf in; mkdir in", false],
+    ["touch in/new", true],
+    ["rm in/new", false],
     ['echo junk > "$(git rev-parse --git-path index)"', true],
   ] as const) {
     sh(`cd 'é s'; ${change}`);

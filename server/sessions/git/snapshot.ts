@@ -1,7 +1,8 @@
 import { join, posix } from "node:path";
 import { pathText, toBytePath } from "../../core/util/byte-path.ts";
+import { namesIn } from "../../core/util/files.ts";
 import { removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
-import { nullIfOutside, readInside, resolveInside } from "../../files/workspace/workspace-path.ts";
+import { nullIfOutside, readInside, resolveInside, withFolder } from "../../files/workspace/workspace-path.ts";
 import { type Checkpoint, encodeCheckpoint, OBJECT_ID, type ReadPaths } from "./checkpoint.ts";
 import type { CheckpointStore } from "./checkpoint-store.ts";
 import { type Git, GitError } from "./git.ts";
@@ -156,7 +157,11 @@ function changedSubmodules(git: Git, workspace: string, signal: AbortSignal): Pr
       if (commit === undefined || name === undefined) continue;
       const path = posix.join(folder, pathText(name));
       const gitFolder = await submoduleGitFolder(workspace, path).catch(nullIfOutside);
-      if (gitFolder === null) continue;
+      if (gitFolder === null) {
+        // Git does not see files in a submodule that is not checked out.
+        if (await hasUnversionedFiles(workspace, path)) changed.push(path);
+        continue;
+      }
       const root = join(workspace, path);
       const inner = git.with({
         GIT_WORK_TREE: root,
@@ -173,6 +178,12 @@ function changedSubmodules(git: Git, workspace: string, signal: AbortSignal): Pr
     return changed;
   };
   return changedIn(git, "", 0);
+}
+
+/** Whether a path is a folder that has files, but no `.git`. */
+async function hasUnversionedFiles(workspace: string, path: string): Promise<boolean> {
+  const names = await withFolder(workspace, path, {}, (folder) => namesIn(folder.path)).catch(nullIfOutside);
+  return names !== null && names.length > 0 && !names.includes(".git");
 }
 
 /** Returns the absolute path of the git directory of a submodule; null if it is not checked out. */

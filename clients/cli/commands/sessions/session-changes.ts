@@ -22,7 +22,7 @@ const SKIP_REASONS = {
   size: "is left out: it is too large",
   unreadable: "is left out: it cannot be read",
   repository: "is left out: it is a repository",
-  submodule: "is a submodule with uncommitted changes, which are left out",
+  submodule: "is a submodule with uncommitted changes, which cannot be delivered",
 };
 
 export const COMMANDS = [

@@ -71,6 +71,7 @@ export const COMMANDS = [
       if (session.archived)
         throw new CommandError(`The session is archived. Unarchive it with: ${commandLine(COMMAND_LINES.unarchive, sessionId)}`);
       const { body: changes } = await rest.sessionChanges.list({ sessionId, limit: 1 });
+      checkSubmodules(changes);
       const { ways, ownLogin } = await readWays(rest, session);
       const isBehind = lacksCommit({ session, changes, branch: null });
       const branch = ways.length === 0 ? null : (await rest.sessionBranch.read({ sessionId, fetch: isBehind })).body;
@@ -143,6 +144,14 @@ function undelivered(step: Step | undefined, { id, pullRequest }: Session): Resu
   const next = harmless([...state, ...stepLines(id, pullRequest, step)].join("\n")) || "No step is left for now.";
   if (step === "resolve") return { json, warning: `Nothing was delivered, because of conflicts. ${next}`, exitCode: EXIT.failed };
   return { json, note: `There is no new work to deliver. ${next}` };
+}
+
+/** The gateway rejects these changes too, but is not asked if they are the only ones. @throws CommandError */
+function checkSubmodules({ skipped = [] }: ChangedFilePage): void {
+  const paths = skipped.filter(({ reason }) => reason === "submodule").map(({ path }) => path);
+  if (paths.length === 0) return;
+  const advice = "Make that change in a session of the submodule's repository, or ask the agent to undo it.";
+  throw new CommandError(`Uncommitted changes in a submodule cannot be delivered: ${formatPaths(paths)}. ${advice}`);
 }
 
 /** Names the user's unpushed commits. @throws CommandError if a push would publish files that they have not chosen */

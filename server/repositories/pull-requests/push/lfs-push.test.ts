@@ -8,7 +8,6 @@ import { Git } from "../../../sessions/git/git.ts";
 import { commitFiles, createRepository, git } from "../../../test/fixtures/git-repository.ts";
 import { sh } from "../../deliveries/testing/test-review.ts";
 import { pushLfsContent } from "./lfs-push.ts";
-import { checkSubmodules } from "./submodule-check.ts";
 
 const URL_OF_SHOP = "https://git.invalid/acme/shop.git";
 const hashOf = (text: string) => createHash("sha256").update(text).digest("hex");
@@ -48,24 +47,4 @@ test("Git LFS gets the content of the pointers that a push adds, and its failure
   await expect(pushLfsContent(...pushFrom(folder, commit, main, answer))).rejects.toThrow("install git-lfs");
   const elsewhere = await commitFiles(folder, { ".lfsconfig": "[lfs]\npushurl = https://other.invalid\n" });
   await expect(pushLfsContent(...pushFrom(folder, elsewhere, main, answer))).rejects.toThrow("names a server of its own");
-});
-
-test("only the submodules at the server that a push moves are looked up, and only a definite answer rejects it", async () => {
-  const urls = { moved: "../moved.git", same: "../same.git", foreign: "https://other.invalid/lib.git", plain: "../plain.git" };
-  const modules = Object.entries(urls).map(([name, url]) => `[submodule "${name}"]\npath = libs/${name}\nurl = ${url}\n`);
-  const folder = await createRepository({ ".gitmodules": modules.join("") });
-  const link = (digit: string, ...names: string[]) =>
-    `git update-index --add ${names.map((name) => `--cacheinfo 160000,${digit.repeat(40)},libs/${name}`).join(" ")}; git commit -qm ${digit}`;
-  const script = `${link("2", "moved", "same")}; mkdir -p libs/plain; touch libs/plain/a; git add libs/plain; ${link("3", "moved", "foreign")}`;
-  const [main = "", commit = ""] = (await sh(folder, `${script}; git rev-parse HEAD~ HEAD`)).split("\n");
-  const asked: string[] = [];
-  const answering = (line: string) => async (args: string[]) => {
-    asked.push(args.slice(-2).join(" "));
-    return { exitCode: 128, lines: ["warning: other", line] };
-  };
-  await checkSubmodules(...pushFrom(folder, commit, main, answering("fatal: Authentication failed")));
-  expect(asked).toEqual([`https://git.invalid/acme/moved.git ${"3".repeat(40)}`]);
-  const lacking = pushFrom(folder, commit, main, answering(`fatal: upload-pack: not our ref ${"3".repeat(40)}`));
-  await expect(checkSubmodules(...lacking)).rejects.toThrow("The submodule libs/moved is at the commit 3333333333,");
-  expect(existsSync(join(folder, "../scratch"))).toBe(false);
 });

@@ -25,7 +25,6 @@ import { folderRemote, pushedRef } from "./folder-push.ts";
 import { pushLfsContent } from "./lfs-push.ts";
 import { isRebasedIn } from "./rebased-commits.ts";
 import { confirmPush, divergedBranch, type PushRemote, pushBranch, pushFailure } from "./remote-branches.ts";
-import { checkSubmodules } from "./submodule-check.ts";
 
 /** Maximum duration of a push, in ms. */
 const PUSH_MS = 3 * LIMITS.cloneTimeout;
@@ -213,7 +212,6 @@ export class Pusher {
     const { layout } = this.#options;
     const folders = [layout.workspace(session.record.id), ...(remote.kind === "folder" ? [remote.location] : [])];
     const scratch = resolve(layout.session(session.record.id), "lfs-push");
-    if (remote.kind !== "folder") await checkSubmodules(access, { store, commit, branches, scratch, signal });
     return pushLfsContent(access, { store, mirror: remote.mirror, commit, branch, branches, folders, scratch, signal });
   }
 }

@@ -1,8 +1,11 @@
+import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { LaunchSettingsSource } from "../../../sessions/agent/launch-settings.ts";
 import { configVariables } from "../../../sessions/git/git.ts";
 import { clashes, isReservedFor } from "../../../sessions/git/session-branch.ts";
+import { gitReason } from "../../failures.ts";
 import type { BranchHolder, BranchPlace, PlaceRefs, SessionBranches } from "../session-branches.ts";
 import type { FailedPushes } from "../session-pushes.ts";
+import type { PushBody } from "./push-body.ts";
 import { BRANCHES, isDeletion, type PushCommands, parsePushReport, type RefUpdate } from "./ref-updates.ts";
 import type { PushHooks } from "./server-relay.ts";
 
@@ -18,6 +21,8 @@ export interface PushGuardOptions {
   /** See `GitAccess.refsAt`. */
   readonly refsAt: (place: BranchPlace) => Promise<PlaceRefs>;
   readonly failures: Pick<FailedPushes, "begin" | "set">;
+  /** See `OutgoingCheck.checkPush`. */
+  readonly checkWork: (tenantId: string, sessionId: string, updates: readonly RefUpdate[], body: Pick<PushBody, "pack">) => Promise<void>;
   /** Called before a push of a session is passed on, because the server may report it before it responds. */
   readonly onPush: (tenantId: string, sessionId: string, updates: readonly RefUpdate[]) => Promise<unknown>;
   /** Called when the server has moved a branch, before git learns that. */
@@ -34,11 +39,12 @@ export function pushGuard(options: PushGuardOptions, session: BranchHolder, plac
   const { branches, failures, onPush, onMoved } = options;
   const [{ id }, { tenantId }] = [session, place.remote];
   return {
-    async check(commands) {
+    async check(commands, body) {
       const { updates } = commands;
       // Git tests the connection with an empty push.
       if (updates.length === 0) return null;
-      const rejection = await firstRejectedRef(options, session, place, commands);
+      const rejection =
+        (await firstRejectedRef(options, session, place, commands)) ?? (await rejectedWork(options, tenantId, id, updates, body));
       if (rejection === null) {
         await onPush(tenantId, id, updates);
         return null;
@@ -83,6 +89,24 @@ async function firstRejectedRef(options: PushGuardOptions, session: BranchHolder
     if (!isAsListed) return { ref, reason: "the branch has changed at the server meanwhile. Fetch it, and push again" };
   }
   return null;
+}
+
+/** Like `firstRejectedRef`, for the content of a push. */
+async function rejectedWork(
+  { checkWork }: PushGuardOptions,
+  tenantId: string,
+  sessionId: string,
+  updates: readonly RefUpdate[],
+  body: Pick<PushBody, "pack"> | undefined,
+) {
+  const written = updates.filter((update) => !isDeletion(update));
+  try {
+    if (body !== undefined && written.length > 0) await checkWork(tenantId, sessionId, written, body);
+    return null;
+  } catch (error) {
+    const reason = error instanceof GatewayError ? error.message : `The gateway cannot check the commits. ${gitReason(error)}`;
+    return { ref: written.map(({ ref }) => ref).join(", "), reason: reason.replaceAll("\n", " ") };
+  }
 }
 
 function branchName({ ref }: RefUpdate): string {

@@ -10,6 +10,7 @@ test("the updates of a push are known once its commands are complete", () => {
   const bytes = push(`shallow ${OLD}\n`, `${NONE} ${NEW} refs/heads/größe\0report-status atomic`, `${OLD} ${NONE} refs/tags/v1\n`);
   for (let length = 0; length < bytes.length; length++) expect(parsePushCommands(bytes.subarray(0, length))).toBeNull();
   expect(parsePushCommands(Buffer.concat([bytes, Buffer.from("PACK")]))).toEqual({
+    commandBytes: bytes.length,
     updates: [
       { ref: "refs/heads/größe", commit: NEW, previous: NONE, isCreation: true },
       { ref: "refs/tags/v1", commit: NONE, previous: OLD, isCreation: false },

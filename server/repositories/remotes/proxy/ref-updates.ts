@@ -17,6 +17,14 @@ export interface PushCommands {
   readonly capabilities: readonly string[];
 }
 
+/** A push whose commands have been read. */
+export interface ReceivedPush extends PushCommands {
+  /** The whole push. */
+  readonly body: AsyncIterable<Buffer>;
+  /** Size of the commands, which the pack follows unless the push has options. */
+  readonly commandBytes: number;
+}
+
 export const BRANCHES = "refs/heads/";
 export const NO_COMMIT = "0".repeat(40);
 /** Length of the field that has the length of a line in git's protocol. */
@@ -33,12 +41,12 @@ const SHALLOW = /^shallow [0-9a-f]{40}\n?$/;
  *
  * @throws Rejection for anything else, such as a signed push, because the server might find other commands in it
  */
-export function parsePushCommands(bytes: Buffer): PushCommands | null {
+export function parsePushCommands(bytes: Buffer): Omit<ReceivedPush, "body"> | null {
   const [updates, capabilities]: [RefUpdate[], string[]] = [[], []];
   for (let offset = 0; offset < MAX_COMMAND_BYTES; ) {
     if (offset + LENGTH_BYTES > bytes.length) return null;
     const field = bytes.toString("latin1", offset, offset + LENGTH_BYTES);
-    if (field === "0000") return { updates, capabilities };
+    if (field === "0000") return { updates, capabilities, commandBytes: offset + LENGTH_BYTES };
     const length = /^[0-9a-f]{4}$/.test(field) ? Number.parseInt(field, 16) : 0;
     if (length <= LENGTH_BYTES) break;
     if (offset + length > bytes.length) return null;
@@ -54,8 +62,8 @@ export function parsePushCommands(bytes: Buffer): PushCommands | null {
   throw unreadable();
 }
 
-/** Reads the commands of a push before anything of it is passed on. `body` is the whole push. @throws Rejection */
-export async function readPush(request: AsyncIterable<Buffer>): Promise<PushCommands & { readonly body: AsyncIterable<Buffer> }> {
+/** Reads the commands of a push before anything of it is passed on. @throws Rejection */
+export async function readPush(request: AsyncIterable<Buffer>): Promise<ReceivedPush> {
   const chunks = request[Symbol.asyncIterator]();
   let head = Buffer.alloc(0);
   async function* body(): AsyncGenerator<Buffer> {

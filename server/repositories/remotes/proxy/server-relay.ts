@@ -3,7 +3,8 @@ import type { OpenRequest } from "../../../../packages/network/fetch.ts";
 import { withoutEnding } from "../../git-address.ts";
 import { type GitRequest, isPush, Rejection } from "./git-request.ts";
 import { LfsRelay } from "./lfs-relay.ts";
-import { type PushCommands, pushReport, readPush } from "./ref-updates.ts";
+import { PushBody } from "./push-body.ts";
+import { type PushCommands, pushReport, type ReceivedPush, readPush } from "./ref-updates.ts";
 import { isRedirect, passedOn, relay, relayObserved, send, type UpstreamRequest } from "./upstream.ts";
 
 /** Statuses by which servers deny access. */
@@ -11,8 +12,8 @@ const DENIALS = [401, 403, 404];
 
 /** Functions that decide on a push, and learn its outcome. */
 export interface PushHooks {
-  /** Returns the reason why a push is rejected, or null to pass it on. */
-  check(commands: PushCommands): Promise<string | null>;
+  /** Returns the reason why a push is rejected, or null to pass it on. @param body absent if the gateway pushes instead */
+  check(commands: PushCommands, body?: Pick<PushBody, "pack">): Promise<string | null>;
   /** Called with the start of the server's response, before git has all of it. @param commands null for the list of refs before a push */
   onAnswer?(body: Buffer, commands: PushCommands | null): Promise<void>;
   /** Called instead if the response has another status than 200. */
@@ -61,17 +62,26 @@ export class ServerRelay {
   }
 
   async #push(git: GitRequest, target: Target): Promise<void> {
-    const { action, request, response } = git;
+    const { action, request } = git;
     const hooks = requireWritable(target);
     if (request.headers["content-encoding"] !== undefined) throw new Rejection(415, "A push must not be compressed.");
     const push = action === "push" ? await readPush(request) : null;
-    const reason = push && (await hooks.check(push));
-    if (push !== null && reason !== null) {
+    if (push === null) return this.#passPush(git, target, null);
+    const body = new PushBody(push);
+    try {
+      const reason = await hooks.check(push, body);
+      if (reason === null) return await this.#passPush(git, target, { ...push, body: body.whole() });
       // Git reads the response only after it has sent everything.
-      for await (const _ of push.body);
-      response.writeHead(200, { "content-type": "application/x-git-receive-pack-result" }).end(pushReport(push, reason));
-      return;
+      for await (const _ of body.whole());
+      git.response.writeHead(200, { "content-type": "application/x-git-receive-pack-result" }).end(pushReport(push, reason));
+    } finally {
+      await body.remove();
     }
+  }
+
+  /** @param push null for the list of refs before a push */
+  async #passPush(git: GitRequest, target: Target, push: ReceivedPush | null): Promise<void> {
+    const [{ response }, hooks] = [git, requireWritable(target)];
     const { method, headers, body } = passedOn(git);
     // The hooks read the response.
     const passed = { method, headers: { ...headers, "accept-encoding": "identity" }, body: push?.body ?? body };

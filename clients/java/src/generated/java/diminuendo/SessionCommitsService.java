@@ -14,6 +14,8 @@ public final class SessionCommitsService {
    * Commits files of the workspace in the caller's name. The hooks of the repository run in the session's sandbox. Fails with {@code CONFLICT} if
    * the files differ from {@code tree}, and with {@code INVALID_STATE} if there is nothing to commit or a hook rejects it. The details then have
    * the last lines of the hook's output.
+   * <p>Also fails with {@code INVALID_STATE} if a submodule is at a commit that its server lacks, or, without {@code paths}, has uncommitted changes.
+   * Deliveries, pushes, pull requests and landings reject both too, the former in any new commit.
    * <p>The hooks may run for 5 minutes. Without a sandbox, they run only for an agent that can run commands anyway. In a sandbox on an
    * editor's folder, the user's global hooks run for this request, but not for the agent's commits.
    * <p>The commit continues if the caller disconnects. Meanwhile prompts are queued, and other changes such as saving a file have to be
