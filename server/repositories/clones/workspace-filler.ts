@@ -9,6 +9,7 @@ import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { readMember } from "../../identity/people/members/member-store.ts";
 import { LOCAL_SETTINGS } from "../../sessions/changes/personal-files.ts";
 import type { GitPlace, GitSandboxes } from "../../sessions/git/git-sandboxes.ts";
+import { gitProblem } from "../../sessions/git/git-version.ts";
 import { readHead } from "../../sessions/git/read-head.ts";
 import { sessionBase } from "../../sessions/git/session-base.ts";
 import type { CleanCheckout } from "../../sessions/git/take-checkpoint.ts";
@@ -168,6 +169,8 @@ export class WorkspaceFiller {
     const ofFolder = (startRemote !== undefined && access) || {};
     const checkout = await (remote === null || folder !== null ? fillWith(ofFolder) : gitAccess.forGateway(remote, fillWith));
     if (remote?.setupCommand) await planSetup(layout, session.id, remote.setupCommand);
+    const ofGit = await gitProblem();
+    if (ofGit !== null) notes.unshift(ofGit);
     return { ref, ...found, notes, checkout };
   }
 }

@@ -6,6 +6,7 @@ import { found } from "../../core/request/resource.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { memberCall, requesterOf } from "../../sessions/api/background/member-call.ts";
 import { reportingGitErrors } from "../../sessions/changes/diffs.ts";
+import { gitProblem } from "../../sessions/git/git-version.ts";
 import type { Intervention } from "../../sessions/runtime/session-projection.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
@@ -44,6 +45,8 @@ export class Landings {
     const { tree, way: _way, ...chosen } = request;
     return this.#approving(session, async () => {
       session.assertChangeable();
+      const ofGit = await gitProblem();
+      if (ofGit !== null) throw new GatewayError("INVALID_STATE", ofGit);
       const { id: sessionId, source, pullRequest } = session.record;
       const latest = await store.latest(membership.tenantId, sessionId);
       if (latest !== null && !hasEnded(latest.phase))

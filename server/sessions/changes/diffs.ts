@@ -5,6 +5,7 @@ import { EMPTY_TREE } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";
 import { GitError, returnGitError } from "../git/git.ts";
+import { MIN_GIT_VERSION } from "../git/git-version.ts";
 import { commitsBetween, MAX_NAMED_PATHS, mergeBase, treeOf } from "../git/store-queries.ts";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { BaseRemotes, BranchBases } from "./branch-bases.ts";
@@ -89,7 +90,8 @@ export class Diffs {
     const earlier = await store.read(id);
     if (earlier === null) throw new GatewayError("NOT_FOUND", `The session has no checkpoint ${id}.`);
     const from = await withChanges(store, earlier.tree, await this.#baseOf(tenantId, session, store, earlier), base);
-    const warning = from === null ? "Changes of the base are included. Leaving them out requires git 2.38 or newer." : undefined;
+    const warning =
+      from === null ? `Changes of the base are included. Leaving them out requires git ${MIN_GIT_VERSION} or newer.` : undefined;
     return { store, from: from?.tree ?? earlier.tree, base, checkpoint, since: checkpoint.head, warnings: [...warnings, warning] };
   }
 

@@ -5,6 +5,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { EMPTY_TREE } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import { decodePath, expectSuccess, type Git, joinRecords, splitBytes } from "../git/git.ts";
+import { MIN_GIT_VERSION } from "../git/git-version.ts";
 import { MERGER, mergeBase } from "../git/store-queries.ts";
 import type { TreeChange } from "./tree-diff.ts";
 
@@ -43,7 +44,10 @@ export async function overlayTree(git: Git, index: string, tree: string, entries
 export async function mergeTree(git: Git, ours: string, theirs: string): Promise<MergedTree> {
   const result = await git.run(["merge-tree", "--write-tree", "-z", "--no-messages", "--allow-unrelated-histories", ours, theirs]);
   if (result.lines.some((line) => /^usage: |unknown rev --write-tree/.test(line))) {
-    throw new GatewayError("INVALID_STATE", "Merging requires git 2.38 or newer. Update it, or deliver the work as a branch.");
+    throw new GatewayError(
+      "INVALID_STATE",
+      `Merging requires git ${MIN_GIT_VERSION} or newer. Update it, or deliver the work as a branch.`,
+    );
   }
   const [tree, ...records] = splitBytes(result.output, "\0");
   if (result.exitCode !== 1 || tree === undefined) expectSuccess(result);

@@ -4,6 +4,7 @@ import type { Finding } from "../../../core/observability/finding.ts";
 import { recordedSettings } from "../open/local-gateway.ts";
 import { checkAgents } from "./check-agents.ts";
 import { checkDisk } from "./check-disk.ts";
+import { checkGit } from "./check-git.ts";
 import { checkRepositoryRoots, checkRooms } from "./check-paths.ts";
 import { checkPort } from "./check-port.ts";
 import { checkRateLimits } from "./check-rate-limits.ts";
@@ -39,7 +40,7 @@ async function examine(env: NodeJS.ProcessEnv): Promise<Finding[]> {
     checkIssuers(config),
     checkAudience(config),
     // A front runs no agents.
-    ...(config.role === "front" ? [] : [checkAgents(config, env), checkSandbox(config)]),
+    ...(config.role === "front" ? [] : [checkAgents(config, env), checkSandbox(config), checkGit(env)]),
     checkRateLimits(config),
     checkRooms(config.roomsFile),
     checkRepositoryRoots(config.repositoryRoots),

@@ -24,6 +24,7 @@ import { isFolderLocked } from "../../../core/storage/data-folder/folder-lock.ts
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { ownVersion } from "../../../core/util/own-version.ts";
 import { isWithin } from "../../../files/workspace/workspace-path.ts";
+import { gitProblem } from "../../../sessions/git/git-version.ts";
 import { tunnelWarning } from "../../../transports/http/origin-policy.ts";
 import { ownerKey } from "../../../transports/http/owner-gate.ts";
 import { EXIT_FAILURE, NEEDS_WSL } from "../../bootstrap.ts";
@@ -62,6 +63,8 @@ async function openRepository(folder: string, dataDir: string, flag: SandboxSwit
   }
   expectWritable(dataDir, { creates: true });
   const { environment, changed } = withoutProject(process.env, folder);
+  const ofGit = await gitProblem(environment);
+  if (ofGit !== null) print(ofGit);
   const mode = await applySwitch(dataDir, environment, flag);
   const { url, version, isNew } = await ensureGateway(dataDir, { ...environment, SANDBOX: mode });
   print(`${isNew ? "Started a gateway" : "A gateway runs"} at ${url}, with its data in ${dataDir}. Stop it with: diminuendo stop`);
