@@ -25,6 +25,9 @@ const TOOL_SETTINGS = [
   ...[".docker", ".config/containers", ".local/share/containers", ".kube", ".aws", ".azure", ".config/gcloud"],
 ];
 
+/** macOS finds the login keychain through `HOME`. Git, `gh` and Docker keep their logins in it, and so do some agents. */
+export const KEYCHAINS = "Library/Keychains";
+
 /** Symlink to the home in a sandbox of bubblewrap. npm masks the session's ID in the paths that it prints, as in `npm root -g`. */
 export const HOME_LINK = "/.diminuendo/home";
 
@@ -55,9 +58,10 @@ export async function linkTools(
   await writeHomeFile(home, ".gitconfig", settings);
 }
 
-/** Removes the symlinks of `linkTools`, and the use of `HOME_LINK`. */
+/** Removes the symlinks of `linkTools` and to `KEYCHAINS`, and the use of `HOME_LINK`. */
 export async function unlinkTools(home: string): Promise<void> {
-  for (const path of [...INSTALLATIONS, ...TOOL_SETTINGS]) await removeFromWorkspace(home, path, "link", "none").catch(nullIfOutside);
+  for (const path of [...INSTALLATIONS, ...TOOL_SETTINGS, KEYCHAINS])
+    await removeFromWorkspace(home, path, "link", "none").catch(nullIfOutside);
   const npmrc = await readHomeFile(home, ".npmrc");
   if (npmrc?.includes(HOME_LINK)) await writeHomeFile(home, ".npmrc", npmrc.replaceAll(HOME_LINK, "~"));
 }

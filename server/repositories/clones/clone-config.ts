@@ -94,7 +94,9 @@ export async function writeRefs(
 
 /** Whether a repository has only the configuration that the restore of a checkpoint gives to a new one. */
 export async function isUnconfigured(root: string): Promise<boolean> {
-  return /^\[core\]\n(\t(repositoryformatversion|filemode|bare|logallrefupdates) = \w+\n)+$/.test(await readConfig(root));
+  return /^\[core\]\n(\t(repositoryformatversion|filemode|bare|logallrefupdates|ignorecase|precomposeunicode) = \w+\n)+$/.test(
+    await readConfig(root),
+  );
 }
 
 /** Adds the author and the remotes to the configuration of a repository, unless it has a remote. */

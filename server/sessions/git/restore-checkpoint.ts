@@ -16,6 +16,7 @@ import {
   classifyFiles,
   fields,
   forgetOutdatedStats,
+  ignoredInCase,
   isBelow,
   joined,
   LARGE_FILES_MARK,
@@ -149,7 +150,10 @@ async function repair({ place: { workspace, mirror }, checkpoint }: Restore): Pr
   }
   const locks = checkpoint.branch === null ? [] : [`refs/heads/${checkpoint.branch}.lock`];
   for (const name of [...OBSTACLES, ...locks]) await removeTreeInside(workspace, `.git/${name}`);
-  for (const [path, content] of Object.entries({ ".git/HEAD": "ref: refs/heads/main\n", ".git/config": CONFIG })) {
+  // As `git init` does.
+  const ofCase = (await statWorkspaceEntry(workspace, ".GIT")) === null ? "" : "\tignorecase = true\n";
+  const config = CONFIG + ofCase + (process.platform === "darwin" ? "\tprecomposeunicode = true\n" : "");
+  for (const [path, content] of Object.entries({ ".git/HEAD": "ref: refs/heads/main\n", ".git/config": config })) {
     if ((await statWorkspaceEntry(workspace, path))?.isFile()) continue;
     await removeTreeInside(workspace, path);
     await writeWorkspaceFile(workspace, path, content);
@@ -190,7 +194,9 @@ async function restoreFiles(git: Git, restore: Restore): Promise<void> {
   await withWritableFolders(workspace, files.map(pathText), () => git.bytes(checkout, { input: joined(files), signal }));
   const removing = git.with({ GIT_INDEX_FILE: join(scratch, OWN_GIT, "removed") });
   for (let round = 1; ; round++) {
-    const untracked = await untrackedAfterRenames(git, workspace, signal);
+    const listed = await untrackedAfterRenames(git, workspace, signal);
+    const ignored = await ignoredInCase(git, workspace, listed, signal);
+    const untracked = listed.filter((path) => !ignored.has(path));
     const extra = [...(await classifyFiles(workspace, untracked)).stored.keys()].filter((path) => !kept.has(path) && !isBelow(kept, path));
     const rules = round < CLEANING_ROUNDS ? extra.filter((path) => /(^|\/)\.gitignore$/.test(path)) : [];
     if (extra.length === 0) return;

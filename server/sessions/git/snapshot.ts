@@ -1,6 +1,7 @@
 import { join, posix } from "node:path";
 import { pathText, toBytePath } from "../../core/util/byte-path.ts";
 import { namesIn } from "../../core/util/files.ts";
+import { foldCase } from "../../files/workspace/spellings.ts";
 import { removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { nullIfOutside, readInside, resolveInside, withFolder } from "../../files/workspace/workspace-path.ts";
 import { type Checkpoint, encodeCheckpoint, OBJECT_ID, type ReadPaths } from "./checkpoint.ts";
@@ -9,7 +10,7 @@ import { type Git, GitError } from "./git.ts";
 import { compareFiles, currentCopy, type IndexCopy, type IndexRequest, objectId, writeObject } from "./index-copy.ts";
 import { mergingCommits } from "./merge-state.ts";
 import { readHead } from "./read-head.ts";
-import { classifyFiles, fields, MAX_COPIED_BYTES, OWN_GIT, renamedInCase, updateIndex } from "./work-tree.ts";
+import { classifyFiles, fields, ignoredInCase, MAX_COPIED_BYTES, OWN_GIT, renamedInCase, updateIndex } from "./work-tree.ts";
 
 /** A checkpoint, and what the next one needs in order to read only the files that have changed since. */
 export interface Snapshot {
@@ -64,7 +65,11 @@ export async function snapshot(request: SnapshotRequest, git: Git): Promise<Snap
     changes.delete(`${path}/`);
     changes.set(path, "U");
   }
-  for (const path of await renamedInCase(git, workspace, pathsOf(/\?/), signal)) changes.set(path, "D");
+  const renamed = await renamedInCase(git, workspace, pathsOf(/\?/), signal);
+  for (const path of renamed) changes.set(path, "D");
+  const tracked = new Set(renamed.map((path) => foldCase(pathText(path))));
+  const added = pathsOf(/\?/).filter((path) => !tracked.has(foldCase(pathText(path))));
+  for (const path of await ignoredInCase(git, workspace, added, signal)) changes.set(path, "!");
   const { stored, special, skipped } = await classifyFiles(workspace, [...pathsOf(/[^D?!]/), ...pathsOf(/\?/)]);
   const stamps = new Map([...[...pathsOf(/D/), ...special].map((path) => [path, DELETED] as const), ...stored]);
   const same = unchangedPaths(earlier?.stamps ?? new Map(), stamps);

@@ -10,7 +10,7 @@ import { foldCase, Spellings } from "../../files/workspace/spellings.ts";
 import { statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { nullIfOutside, readInside, withFolder } from "../../files/workspace/workspace-path.ts";
 import { configText, linkKeys, NO_DRIVERS } from "./drivers.ts";
-import { Git, joinRecords, splitBytes } from "./git.ts";
+import { expectSuccess, Git, joinRecords, splitBytes } from "./git.ts";
 import type { GitPlace } from "./git-sandboxes.ts";
 
 /* Paths from git are bytes in any encoding. Here they are strings with one character for each byte. */
@@ -47,7 +47,8 @@ const written = new WeakMap<GitPlace, string>();
 export async function openWorkTree(place: GitPlace): Promise<Git> {
   const { sandbox, workspace, scratch, ignoreRules = "", drivers = NO_DRIVERS } = place;
   const attributesFile = { key: "core.attributesFile", value: join(scratch, OWN_GIT, "attributes") };
-  const settings = [attributesFile, ...drivers.settings.filter(({ key }) => !/^filter\..*\.required$/s.test(key))];
+  const precomposing = { key: "core.precomposeUnicode", value: String((await nameSettings(workspace)).precomposes) };
+  const settings = [attributesFile, precomposing, ...drivers.settings.filter(({ key }) => !/^filter\..*\.required$/s.test(key))];
   const copied = async (path: string) =>
     (await readInside(workspace, `.git/${path}`, MAX_COPIED_BYTES).catch(nullIfOutside)) ?? Buffer.alloc(0);
   const files = {
@@ -69,6 +70,28 @@ export async function openWorkTree(place: GitPlace): Promise<Git> {
     written.set(place, text);
   }
   return new Git(sandbox, workspace, { GIT_DIR: join(scratch, OWN_GIT), GIT_WORK_TREE: workspace, GIT_LITERAL_PATHSPECS: "1" });
+}
+
+/**
+ * Returns how the git of a workspace compares file names. `git init` sets both on macOS. Without `core.precomposeUnicode`, which other
+ * systems ignore, a tracked file whose accents are decomposed on the disk would also count as untracked.
+ */
+async function nameSettings(workspace: string): Promise<{ precomposes: boolean; ignoresCase: boolean }> {
+  const config = String(await readInside(workspace, ".git/config", LIMITS.fileBytes).catch(() => null));
+  return { precomposes: !/^\s*precomposeunicode\s*=\s*false/im.test(config), ignoresCase: /^\s*ignorecase\s*=\s*true/im.test(config) };
+}
+
+/**
+ * Returns the untracked files that the workspace's git ignores because of `core.ignoreCase`, such as `Prod.ENV` under the rule `*.env`.
+ * The gateway's git lacks that setting, because it would hide a rename that changes only the case.
+ */
+export async function ignoredInCase(git: Git, workspace: string, untracked: readonly string[], signal: AbortSignal): Promise<Set<string>> {
+  if (untracked.length === 0 || !(await nameSettings(workspace)).ignoresCase) return new Set();
+  // The command rejects literal pathspecs. With the prefix, a name that starts with a colon is literal too.
+  const call = { input: joined(untracked.map((path) => `./${path}`)), environment: { GIT_LITERAL_PATHSPECS: "0" }, signal };
+  const { output, ...exit } = await git.run(["-c", "core.ignoreCase=true", "check-ignore", "--no-index", "-z", "--stdin"], call);
+  if (exit.exitCode !== 1) expectSuccess(exit);
+  return new Set(fields(output).map((path) => path.slice("./".length)));
 }
 
 /** Returns the settings of Git LFS for a clone that uses it. Content comes only from the clone: the URL keeps git-lfs from any server. */

@@ -1,10 +1,11 @@
 import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { readStoredSession } from "../../agents/acp/session/agent-memory.ts";
 import { copyConversations } from "../../agents/home/conversation-files.ts";
 import { removeFromHome } from "../../agents/home/home-files.ts";
 import type { HomePlan } from "../../agents/home/home-plan.ts";
-import { linkTools, unlinkTools } from "../../agents/home/home-tools.ts";
+import { KEYCHAINS, linkInHome, linkTools, unlinkTools } from "../../agents/home/home-tools.ts";
 import { createLinkedParts, linkCache, setPnpmStore, unlinkCache } from "../../agents/home/package-caches.ts";
 import { copySettings, copySignInFields } from "../../agents/home/settings-files.ts";
 import type { Isolation } from "../../agents/process/isolation.ts";
@@ -26,6 +27,8 @@ export interface HomePreparation {
   readonly cache: string;
   readonly isolation: Isolation | undefined;
   readonly gatewayHome: string;
+  /** Whether the session may use the keychains in `gatewayHome`. */
+  readonly hasKeychains?: boolean;
   /** The gateway's environment. */
   readonly env: Readonly<NodeJS.ProcessEnv>;
   /** Receives what fails in the home. That must not prevent the start, because the session's own programs can cause it. */
@@ -78,12 +81,14 @@ export async function prepareHomeForTerminal({ plan, ...preparation }: HomePrepa
 
 /** Returns the new value of `HomeRecord.links`. */
 async function updateLinks(preparation: HomePreparation, before: HomeRecord | null): Promise<string> {
-  const { layout, sessionId, cache, isolation, gatewayHome, env, warn } = preparation;
-  const [home, links] = [layout.home(sessionId), JSON.stringify([isolation !== undefined, gatewayHome, cache, LINKS_VERSION])];
+  const { layout, sessionId, cache, isolation, gatewayHome, hasKeychains, env, warn } = preparation;
+  const situation = [isolation !== undefined, gatewayHome, cache, ...(hasKeychains ? [KEYCHAINS] : []), LINKS_VERSION];
+  const [home, links] = [layout.home(sessionId), JSON.stringify(situation)];
   const isChanged = before?.links !== links;
   if (isChanged && before !== null) await Promise.all([unlinkTools(home).catch(warn), unlinkCache(home).catch(warn)]);
   await Promise.all([
     isChanged && linkTools(home, gatewayHome, isolation, env).catch(warn),
+    isChanged && hasKeychains && linkInHome(home, KEYCHAINS, join(gatewayHome, KEYCHAINS)).catch(warn),
     // Each time, because caches are removed from homes and by their limit.
     linkCache(home, cache).catch(warn),
     createLinkedParts(cache).catch(warn),

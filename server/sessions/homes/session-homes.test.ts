@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { pino } from "pino";
@@ -56,3 +57,26 @@ test.each([
     expect(await readHomeFile(folder, path)).toBe(original);
   },
 );
+
+test("only the developer's sessions without a sandbox and a stored sign-in find the keychains of macOS", async () => {
+  const [layout, workspace, HOME] = [
+    new Layout(await folderWith()),
+    await folderWith(),
+    await folderWith({ "Library/Keychains/login": "" }),
+  ];
+  const homes = new SessionHomes({
+    ...{ layout, developerTenant: "dev", now: Date.now, env: { HOME }, logger: pino({ enabled: false }) },
+    catalogue: new AgentCatalogue({ coder: { runtime: "acp", command: "codex-acp", credentials: ["OPENAI_API_KEY"] } }),
+  });
+  const finds = async (tenantId: string, earlier: object = {}) => {
+    const starting = { tenantId, session: { id: "one", agentType: "coder", source: null }, workspace } as StartingSession;
+    await homes.provide(starting, { ...NO_LAUNCH_SETTINGS, ...earlier });
+    return existsSync(join(layout.home("one"), "Library/Keychains/login"));
+  };
+  for (const [tenantId, earlier] of [
+    ["acme", {}],
+    ["dev", { isolation }],
+    ["dev", { signInFolder: workspace }],
+  ] as const)
+    expect([await finds("dev"), await finds(tenantId, earlier)]).toEqual([true, false]);
+});

@@ -17,6 +17,7 @@ import {
   withoutSettingsFolders,
 } from "../../agents/home/home-plan.ts";
 import { findHomeSources, formerAgentFolders } from "../../agents/home/home-sources.ts";
+import { KEYCHAINS } from "../../agents/home/home-tools.ts";
 import { cacheEnvironment, PackageCaches } from "../../agents/home/package-caches.ts";
 import { findPackageMirrors, NO_MIRRORS, type PackageMirrors } from "../../agents/home/package-mirrors.ts";
 import { shareSignIn } from "../../agents/home/shared-sign-ins.ts";
@@ -90,7 +91,8 @@ export class SessionHomes {
     const settings = [...ofAgent, ...mirrors.files];
     const readable = [...setup.readable, ...mirrors.readable];
     const preparation = { layout, sessionId: session.id, plan: { ...plan, settings }, setup, cache, isolation, gatewayHome, env, warn };
-    if (deletesIn === undefined) await (starting.isTerminal ? prepareHomeForTerminal : prepareHome)(preparation);
+    const hasKeychains = this.#hasKeychains(starting, earlier);
+    if (deletesIn === undefined) await (starting.isTerminal ? prepareHomeForTerminal : prepareHome)({ ...preparation, hasKeychains });
     const shared = outermostFolders(plan.sharedFolders, ofEntries);
     if (isolation !== undefined) for (const folder of shared) await mkdir(folder, { recursive: true }).catch(warn);
     else if (shared.length > 0) this.#reportSharedFolder(session.agentType);
@@ -216,6 +218,12 @@ export class SessionHomes {
   #isDeveloper({ tenantId, deletesIn }: StartingSession, { tenantLimits }: AgentLaunchSettings): boolean {
     const { developerTenant, env } = this.#options;
     return tenantId === developerTenant && (tenantLimits === undefined || isOwnMachine(env)) && deletesIn === undefined;
+  }
+
+  /** With a stored sign-in there are none: the agent would prefer the sign-in of the keychain, and overwrite it. A key takes precedence. */
+  #hasKeychains(starting: StartingSession, earlier: AgentLaunchSettings): boolean {
+    if (earlier.isolation !== undefined || earlier.signInFolder !== undefined) return false;
+    return this.#isDeveloper(starting, earlier) && existsSync(join(this.#gatewayHome, KEYCHAINS));
   }
 
   #own(entry: AgentConfig): Environment {

@@ -17,6 +17,7 @@ const HARMLESS: ReadonlyMap<string, RegExp> = new Map([
   ["core.filemode", ANY],
   ["core.logallrefupdates", ANY],
   ["core.autocrlf", ANY],
+  ["core.precomposeunicode", ANY],
   ["extensions.objectformat", ANY],
   ["user.name", ANY],
   ["user.email", ANY],
