@@ -5769,7 +5769,7 @@ type Repository struct {
 	//   - A push fails if the folder sets `core.sshCommand`, a credential helper, a proxy or a URL rewrite, because it could reach another server or use another account. The same holds for a remote that needs a helper such as `ext::`, or whose path is relative or inside the folder.
 	//   - A commit, a push or an update fails if one of its hooks was left out, unless the request has `skipHooks`.
 	//   - Signing fails if the folder names a signing program, unless the request has `skipSigning`.
-	//   - A delivery by `merge` or `apply` fails if settings other than aliases and `core.hooksPath` were left out. A branch can still be delivered.
+	//   - A delivery by `merge` or `apply` fails if settings other than aliases, `hook.*` and `core.hooksPath` were left out. A branch can still be delivered.
 	IsTrusted *bool `json:"isTrusted,omitzero"`
 	// Versions of pull requests that people have accepted, newest first.
 	AcceptedVersions []string `json:"acceptedVersions,omitzero"`

@@ -43,6 +43,7 @@ const CONDA_FORGE = {
   KUBERNETES: { packages: ["kubernetes-server=1.34", "kubernetes-client=1.34", "etcd"], path: "bin", mention: /"KUBERNETES"/ },
   GITEA: { packages: ["gitea"], path: "bin/gitea", mention: /gitea/i },
   POSTGRES_WITH_PGVECTOR: { packages: ["postgresql", "pgvector"], path: "bin", mention: /pgvector/i },
+  RECENT_GIT: { packages: ["git>=2.55"], path: "bin", mention: /RECENT_GIT/ },
   ACTIONLINT: { packages: ["actionlint"], path: "bin/actionlint", mention: /ACTIONLINT/ },
   STATICCHECK: { packages: ["staticcheck=2026.1"], path: "bin/staticcheck", mention: /STATICCHECK/ },
 };

@@ -45,6 +45,7 @@ const CHECKS = {
   DOCKER_COMPOSE: () => isSet("DOCKER_COMPOSE"),
   KUBERNETES: () => isSet("KUBERNETES"),
   PYTHON_ENVIRONMENT: () => isSet("PYTHON_ENVIRONMENT"),
+  RECENT_GIT: () => isSet("RECENT_GIT"),
   GITEA: () => isSet("GITEA"),
   TYPE_IS: () => isSet("TYPE_IS"),
   POSTGRES_WITH_PGVECTOR: () => isSet("POSTGRES_WITH_PGVECTOR"),

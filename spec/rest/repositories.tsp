@@ -90,8 +90,8 @@ model Repository {
    *   the folder.
    * - A commit, a push or an update fails if one of its hooks was left out, unless the request has `skipHooks`.
    * - Signing fails if the folder names a signing program, unless the request has `skipSigning`.
-   * - A delivery by `merge` or `apply` fails if settings other than aliases and `core.hooksPath` were left out. A branch can still be
-   *   delivered.
+   * - A delivery by `merge` or `apply` fails if settings other than aliases, `hook.*` and `core.hooksPath` were left out. A branch can
+   *   still be delivered.
    */
   isTrusted?: boolean;
 

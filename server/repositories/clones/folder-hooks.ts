@@ -1,14 +1,17 @@
 import type { Stats } from "node:fs";
 import { lstat, readdir, readFile, readlink, realpath, stat, symlink } from "node:fs/promises";
+import { homedir } from "node:os";
 import { dirname, join, relative, resolve } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { shellQuoted } from "../../../packages/text-files/shell-words.ts";
 import { excludeFiles } from "../../files/workspace/git-exclusions.ts";
 import { PERMISSIONS, removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { isWithin, nullIfOutside, readInside, withEntry } from "../../files/workspace/workspace-path.ts";
+import { runsConfiguredHooks } from "../../sessions/git/configured-hooks.ts";
 import { splitRecords } from "../../sessions/git/git.ts";
 import { isBelow } from "../../sessions/git/work-tree.ts";
 import { folderGit } from "../folders/folder-git.ts";
-import { userGit, workingPath } from "../folders/user-git.ts";
+import { type Setting, userGit, workingPath } from "../folders/user-git.ts";
 import { abbreviatedPaths } from "../git-commands.ts";
 import { CONVENTIONS } from "./clone-config.ts";
 
@@ -26,6 +29,9 @@ export interface ConventionsTarget {
 const MANAGER_FILES = /^(\.pre-commit-config\.yaml$|\.?lefthook(\.|-local))/;
 /** Maximum depth of folders among hooks. A symlink can lead to a folder above it. */
 const MAX_DEPTH = 3;
+/** The first word of a command, if that is a plain or quoted path. */
+const PROGRAM_PATH =
+  /^\s*(?:(?<quote>["'])(?<quoted>(?:\$HOME)?[^"'$`]*\/[^"'$`]+)\k<quote>|(?<plain>(?:~|\$HOME)?[\w.@+/-]*\/[\w.@+-]+))(?=\s|$)/;
 /** File of a clone with the paths of the hooks that its folder had when they were last copied. */
 const COPIED = `${CONVENTIONS}/copied-hooks`;
 
@@ -56,6 +62,44 @@ export async function copyHooks(
   }
   await removeFormerHooks(target.root, copy.found);
   return { hooksPath, notes: await copy.finish() };
+}
+
+/**
+ * Returns the settings of a folder's configured hooks for a clone, or for a sandbox on the folder. Copies the scripts that their commands
+ * start with, if git would not find them there.
+ *
+ * @param settings those that git may use
+ */
+export async function hookSettings(
+  folder: string,
+  settings: readonly Setting[],
+  target: ConventionsTarget,
+): Promise<Pick<Setting, "key" | "value">[]> {
+  const hooks = settings.filter(({ key }) => key.startsWith("hook."));
+  if (hooks.length === 0 || !(await runsConfiguredHooks())) return [];
+  const [copy, isInPlace] = [new HooksCopy([folder], target), target.workspace === folder];
+  const placed = async ({ key, value, file, isLocal }: Setting): Promise<string> => {
+    const match = key.endsWith(".command") ? PROGRAM_PATH.exec(value) : null;
+    const named = match?.groups?.["quoted"] ?? match?.groups?.["plain"];
+    if (match === null || named === undefined) return value;
+    const [source, rest] = [resolve(folder, named.replace(/^(~|\$HOME)(?=\/)/, homedir)), value.slice(match[0].length)];
+    // In place, the agent could have written a setting or a symlink, and so name any of the user's files.
+    if (isInPlace && (isLocal || [source, resolve(folder, file)].some((path) => isWithin(folder, path)))) return value;
+    const working = copy.inClone(source);
+    if (working !== null) return shellQuoted(`./${working}`) + rest;
+    if (!(await stat(source).catch(nullIfFailed))?.isFile()) return value;
+    if (!target.isIsolated) return shellQuoted(source) + rest;
+    const path = `${CONVENTIONS}/commands${source}`;
+    await copy.add(source, path);
+    // The original comes first, because it may need the files beside it.
+    const lent = join(isInPlace ? target.root : target.workspace, path);
+    return `"$(command -v ${shellQuoted(source)} || printf %s ${shellQuoted(lent)})"${rest}`;
+  };
+  const carried: Pick<Setting, "key" | "value">[] = [];
+  for (const setting of hooks) carried.push({ key: setting.key, value: await placed(setting) });
+  // A hook whose script was left out fails, and names it.
+  if (!isInPlace) await copy.finish();
+  return carried;
 }
 
 /** Removes the hooks from a clone that its folder no longer has. @param found the paths of those that it has */
@@ -132,7 +176,7 @@ class HooksCopy {
     if (link !== null && !isIsolated && !isWithin(dirname(source), link)) return this.#link(path, link, facts);
     const present = await statWorkspaceEntry(root, path);
     if (present?.isFile() && present.mtimeMs >= facts.ctimeMs) return;
-    await this.#write(path, facts, () => readFile(source));
+    await this.#write(path, facts, () => readFile(source).then((content) => (isIsolated ? requiringLefthook(content) : content)));
   }
 
   /** Copies the untracked working files that the hooks need, such as `.husky/_`. Returns sentences about what the clone lacks. */
@@ -177,6 +221,12 @@ class HooksCopy {
     await removeTreeInside(root, path);
     await withEntry(root, path, { follows: "none", createsFolders: true }, ({ location }) => symlink(destination, location));
   }
+}
+
+/** Makes a hook of lefthook fail if the sandbox lacks that program. Otherwise it succeeds without any check. Pure. */
+function requiringLefthook(content: Buffer): Buffer {
+  const failing = '$&; echo "Install it with the set-up command of the repository, so that the sandbox has it."; exit 1';
+  return Buffer.from(content.toString("latin1").replace(/echo "Can't find lefthook in PATH"$/m, failing), "latin1");
 }
 
 /** Like git, skips a hook that cannot be read. */

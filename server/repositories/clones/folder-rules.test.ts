@@ -52,6 +52,14 @@ test("a clone gets the path of the hooks once it has them, and until then names 
   expect([await readConfig(clone), await missingHooks(folder, clone)]).toEqual(["[core]\n\thooksPath = hooks\n", []]);
 });
 
+test("in a sandbox, a hook of lefthook fails if that program is missing", async () => {
+  const folder = await createRepository();
+  const root = join(folder, "../clone");
+  await sh(folder, `mkdir -p ../clone/.git .git/hooks; echo "echo \\"Can't find lefthook in PATH\\"" > .git/hooks/pre-commit`);
+  await copyConventions({ location: folder }, { root, workspace: root, isIsolated: true, signal: new AbortController().signal });
+  expect(await sh(root, "sh .git/hooks/pre-commit || echo failed")).toMatch(/set-up command.*failed$/s);
+});
+
 test("a sandbox in the folder gets global hooks, but no files that the folder's own settings name", async () => {
   const workspace = await createRepository({ check: "working" });
   const [root, hooks] = [join(workspace, "../scratch"), join(workspace, "../hooks")];

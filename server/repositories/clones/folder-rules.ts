@@ -5,13 +5,14 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { prependExclusions } from "../../files/workspace/git-exclusions.ts";
 import { statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { nullIfOutside, readInside } from "../../files/workspace/workspace-path.ts";
+import { hookEvents, runsConfiguredHooks } from "../../sessions/git/configured-hooks.ts";
 import { nullIfGitFails } from "../failures.ts";
 import { type Folder, hasConsent } from "../folders/consent.ts";
 import { settingsOf, unacceptedHooks } from "../folders/folder-programs.ts";
-import { commonGitFolder, folderHooksPath, type Setting, settingPath, userGit, workingPath } from "../folders/user-git.ts";
+import { commonGitFolder, folderHooksPath, folderSettings, type Setting, settingPath, userGit, workingPath } from "../folders/user-git.ts";
 import { readConfig, textOrNull } from "../git-commands.ts";
 import { addSections, CONVENTIONS, writeConventions } from "./clone-config.ts";
-import { type ConventionsTarget, copyHooks } from "./folder-hooks.ts";
+import { type ConventionsTarget, copyHooks, hookSettings } from "./folder-hooks.ts";
 
 /** Hooks that can reject a commit. */
 const COMMIT_HOOKS = ["pre-commit", "commit-msg"];
@@ -46,6 +47,7 @@ export async function copyConventions(source: Folder, target: ConventionsTarget)
     common === null ? { hooksPath: null, notes: [] } : await copyHooks(folder, { common, configured, only }, target);
   const ownAttributes = common && join(common, "info/attributes");
   const settings = [{ key: "commit.gpgsign", value: "false" }, ...carriedSettings(found, isIsolated)];
+  settings.push(...(await hookSettings(folder, found, target)));
   if (hooksPath !== null) settings.push({ key: "core.hooksPath", value: hooksPath });
   for (const [key, file] of Object.entries({ "commit.template": template, "core.attributesFile": attributes ?? usualFile("attributes") })) {
     const content = await readRules(folder, file);
@@ -76,9 +78,11 @@ export async function copyHooksPath(folder: Folder, clone: string): Promise<void
 /** Returns a note if a folder checks its commits with hooks that a new clone lacks. */
 export async function missingHooks(folder: string, clone: string): Promise<string[]> {
   const path = await textOrNull(userGit(folder, []), ["rev-parse", "--git-path", "hooks"]);
-  if (path === null || (await namesHooks(clone))) return [];
+  if (path === null) return [];
+  const lacksFiles = !(await namesHooks(clone));
+  const configured = (await runsConfiguredHooks()) ? [...hookEvents(await folderSettings(folder)).values()].flat() : [];
   const checks = await Promise.allSettled(COMMIT_HOOKS.map((name) => access(resolve(folder, path, name), constants.X_OK)));
-  const names = COMMIT_HOOKS.filter((_, index) => checks[index]?.status === "fulfilled");
+  const names = COMMIT_HOOKS.filter((name, index) => configured.includes(name) || (lacksFiles && checks[index]?.status === "fulfilled"));
   if (names.length === 0) return [];
   return [`Commits of this session skip the folder's untracked hooks: ${names.join(", ")}. A set-up command can install them.`];
 }

@@ -77,8 +77,7 @@ export class CommitsOperations implements rest.SessionCommitsOperations<SessionC
     const folder = remote.location;
     const receipt = await reportingGitErrors(async () => {
       // Git works in the folder itself. To write files it runs filters, and that of Git LFS may log in.
-      const used = (body.how ?? "branch") === "branch" ? /^hook\./ : /^(?!alias\.|core\.hookspath$)/;
-      await expectAccepted(remote, (key) => used.test(key));
+      if ((body.how ?? "branch") !== "branch") await expectAccepted(remote, (key) => !/^(alias\.|hook\.|core\.hookspath$)/.test(key));
       const conventions = body.how === "apply" ? null : await this.#conventions.of(call.membership.tenantId, session, body);
       return this.#delivery.deliver(body, { folder, branch, author: await this.#authorOf(call, folder), conventions }, call);
     });

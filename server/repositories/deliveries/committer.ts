@@ -61,7 +61,7 @@ export class Committer {
     const plan = { ...trees, store: store.git, head: before.head, message, author, runsHooks, isOfUser: conventions !== null };
     if (runsHooks) await this.#parts.git.rebuild(session);
     const committing = sandboxes.useForHooks(tenantId, session.record, async (place) =>
-      commitInWorkspace(place, plan, await conventions?.hooksPathIn(place)),
+      commitInWorkspace(place, plan, await conventions?.hookSettingsIn(place)),
     );
     const [outcome] = await Promise.allSettled([committing]);
     // Hooks may have changed files, also if they have rejected the commit.

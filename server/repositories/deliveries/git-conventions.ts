@@ -11,6 +11,7 @@ import { isWithin, readInside } from "../../files/workspace/workspace-path.ts";
 import type { LaunchSettingsSource } from "../../sessions/agent/launch-settings.ts";
 import type { Checkpoint } from "../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
+import { hookEvents, runsConfiguredHooks } from "../../sessions/git/configured-hooks.ts";
 import { Git, GitError, OUTSIDE } from "../../sessions/git/git.ts";
 import type { GitPlace } from "../../sessions/git/git-sandboxes.ts";
 import { existingMirror, NAMESPACES } from "../../sessions/git/session-base.ts";
@@ -19,12 +20,12 @@ import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import { isUntrusted } from "../../sessions/session-kinds.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
-import { lendHooks } from "../clones/folder-hooks.ts";
+import { hookSettings, lendHooks } from "../clones/folder-hooks.ts";
 import { copyConventions, copyHooksPath } from "../clones/folder-rules.ts";
 import type { Folder } from "../folders/consent.ts";
 import { folderGit } from "../folders/folder-git.ts";
 import { HOW_TO_ACCEPT, settingsOf, unacceptedHooks, unacceptedMessage } from "../folders/folder-programs.ts";
-import { asUser, folderAuthor, isEnabled, runScript, userGit } from "../folders/user-git.ts";
+import { asUser, folderAuthor, folderSettings, isEnabled, runScript, userGit } from "../folders/user-git.ts";
 import { abbreviatedPaths, copyAs, passiveGit, textOrNull } from "../git-commands.ts";
 import { NO_COMMIT } from "../remotes/proxy/ref-updates.ts";
 import type { Remotes } from "../remotes/remotes.ts";
@@ -54,6 +55,8 @@ interface Situation {
   readonly hasLostSandbox: boolean;
   /** Keys of the folder's settings, and paths of its hooks, that wait for consent. */
   readonly withheld: readonly string[];
+  /** See `hookEvents`. Includes the hooks that wait for consent, and none if git does not know configured hooks. */
+  readonly configured: ReadonlyMap<string, readonly string[]>;
 }
 
 /** Instruction for an agent that cannot reach the user's key. */
@@ -80,8 +83,9 @@ export class GitConventions {
     const folder = source.location;
     const { usable: settings } = await settingsOf(source).catch(() => ({ usable: [] }));
     if (session.inPlaceFolder === null) return isEnabled(settings, "commit.gpgsign") ? { instructions: SIGNED_LATER } : {};
-    const hooks = settings.findLast(({ key }) => key === "core.hookspath");
-    return hooks === undefined || isWithin(folder, resolve(folder, hooks.file)) ? {} : { instructions: NO_GLOBAL_HOOKS };
+    const configured = (await runsConfiguredHooks()) ? settings.filter(({ key }) => /^hook\..+\.event$/.test(key)) : [];
+    const hooks = [...settings.filter(({ key }) => key === "core.hookspath").slice(-1), ...configured];
+    return hooks.every(({ file }) => isWithin(folder, resolve(folder, file))) ? {} : { instructions: NO_GLOBAL_HOOKS };
   };
 
   /** Returns the conventions for a request; null if the session has no folder of the user. @throws GitError, GatewayError */
@@ -105,6 +109,9 @@ export class GitConventions {
     const runsHooks = !skipHooks && (await mayRunHooks(this.#options, tenantId, record.agentType));
     const store = await git.checkpoints.storeOf(tenantId, record);
     const hasLostSandbox = !isIsolated && (await wasIsolated(storage.layout, record.id));
+    // A reset that waits for consent must not hide the events of a global hook.
+    const events = hookEvents([...settings.usable, ...settings.withheld.filter(({ value }) => value !== "")]);
+    const configured = events.size > 0 && (await runsConfiguredHooks()) ? events : new Map();
     return new SessionConventions(this.#options, {
       tenantId,
       session,
@@ -115,6 +122,7 @@ export class GitConventions {
       isIsolated,
       hasLostSandbox,
       withheld,
+      configured,
     });
   }
 
@@ -159,25 +167,29 @@ export class SessionConventions {
    * @param name a part of the names of its hooks
    */
   checkHooks(name = "commit"): void {
-    const { runsHooks, hasLostSandbox, withheld } = this.#situation;
+    const { runsHooks, hasLostSandbox, withheld, configured } = this.#situation;
     if (!runsHooks) return;
-    const hooks = withheld.filter((one) => /^(core\.hookspath$|hook\.)/.test(one) || (one.startsWith(".git/") && one.includes(name)));
+    const eventsOf = (one: string) => (one.startsWith(".git/") ? [one] : (configured.get(one.replace(/\.\w+$/, "")) ?? []));
+    const hooks = withheld.filter((one) => one === "core.hookspath" || eventsOf(one).some((event) => event.includes(name)));
     if (hooks.length > 0) throw new HookOutput().rejection(unacceptedMessage(hooks));
     if (!hasLostSandbox) return;
     const cause = "The agent has last worked in a sandbox, and hooks that it could have written would now run without one.";
     throw new HookOutput().rejection(`${cause} Turn the sandbox on, or let the agent continue without it first.`);
   }
 
-  /** Returns `core.hooksPath` for a commit in a sandbox on the folder itself, which lacks the user's settings; else null. */
-  async hooksPathIn(place: GitPlace): Promise<string | null> {
+  /** Returns the settings of hooks, as `KEY=VALUE`, for a commit in a sandbox on the folder itself, which lacks the user's; else none. */
+  async hookSettingsIn(place: GitPlace): Promise<string[]> {
     const { session, runsHooks } = this.#situation;
     const { scratch: root, workspace, isIsolated } = place;
-    if (!runsHooks || !isIsolated || session.record.inPlaceFolder === null) return null;
+    if (!runsHooks || !isIsolated || session.record.inPlaceFolder === null) return [];
     const signal = AbortSignal.timeout(LIMITS.checkpointTimeout);
-    const { hooksPath, omitted } = await lendHooks({ root, workspace, isIsolated, signal });
-    if (omitted.length === 0) return hooksPath;
+    const target = { root, workspace, isIsolated, signal };
+    const { hooksPath, omitted } = await lendHooks(target);
+    const configured = await hookSettings(workspace, await folderSettings(workspace), target);
+    const settings = [...configured.map(({ key, value }) => `${key}=${value}`), ...(hooksPath ? [`core.hooksPath=${hooksPath}`] : [])];
+    if (omitted.length === 0) return settings;
     const [first = ""] = omitted;
-    if (hooksPath === first && (await runScript(hookGit(place, true), 'test -d "$1"', [first], { signal })).exitCode === 0) return first;
+    if (hooksPath === first && (await runScript(hookGit(place, true), 'test -d "$1"', [first], { signal })).exitCode === 0) return settings;
     throw new HookOutput().rejection(safeMessage(`These hooks cannot run in the sandbox: ${abbreviatedPaths(omitted)}.`));
   }
 
@@ -270,10 +282,11 @@ export class SessionConventions {
 
   /** Runs `post-merge` in the folder, unless consent is missing or the work comes from a sandbox. Returns a warning if it has failed or was left out. */
   async finishMerge(): Promise<string | undefined> {
-    const { folder, runsHooks, isIsolated, hasLostSandbox, withheld } = this.#situation;
+    const { folder, runsHooks, isIsolated, hasLostSandbox, withheld, configured } = this.#situation;
     const path = await textOrNull(userGit(folder, []), ["rev-parse", "--git-path", "hooks/post-merge"]);
     const exists = path !== null && (await access(resolve(folder, path), constants.X_OK).catch(() => false)) !== false;
-    if (!exists || !runsHooks) return undefined;
+    const isConfigured = [...configured.values()].flat().includes("post-merge");
+    if (!(exists || isConfigured) || !runsHooks) return undefined;
     // In the folder itself, even a global hook could use any of them.
     if (withheld.length > 0)
       return `The hook post-merge did not run, because the folder has unaccepted settings or hooks. ${HOW_TO_ACCEPT}`;

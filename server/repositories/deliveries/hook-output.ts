@@ -3,14 +3,18 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { currentProgress, reportStep } from "../../core/request/progress.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { withoutEscapes } from "../../core/util/text.ts";
+import { runsConfiguredHooks } from "../../sessions/git/configured-hooks.ts";
 import type { Git, GitCall } from "../../sessions/git/git.ts";
 import { runScript } from "../folders/user-git.ts";
 
 /** Number of last lines of the hooks' output that an error contains. */
 const SHOWN_LINES = 50;
-/** Runs the hook `$1` if there is one. `git hook run` passes standard input only from version 2.40 on. */
-const RUN_HOOK =
+/** Runs the file of the hook `$1` if there is one. `git hook run` passes standard input only from version 2.40 on. */
+const RUN_FILE =
   'hook=$(git rev-parse --path-format=absolute --git-path hooks)/$1 || return; shift; test -x "$hook" || return 0; "$hook" "$@" >&2';
+/** Runs the configured hooks of the event `$1`, and its file. Each of them reads the input from its start. */
+const RUN_ALL = `input=$(mktemp) || return; trap 'rm -f "$input"' EXIT; event=$1; shift
+  cat >"$input" && git hook run --ignore-missing --to-stdin="$input" "$event" -- "$@" >&2`;
 
 /** Keeps the end of what hooks print, and reports it as the progress of the request. */
 export class HookOutput {
@@ -40,16 +44,17 @@ export class HookOutput {
 }
 
 /**
- * Runs a hook of a repository, if it has that.
+ * Runs the hooks that a repository has for an event.
  *
- * @param hook its name and arguments
+ * @param hook the name of the event and arguments
  * @throws GatewayError INVALID_STATE if it fails
  */
 export async function runHook(git: Git, hook: readonly string[], output: HookOutput, { input, signal: stop }: GitCall = {}): Promise<void> {
   reportStep(`Running the hook ${hook[0]}`);
   const limit = AbortSignal.timeout(LIMITS.commitTimeout);
   const signal = stop === undefined ? limit : AbortSignal.any([limit, stop]);
-  const { exitCode } = await runScript(git, RUN_HOOK, hook, { input, signal, onLine: output.add }).catch((error: unknown) => {
+  const script = (await runsConfiguredHooks()) ? RUN_ALL : RUN_FILE;
+  const { exitCode } = await runScript(git, script, hook, { input, signal, onLine: output.add }).catch((error: unknown) => {
     throw limit.aborted ? output.rejection(`The hook ${hook[0]} took longer than ${LIMITS.commitTimeout / 60_000} minutes.`) : error;
   });
   if (exitCode !== 0) throw output.rejection(`The hook ${hook[0]} has failed.`);

@@ -51,11 +51,11 @@ export function hookGit({ sandbox, workspace, isIsolated, hookEnvironment }: Git
 /**
  * Commits a tree of the store in a workspace. The commit has its own index, so the workspace's index is unchanged if it fails.
  *
- * @param hooksPath replaces `core.hooksPath` of the workspace
+ * @param hookSettings settings for hooks, as `KEY=VALUE`. They take precedence over those of the workspace
  * @throws GatewayError CONFLICT, INVALID_STATE
  * @throws GitError
  */
-export async function commitInWorkspace(place: GitPlace, plan: PlannedCommit, hooksPath?: string | null): Promise<void> {
+export async function commitInWorkspace(place: GitPlace, plan: PlannedCommit, hookSettings: readonly string[] = []): Promise<void> {
   const { sandbox, workspace, scratch, reports } = place;
   const { store, head, headTree, tree, index } = plan;
   const signal = AbortSignal.timeout(LIMITS.commitTimeout);
@@ -91,7 +91,7 @@ export async function commitInWorkspace(place: GitPlace, plan: PlannedCommit, ho
     const indexed = { GIT_INDEX_FILE: join(scratch, "index") };
     await readTree(plain.with(indexed), tree);
     const git = hookGit(place, plan.isOfUser).with({ ...author, ...indexed });
-    const hooks = hooksPath ? ["-c", `core.hooksPath=${hooksPath}`] : [];
+    const hooks = hookSettings.flatMap((setting) => ["-c", setting]);
     const args = [...hooks, "commit", "--quiet", "--no-gpg-sign", "--cleanup=whitespace", "--file=-"];
     const exit = await git.run(args, { input: plan.message, signal, onLine: output.add }).catch((error: unknown) => {
       if (!signal.aborted) throw error;
@@ -132,10 +132,10 @@ async function checkState(git: Git, workspace: string, plan: PlannedCommit, sign
 async function updateIndex(git: Git, { head, headTree, isPartial }: PlannedCommit): Promise<void> {
   const signal = AbortSignal.timeout(LIMITS.checkpointTimeout);
   if ((await resolveRevisions(git, ["HEAD"], signal))[0] === head) return;
-  if (!isPartial) return void (await git.bytes(["reset", "--quiet", "--refresh"], { signal }));
+  if (!isPartial) return void (await git.bytes(["reset", "--quiet"], { signal }));
   const input = await git.bytes(["diff-tree", "-r", "-z", "--name-only", headTree, "HEAD", "--"], { signal });
   if (input.length === 0) return;
-  await git.bytes(["--literal-pathspecs", "reset", "--quiet", "--refresh", "--pathspec-from-file=-", "--pathspec-file-nul"], {
+  await git.bytes(["--literal-pathspecs", "reset", "--quiet", "--pathspec-from-file=-", "--pathspec-file-nul"], {
     input,
     signal,
   });

@@ -1,5 +1,6 @@
 import { networkVariables } from "../../../packages/network/variables.ts";
 import { minimalEnvironment, userEnvironment } from "../../agents/process/process-environment.ts";
+import type { Command } from "../../agents/process/process-group.ts";
 import { configVariables, Git, NO_HOOKS, OUTSIDE } from "../../sessions/git/git.ts";
 import { addressOf } from "../git-address.ts";
 import type { Folder } from "./consent.ts";
@@ -28,7 +29,10 @@ export function gitWithUserLogins(cwd: string, variables: Readonly<Record<string
   const ofUser = Object.entries(userEnvironment(process.env) ?? {}).filter(([name]) => !/^GIT_(?!SSH|SSL|PROXY)/.test(name));
   const known = { ...minimalEnvironment(process.env, USER_VARIABLES), ...networkVariables(process.env) };
   const env = { ...Object.fromEntries(ofUser), ...known, ...UNATTENDED, ...variables };
-  return new Git({ start: (command) => OUTSIDE.start({ ...command, env }) }, cwd);
+  // Of the variables that `Git` adds, only the settings apply.
+  const settingsIn = (given: Command["env"]) => Object.entries(given).filter(([name]) => /^GIT_CONFIG_(COUNT|KEY|VALUE)/.test(name));
+  const start = (command: Command) => OUTSIDE.start({ ...command, env: { ...env, ...Object.fromEntries(settingsIn(command.env)) } });
+  return new Git({ start }, cwd, { ...UNATTENDED, ...variables });
 }
 
 /** Returns the variables whose token `gh` or `glab` would return for a host, although it is meant for another one. Pure. */

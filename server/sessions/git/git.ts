@@ -7,6 +7,7 @@ import type { Sandbox } from "../../agents/process/sandbox.ts";
 import { AgentError } from "../../agents/runtime/agent-runtime.ts";
 import { startBySpawner } from "../../agents/sandbox/runner/spawner.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
+import { NO_HOOKS_KEY, needsHooksOff, runsConfiguredHooks } from "./configured-hooks.ts";
 
 /** Git cannot do its work. The message is safe for clients. */
 export class GitError extends Error {
@@ -56,6 +57,7 @@ const ISOLATED = {
 /** Settings under which git runs neither the hooks nor the file system monitor of a repository. For `configVariables`. */
 export const NO_HOOKS = [
   ["core.hooksPath", "/dev/null"],
+  [NO_HOOKS_KEY, "true"],
   ["core.fsmonitor", "false"],
 ] as const;
 const GRACE_MS = 1000;
@@ -144,7 +146,9 @@ export class Git {
     const { input = "", signal, onLine } = call;
     signal?.throwIfAborted();
     const env = { ...minimalEnvironment(process.env), ...ISOLATED, ...this.#environment, ...call.environment };
-    const git = await this.#start({ command: "git", args, cwd: this.#cwd, env, shell: false, isPlain: PLAIN.has(commandOf(args)) });
+    const { name, options } = commandOf(args);
+    if (needsHooksOff(name, options, env) && (await runsConfiguredHooks())) Object.assign(env, await this.#hooksOff(options, env, call));
+    const git = await this.#start({ command: "git", args, cwd: this.#cwd, env, shell: false, isPlain: PLAIN.has(name) });
     // Node discards the output of a process that exits before anybody reads it.
     const output = new PassThrough();
     pipeline(git.stdout, output).catch(() => undefined);
@@ -170,6 +174,18 @@ export class Git {
     if (failure !== undefined) throw failure;
     if (exitCode === null) throw new GitError("Git was stopped, for example by a limit of the session's sandbox.");
     return { exitCode, lines };
+  }
+
+  /** Returns the variables that turn off the hooks in the configuration of a command. Git in a submodule inherits them. */
+  async #hooksOff(options: readonly string[], env: Readonly<NodeJS.ProcessEnv>, { environment, signal }: GitCall): Promise<Variables> {
+    const listing = [...options, "config", "-z", "--name-only", "--get-regexp", "^hook\\."];
+    const { output, ...exit } = await this.run(listing, { environment, signal });
+    if (exit.exitCode !== 1) expectSuccess(exit);
+    // Such a name cannot be passed to git, so its hook would stay on.
+    if (!isUtf8(output)) throw new GitError("The name of a hook in git's configuration is not UTF-8.");
+    const keys = new Set(splitRecords(output).filter((key) => key.endsWith(".event")));
+    const settings = [...keys].map((key) => [key, ""]);
+    return configVariables(settings, Number(env["GIT_CONFIG_COUNT"] ?? 0));
   }
 
   async #start(command: Command): Promise<RunningProcess> {
@@ -199,18 +215,19 @@ export function gitFailure(summary: string, lines: readonly string[]): string {
   return safeMessage(`${summary} ${reasons.join(" ").replace(lock, advice)}`);
 }
 
-/** Returns settings of git as environment variables, which take precedence over all files. */
-export function configVariables(settings: readonly (readonly string[])[]): Record<string, string> {
+/** Returns settings of git as environment variables, which take precedence over all files. @param earlier number of settings to keep */
+export function configVariables(settings: readonly (readonly string[])[], earlier = 0): Record<string, string> {
   const pairs = settings.flatMap(([key = "", value = ""], index) => [
-    [`GIT_CONFIG_KEY_${index}`, key],
-    [`GIT_CONFIG_VALUE_${index}`, value],
+    [`GIT_CONFIG_KEY_${earlier + index}`, key],
+    [`GIT_CONFIG_VALUE_${earlier + index}`, value],
   ]);
-  return { GIT_CONFIG_COUNT: String(settings.length), ...Object.fromEntries(pairs) };
+  return { GIT_CONFIG_COUNT: String(earlier + settings.length), ...Object.fromEntries(pairs) };
 }
 
-/** Returns the name of the command among the arguments of git. Pure. */
-function commandOf(args: readonly string[]): string {
-  return args.find((arg, index) => !arg.startsWith("-") && !/^-[cC]$/.test(args[index - 1] ?? "")) ?? "";
+/** Returns the name of the command among the arguments of git, and the options before it. Pure. */
+function commandOf(args: readonly string[]): { name: string; options: string[] } {
+  const position = args.findIndex((arg, index) => !arg.startsWith("-") && !/^-[cC]$/.test(args[index - 1] ?? ""));
+  return { name: args[position] ?? "", options: args.slice(0, Math.max(position, 0)) };
 }
 
 /** Writes the input of git. Git may exit without reading all of it, and its exit code then counts. */

@@ -9640,8 +9640,8 @@ class Repository(TypedDict):
     the folder.
     - A commit, a push or an update fails if one of its hooks was left out, unless the request has `skipHooks`.
     - Signing fails if the folder names a signing program, unless the request has `skipSigning`.
-    - A delivery by `merge` or `apply` fails if settings other than aliases and `core.hooksPath` were left out. A branch can still be
-    delivered.
+    - A delivery by `merge` or `apply` fails if settings other than aliases, `hook.*` and `core.hooksPath` were left out. A branch can
+    still be delivered.
     """
     acceptedVersions: NotRequired[AcceptedVersions]
     """Versions of pull requests that people have accepted, newest first."""

@@ -32,7 +32,7 @@ import java.util.List;
  * <li>A push fails if the folder sets {@code core.sshCommand}, a credential helper, a proxy or a URL rewrite, because it could reach another server or use another account. The same holds for a remote that needs a helper such as {@code ext::}, or whose path is relative or inside the folder.
  * <li>A commit, a push or an update fails if one of its hooks was left out, unless the request has {@code skipHooks}.
  * <li>Signing fails if the folder names a signing program, unless the request has {@code skipSigning}.
- * <li>A delivery by {@code merge} or {@code apply} fails if settings other than aliases and {@code core.hooksPath} were left out. A branch can still be delivered.
+ * <li>A delivery by {@code merge} or {@code apply} fails if settings other than aliases, {@code hook.*} and {@code core.hooksPath} were left out. A branch can still be delivered.
  * </ul> Optional.
  * @param acceptedVersions Versions of pull requests that people have accepted, newest first. Optional.
  * @param setupCommand Command that runs in each new clone before its first turn, such as {@code npm ci}. Optional.
@@ -155,7 +155,7 @@ public record Repository(
      * <li>A push fails if the folder sets {@code core.sshCommand}, a credential helper, a proxy or a URL rewrite, because it could reach another server or use another account. The same holds for a remote that needs a helper such as {@code ext::}, or whose path is relative or inside the folder.
      * <li>A commit, a push or an update fails if one of its hooks was left out, unless the request has {@code skipHooks}.
      * <li>Signing fails if the folder names a signing program, unless the request has {@code skipSigning}.
-     * <li>A delivery by {@code merge} or {@code apply} fails if settings other than aliases and {@code core.hooksPath} were left out. A branch can still be delivered.
+     * <li>A delivery by {@code merge} or {@code apply} fails if settings other than aliases, {@code hook.*} and {@code core.hooksPath} were left out. A branch can still be delivered.
      * </ul> Optional.
      */
     public Builder isTrusted(boolean value) { this.isTrusted = value; return this; }
