@@ -1099,7 +1099,7 @@ func (s *SessionChangesService) ListAll(ctx context.Context, sessionID string, p
 	return items[*ChangedFile](ctx, s.client, &call{route: "GET /api/v1/sessions/{sessionId}/changes", path: []any{sessionID}, params: params, statuses: []int{200}, options: options})
 }
 
-// Diff returns the diff of one file.
+// Diff returns the diff of one file. If git stores it as binary data, a filter that the session runs decodes it first, as git-crypt does.
 //
 // `GET /api/v1/sessions/{sessionId}/changes/diff`. Requires `session:read`.
 func (s *SessionChangesService) Diff(ctx context.Context, sessionID string, params SessionChangesDiffParams, options ...CallOption) (*FileDiff, error) {

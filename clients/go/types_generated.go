@@ -5799,6 +5799,10 @@ type Repository struct {
 	// terminals, previews or forks fail with `OWNER_UNAVAILABLE`. Imports, comparisons and reviews wait too, and tests and sign-ins of agents
 	// fail with `AGENT_UNAVAILABLE`.
 	WorkerLabels []string `json:"workerLabels,omitzero"`
+	// Filters of git without which the files of a repository may be committed. Otherwise, a commit, an update, a delivery, a push or a landing
+	// fails with `INVALID_STATE` if it adds or changes a file whose filter the session cannot run. A filter that the session can run is used
+	// all the same.
+	UnneededFilters []string `json:"unneededFilters,omitzero"`
 	// Present if finished work is reviewed automatically.
 	AutoReview *AutoReview `json:"autoReview,omitzero"`
 	// `mirroring` until the mirror is complete. Sessions can be created before. If it has `failed`, the next session tries again. Values: `mirroring`, `ready`, `failed`.
@@ -5873,6 +5877,10 @@ type NewRepository struct {
 	// terminals, previews or forks fail with `OWNER_UNAVAILABLE`. Imports, comparisons and reviews wait too, and tests and sign-ins of agents
 	// fail with `AGENT_UNAVAILABLE`.
 	WorkerLabels []string `json:"workerLabels,omitzero"`
+	// Filters of git without which the files of a repository may be committed. Otherwise, a commit, an update, a delivery, a push or a landing
+	// fails with `INVALID_STATE` if it adds or changes a file whose filter the session cannot run. A filter that the session can run is used
+	// all the same.
+	UnneededFilters []string `json:"unneededFilters,omitzero"`
 }
 
 // RepositoryPatch: Request body for changing a repository. Omitted fields stay unchanged, and null removes a field.
@@ -5921,6 +5929,8 @@ type RepositoryPatch struct {
 	AutoReview Nullable[AutoReview] `json:"autoReview,omitzero"`
 	// New labels, which apply when a session next gets a worker. An empty list removes them.
 	WorkerLabels []string `json:"workerLabels,omitzero"`
+	// New names of the filters that files do not need. An empty list removes them.
+	UnneededFilters []string `json:"unneededFilters,omitzero"`
 	// The `hash` of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too.
 	ReviewedSetup *string `json:"reviewedSetup,omitzero"`
 	// Gives or withdraws the consent for the repository's own branches. False also withdraws that for all versions of pull requests.

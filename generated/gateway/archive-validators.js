@@ -25,6 +25,8 @@ const func_af38e15c7e24 = utf8Bytes;
 
 const func_d00d3541ce50 = jsonBytes;
 
+const pattern_0a49ff91cd0e = new RegExp("^[!-~]+$");
+
 const pattern_0b426fb2f296 = new RegExp("^(?!\\.\\.?$)[A-Za-z0-9._-]+$");
 
 const pattern_0c384b868124 = new RegExp("^[ -~]*$");
@@ -115,8 +117,6 @@ const schema_2ce5f086ea78 = {"type":"object","properties":{"type":{"type":"strin
 
 const schema_2ff1e6ea3ccc = {"type":"string","enum":["file","executable","link"]};
 
-const schema_3354b6ace124 = {"type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"isTrusted":{"type":"boolean"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"runCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"branchPattern":{"$ref":"spec://protocol/#/$defs/BranchPattern"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"},"autoReview":{"$ref":"spec://protocol/#/$defs/AutoReview"},"createdBy":{"$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","kind","location","createdBy","createdAt"]};
-
 const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
 
 const schema_365afc4972e0 = {"type":"string","enum":["pending","running","passed","failed","incompatible","timed_out","error","cancelled"]};
@@ -126,6 +126,8 @@ const schema_374a78063643 = {"type":"object","required":["type"],"properties":{"
 const schema_3b104feb6af1 = {"type":"object","required":["type"],"properties":{"type":{"enum":["agent","approval"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/AgentStep"},{"$ref":"spec://protocol/#/$defs/ApprovalStep"}]};
 
 const schema_40217a52c100 = {"type":"object","properties":{"content":{"type":"string"},"priority":{"type":"string","enum":["high","medium","low"]},"status":{"type":"string","enum":["pending","in_progress","completed"]}},"required":["content","priority","status"]};
+
+const schema_40b6aabbf69e = {"type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"isTrusted":{"type":"boolean"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"runCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"branchPattern":{"$ref":"spec://protocol/#/$defs/BranchPattern"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"},"unneededFilters":{"$ref":"spec://protocol/#/$defs/UnneededFilters"},"autoReview":{"$ref":"spec://protocol/#/$defs/AutoReview"},"createdBy":{"$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","kind","location","createdBy","createdAt"]};
 
 const schema_4985628509a5 = {"type":"object","properties":{"type":{"type":"string","const":"branch.updated"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["merge","rebase","continue","abort"]},"branch":{"type":"string"},"hasConflicts":{"type":"boolean"},"userId":{"$ref":"spec://protocol/#/$defs/UserId"},"doneBy":{"type":"string","const":"gateway"}},"required":["type","sessionId","seq","ts","commit","how","hasConflicts","userId"]};
 
@@ -3296,7 +3298,7 @@ validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",sc
 return false;
 }
 if(!(((((data1 === "folder") || (data1 === "git")) || (data1 === "github")) || (data1 === "gitlab")) || (data1 === "gitea"))){
-validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_3354b6ace124.properties.kind.enum},message:"must be equal to one of the allowed values"}];
+validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_40b6aabbf69e.properties.kind.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs4 === errors;
@@ -3548,10 +3550,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.autoReview !== undefined){
+if(data.unneededFilters !== undefined){
 const _errs31 = errors;
-if(!(validate_type_AutoReview(data.autoReview, {instancePath:instancePath+"/autoReview",parentData:data,parentDataProperty:"autoReview",rootData}))){
-vErrors = vErrors === null ? validate_type_AutoReview.errors : vErrors.concat(validate_type_AutoReview.errors);
+if(!(validate_type_UnneededFilters(data.unneededFilters, {instancePath:instancePath+"/unneededFilters",parentData:data,parentDataProperty:"unneededFilters",rootData}))){
+vErrors = vErrors === null ? validate_type_UnneededFilters.errors : vErrors.concat(validate_type_UnneededFilters.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs31 === errors;
@@ -3560,18 +3562,30 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.createdBy !== undefined){
-let data14 = data.createdBy;
+if(data.autoReview !== undefined){
 const _errs32 = errors;
+if(!(validate_type_AutoReview(data.autoReview, {instancePath:instancePath+"/autoReview",parentData:data,parentDataProperty:"autoReview",rootData}))){
+vErrors = vErrors === null ? validate_type_AutoReview.errors : vErrors.concat(validate_type_AutoReview.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs32 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.createdBy !== undefined){
+let data15 = data.createdBy;
 const _errs33 = errors;
-if(errors === _errs33){
-if(typeof data14 === "string"){
-if(data14.length > 255 && func_0044e423799d(data14) > 255){
+const _errs34 = errors;
+if(errors === _errs34){
+if(typeof data15 === "string"){
+if(data15.length > 255 && func_0044e423799d(data15) > 255){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data14.length < 1){
+if(data15.length < 1){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -3582,19 +3596,19 @@ validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdB
 return false;
 }
 }
-var valid0 = _errs32 === errors;
+var valid0 = _errs33 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.createdAt !== undefined){
-let data15 = data.createdAt;
-const _errs35 = errors;
+let data16 = data.createdAt;
 const _errs36 = errors;
-if(errors === _errs36){
-if(typeof data15 === "string"){
-if(!pattern_f1b6aacfe57f.test(data15)){
+const _errs37 = errors;
+if(errors === _errs37){
+if(typeof data16 === "string"){
+if(!pattern_f1b6aacfe57f.test(data16)){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
@@ -3604,10 +3618,11 @@ validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdA
 return false;
 }
 }
-var valid0 = _errs35 === errors;
+var valid0 = _errs36 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -24339,6 +24354,56 @@ validate_type_TurnUsage.errors = vErrors;
 return errors === 0;
 }
 
+function validate_type_UnneededFilters(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(Array.isArray(data)){
+if(data.length > 16){
+validate_type_UnneededFilters.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 16},message:"must NOT have more than 16 items"}];
+return false;
+}
+else {
+var valid0 = true;
+const len0 = data.length;
+for(let i0=0; i0<len0; i0++){
+let data0 = data[i0];
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(data0.length > 100 && func_0044e423799d(data0) > 100){
+validate_type_UnneededFilters.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/GitFilterName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+return false;
+}
+else {
+if(!pattern_0a49ff91cd0e.test(data0)){
+validate_type_UnneededFilters.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/GitFilterName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[!-~]+$\""}];
+return false;
+}
+}
+}
+else {
+validate_type_UnneededFilters.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/GitFilterName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+if(!valid0){
+break;
+}
+}
+}
+}
+else {
+validate_type_UnneededFilters.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+validate_type_UnneededFilters.errors = vErrors;
+return errors === 0;
+}
+
 function validate_type_UpstreamBranch(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -26525,7 +26590,7 @@ validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",s
 return false;
 }
 if(!(((((data1 === "folder") || (data1 === "git")) || (data1 === "github")) || (data1 === "gitlab")) || (data1 === "gitea"))){
-validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_3354b6ace124.properties.kind.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_40b6aabbf69e.properties.kind.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs4 === errors;
@@ -26777,10 +26842,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.autoReview !== undefined){
+if(data.unneededFilters !== undefined){
 const _errs31 = errors;
-if(!(validate_type_AutoReview(data.autoReview, {instancePath:instancePath+"/autoReview",parentData:data,parentDataProperty:"autoReview",rootData}))){
-vErrors = vErrors === null ? validate_type_AutoReview.errors : vErrors.concat(validate_type_AutoReview.errors);
+if(!(validate_type_UnneededFilters(data.unneededFilters, {instancePath:instancePath+"/unneededFilters",parentData:data,parentDataProperty:"unneededFilters",rootData}))){
+vErrors = vErrors === null ? validate_type_UnneededFilters.errors : vErrors.concat(validate_type_UnneededFilters.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs31 === errors;
@@ -26789,18 +26854,30 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.createdBy !== undefined){
-let data14 = data.createdBy;
+if(data.autoReview !== undefined){
 const _errs32 = errors;
+if(!(validate_type_AutoReview(data.autoReview, {instancePath:instancePath+"/autoReview",parentData:data,parentDataProperty:"autoReview",rootData}))){
+vErrors = vErrors === null ? validate_type_AutoReview.errors : vErrors.concat(validate_type_AutoReview.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs32 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.createdBy !== undefined){
+let data15 = data.createdBy;
 const _errs33 = errors;
-if(errors === _errs33){
-if(typeof data14 === "string"){
-if(data14.length > 255 && func_0044e423799d(data14) > 255){
+const _errs34 = errors;
+if(errors === _errs34){
+if(typeof data15 === "string"){
+if(data15.length > 255 && func_0044e423799d(data15) > 255){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data14.length < 1){
+if(data15.length < 1){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -26811,19 +26888,19 @@ validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/created
 return false;
 }
 }
-var valid0 = _errs32 === errors;
+var valid0 = _errs33 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.createdAt !== undefined){
-let data15 = data.createdAt;
-const _errs35 = errors;
+let data16 = data.createdAt;
 const _errs36 = errors;
-if(errors === _errs36){
-if(typeof data15 === "string"){
-if(!pattern_f1b6aacfe57f.test(data15)){
+const _errs37 = errors;
+if(errors === _errs37){
+if(typeof data16 === "string"){
+if(!pattern_f1b6aacfe57f.test(data16)){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
@@ -26833,10 +26910,11 @@ validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/created
 return false;
 }
 }
-var valid0 = _errs35 === errors;
+var valid0 = _errs36 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

@@ -221,6 +221,8 @@ const schema_07c92cbaafdd = {"type":"string","enum":["session:create","session:r
 
 const schema_0e9968a6fa95 = {"type":"object","properties":{"tree":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"way":{"$ref":"spec://protocol/#/$defs/LandingWay"},"maxRounds":{"type":"integer","minimum":0,"maximum":20,"default":3},"maxCost":{"$ref":"spec://protocol/#/$defs/CreditAmount"},"permissions":{"type":"string","enum":["ask","allow","reject"],"default":"ask"},"stopBeforeMerge":{"type":"boolean","default":false},"allowNoChecks":{"type":"boolean","default":false},"bots":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ReviewerName"},"maxItems":20},"commitMessage":{"type":"string","minLength":1,"maxLength":65536},"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"$ref":"spec://protocol/#/$defs/GithubText"},"skipHooks":{"type":"boolean"},"skipSigning":{"type":"boolean"}},"required":[]};
 
+const schema_2f2c2ee70c50 = {"type":"object","properties":{"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"credential":{"$ref":"spec://protocol/#/$defs/CredentialName"},"isTrusted":{"type":"boolean"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"runCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"branchPattern":{"$ref":"spec://protocol/#/$defs/BranchPattern"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"},"unneededFilters":{"$ref":"spec://protocol/#/$defs/UnneededFilters"}},"required":["kind","location"]};
+
 const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
 
 const schema_363474f2183e = {"type":"object","properties":{"action":{"type":"string","enum":["start","continue","abort"],"default":"start"},"from":{"type":"string","enum":["base","folder","pushed"]},"method":{"$ref":"spec://protocol/#/$defs/UpdateMethod"},"skipHooks":{"type":"boolean"},"skipSigning":{"type":"boolean"}},"required":[]};
@@ -236,8 +238,6 @@ const schema_5156802085c9 = {"type":"string","enum":["never","always","findings"
 const schema_51b893686c53 = {"type":"object","properties":{"api":{"type":"string","enum":["ensemble","openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"model":{"$ref":"spec://protocol/#/$defs/AgentModelName"},"deployment":{"type":"string","minLength":1,"maxLength":200},"contextTokens":{"type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"$ref":"spec://protocol/#/$defs/ReasoningEffort"},"models":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelChoice"},"maxItems":100},"apiKey":{"$ref":"spec://protocol/#/$defs/CredentialName"},"secretHeaders":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"tools":{"type":"array","items":{"type":"string","enum":["files","run","mcp"]},"maxItems":3},"instructions":{"type":"string","maxLength":10000},"programId":{"type":"string","minLength":1,"maxLength":100},"command":{"type":"string","minLength":1,"maxLength":4096},"args":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/AgentValue"},"maxItems":200},"authMethod":{"type":"string","maxLength":200},"env":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/AgentValue"}},"credentials":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"},"maxItems":50},"title":{"$ref":"spec://protocol/#/$defs/AgentTitle"},"description":{"type":"string","maxLength":1000},"defaultSettings":{"$ref":"spec://protocol/#/$defs/SettingValues"},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"},"default":{"type":"boolean"},"key":{"type":"string","minLength":1,"maxLength":16384,"format":"password"},"keys":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/AgentSecret"}},"pricing":{"$ref":"spec://protocol/#/$defs/AgentPricing"}},"required":[]};
 
 const schema_64166388ae46 = {"type":"string","enum":["folder","remote","pull_request"]};
-
-const schema_6b9b20562979 = {"type":"object","properties":{"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"credential":{"$ref":"spec://protocol/#/$defs/CredentialName"},"isTrusted":{"type":"boolean"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"runCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"branchPattern":{"$ref":"spec://protocol/#/$defs/BranchPattern"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"}},"required":["kind","location"]};
 
 const schema_7435901a9386 = {"type":"string","enum":["skip","queue","allow"]};
 
@@ -6205,6 +6205,56 @@ return false;
 }
 }
 validate_type_TokenPricing.errors = vErrors;
+return errors === 0;
+}
+
+function validate_type_UnneededFilters(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(Array.isArray(data)){
+if(data.length > 16){
+validate_type_UnneededFilters.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 16},message:"must NOT have more than 16 items"}];
+return false;
+}
+else {
+var valid0 = true;
+const len0 = data.length;
+for(let i0=0; i0<len0; i0++){
+let data0 = data[i0];
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_bd26c00ea490.test(data0)){
+validate_type_UnneededFilters.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/GitFilterName/pattern",keyword:"pattern",params:{pattern: "^[!-~]+$"},message:"must match pattern \""+"^[!-~]+$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 100 && func_0044e423799d(data0) > 100){
+validate_type_UnneededFilters.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/GitFilterName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+return false;
+}
+}
+}
+else {
+validate_type_UnneededFilters.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/GitFilterName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+if(!valid0){
+break;
+}
+}
+}
+}
+else {
+validate_type_UnneededFilters.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+validate_type_UnneededFilters.errors = vErrors;
 return errors === 0;
 }
 
@@ -15104,7 +15154,7 @@ validate_whole_NewRepository.errors = [{instancePath:instancePath+"/kind",schema
 return false;
 }
 if(!(((((data0 === "folder") || (data0 === "git")) || (data0 === "github")) || (data0 === "gitlab")) || (data0 === "gitea"))){
-validate_whole_NewRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_6b9b20562979.properties.kind.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_NewRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_2f2c2ee70c50.properties.kind.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -15388,6 +15438,19 @@ var valid0 = _errs30 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.unneededFilters !== undefined){
+const _errs31 = errors;
+if(!(validate_type_UnneededFilters(data.unneededFilters, {instancePath:instancePath+"/unneededFilters",parentData:data,parentDataProperty:"unneededFilters",rootData}))){
+vErrors = vErrors === null ? validate_type_UnneededFilters.errors : vErrors.concat(validate_type_UnneededFilters.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs31 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }
@@ -19035,13 +19098,25 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.reviewedSetup !== undefined){
-let data14 = data.reviewedSetup;
+if(data.unneededFilters !== undefined){
 const _errs70 = errors;
+if(!(validate_type_UnneededFilters(data.unneededFilters, {instancePath:instancePath+"/unneededFilters",parentData:data,parentDataProperty:"unneededFilters",rootData}))){
+vErrors = vErrors === null ? validate_type_UnneededFilters.errors : vErrors.concat(validate_type_UnneededFilters.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs70 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.reviewedSetup !== undefined){
+let data15 = data.reviewedSetup;
 const _errs71 = errors;
-if(errors === _errs71){
-if(typeof data14 === "string"){
-if(!pattern_48c63f0ee138.test(data14)){
+const _errs72 = errors;
+if(errors === _errs72){
+if(typeof data15 === "string"){
+if(!pattern_48c63f0ee138.test(data15)){
 validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/reviewedSetup",schemaPath:"spec://protocol/#/$defs/ContentHash/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{64}$"},message:"must match pattern \""+"^[0-9a-f]{64}$"+"\""}];
 return false;
 }
@@ -19051,34 +19126,35 @@ validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/reviewedSe
 return false;
 }
 }
-var valid0 = _errs70 === errors;
+var valid0 = _errs71 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.isTrusted !== undefined){
-const _errs73 = errors;
+const _errs74 = errors;
 if(typeof data.isTrusted !== "boolean"){
 validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/isTrusted",schemaPath:"#/properties/isTrusted/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs73 === errors;
+var valid0 = _errs74 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.acceptedVersions !== undefined){
-const _errs75 = errors;
+const _errs76 = errors;
 if(!(validate_type_AcceptedVersions(data.acceptedVersions, {instancePath:instancePath+"/acceptedVersions",parentData:data,parentDataProperty:"acceptedVersions",rootData}))){
 vErrors = vErrors === null ? validate_type_AcceptedVersions.errors : vErrors.concat(validate_type_AcceptedVersions.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs75 === errors;
+var valid0 = _errs76 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

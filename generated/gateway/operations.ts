@@ -4479,7 +4479,7 @@ export interface SessionChangesOperations<Call> {
   /** Lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first. */
   readonly list: (input: SessionChangesListInput, call: Call) => Promise<SessionChangesListResult>;
 
-  /** Returns the diff of one file. */
+  /** Returns the diff of one file. If git stores it as binary data, a filter that the session runs decodes it first, as git-crypt does. */
   readonly diff: (input: SessionChangesDiffInput, call: Call) => Promise<SessionChangesDiffResult>;
 
   /** Downloads the difference as a patch for `git apply`, with binary files. */

@@ -113,6 +113,8 @@ export const SCALARS = {
   GatewayId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
   /** User name of an account in `gh`. */
   GhAccount: { pattern: "^[A-Za-z0-9_][A-Za-z0-9_.-]*$", maxLength: 100 },
+  /** Name of a filter of git, as in `filter=NAME` of `.gitattributes`. */
+  GitFilterName: { pattern: "^[!-~]+$", maxLength: 100 },
   /** Full hash of a commit or tree. */
   GitObjectId: { pattern: "^[0-9a-f]{40}$" },
   /** Name of a branch or tag. */

@@ -911,6 +911,7 @@ export function serializeRepository(value: Repository): string {
   if (value.testPaths !== undefined) json += ",\"testPaths\":" + (JSON.stringify(value.testPaths) ?? "null");
   if (value.testTimeLimitMs !== undefined) json += ",\"testTimeLimitMs\":" + jsonNumber(value.testTimeLimitMs);
   if (value.workerLabels !== undefined) json += ",\"workerLabels\":" + (JSON.stringify(value.workerLabels) ?? "null");
+  if (value.unneededFilters !== undefined) json += ",\"unneededFilters\":" + (JSON.stringify(value.unneededFilters) ?? "null");
   if (value.autoReview !== undefined) json += ",\"autoReview\":" + serializeAutoReview(value.autoReview);
   if (value.progress !== undefined) json += ",\"progress\":" + jsonNumber(value.progress);
   if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);

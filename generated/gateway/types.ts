@@ -1723,6 +1723,7 @@ export interface ArchivedRepository {
   /** Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes. */
   testTimeLimitMs?: TestTimeLimit;
   workerLabels?: WorkerLabels;
+  unneededFilters?: UnneededFilters;
   autoReview?: AutoReview;
   /** User who registered the repository. */
   createdBy: UserId;
@@ -4787,6 +4788,9 @@ export interface GetHistory {
 /** User name of an account in `gh`. */
 export type GhAccount = string;
 
+/** Name of a filter of git, as in `filter=NAME` of `.gitattributes`. */
+export type GitFilterName = string;
+
 /** Full hash of a commit or tree. */
 export type GitObjectId = string;
 
@@ -7844,6 +7848,7 @@ export interface NewRepository {
   /** Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes. */
   testTimeLimitMs?: TestTimeLimit;
   workerLabels?: WorkerLabels;
+  unneededFilters?: UnneededFilters;
 }
 
 /** Request body for starting a review. */
@@ -9216,6 +9221,7 @@ export interface Repository {
   /** Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes. */
   testTimeLimitMs?: TestTimeLimit;
   workerLabels?: WorkerLabels;
+  unneededFilters?: UnneededFilters;
   /** Present if finished work is reviewed automatically. */
   autoReview?: AutoReview;
   /** `mirroring` until the mirror is complete. Sessions can be created before. If it has `failed`, the next session tries again. */
@@ -9349,6 +9355,8 @@ export interface RepositoryPatch {
   autoReview?: AutoReview | null;
   /** New labels, which apply when a session next gets a worker. An empty list removes them. */
   workerLabels?: WorkerLabels;
+  /** New names of the filters that files do not need. An empty list removes them. */
+  unneededFilters?: UnneededFilters;
   /** The `hash` of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too. */
   reviewedSetup?: ContentHash;
   /** Gives or withdraws the consent for the repository's own branches. False also withdraws that for all versions of pull requests. */
@@ -12830,6 +12838,13 @@ export interface UnfinishedOperation {
 
 /** Unix time in milliseconds. */
 export type UnixMillis = number;
+
+/**
+ * Filters of git without which the files of a repository may be committed. Otherwise, a commit, an update, a delivery, a push or a landing
+ * fails with `INVALID_STATE` if it adds or changes a file whose filter the session cannot run. A filter that the session can run is used
+ * all the same.
+ */
+export type UnneededFilters = GitFilterName[];
 
 /**
  * Commits of a folder that a session builds on, and that the folder's remote lacked when it was last fetched. A push publishes them. Those

@@ -19,6 +19,7 @@ const DEBIAN: Readonly<Record<string, string>> = {
   "default-jdk-headless": "command -v javac",
   "etcd-server": "command -v etcd",
   fish: "command -v fish",
+  "git-crypt": "command -v git-crypt",
   "git-lfs": "command -v git-lfs",
   iproute2: "command -v ip",
   jq: "command -v jq",

@@ -14,6 +14,7 @@ type Program =
   | "cc"
   | "etcd"
   | "fish"
+  | "git-crypt"
   | "jq"
   | "mvn"
   | "openssl"

@@ -18,6 +18,7 @@ import {
   REPOSITORY_SETUP_COLUMNS,
   REPOSITORY_TABLES,
   TRUST_COLUMNS,
+  UNNEEDED_FILTERS_COLUMN,
   WORKER_LABELS_COLUMN,
 } from "../repositories/repositories-migration.ts";
 import { REVIEW_TABLE } from "../repositories/reviews/reviews-migration.ts";
@@ -73,6 +74,7 @@ export const MIGRATIONS = orderMigrations([
   SESSION_PUSHES_TABLE,
   STATUS_TABLES,
   TENANT_TABLES,
+  UNNEEDED_FILTERS_COLUMN,
   TRANSFER_TABLES,
   TRUST_COLUMNS,
   UNATTENDED_WORK_TABLES,

@@ -95,6 +95,7 @@ export function storedCloneSettings(given: Partial<CloneSettings>): CloneSetting
     runCommand,
     branchPattern: given.branchPattern ?? null,
     workerLabels,
+    unneededFilters: given.unneededFilters?.length ? given.unneededFilters : null,
     isTrusted: given.isTrusted ?? true,
     ...tests,
   };
@@ -108,6 +109,7 @@ export function presentCloneSettings(stored: CloneSettings): Pick<NewRepository,
     ...(copyFiles && { copyFiles: [...copyFiles] }),
     ...(testPaths && { testPaths: [...testPaths] }),
     ...(workerLabels && { workerLabels: [...workerLabels] }),
+    ...(stored.unneededFilters && { unneededFilters: [...stored.unneededFilters] }),
     ...(!stored.isTrusted && { isTrusted: false }),
   };
 }

@@ -72,3 +72,11 @@ export const PROJECT_COLUMN = {
   part: 2,
   sql: "ALTER TABLE repositories ADD COLUMN project TEXT;",
 } as const;
+
+/** Column for the filters of git that the files of a repository do not need, as JSON. */
+export const UNNEEDED_FILTERS_COLUMN = {
+  database: "registry",
+  version: 34,
+  part: 4,
+  sql: "ALTER TABLE repositories ADD COLUMN unneeded_filters TEXT;",
+} as const;

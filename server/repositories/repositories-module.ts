@@ -6,6 +6,7 @@ import type { Diffs } from "../sessions/changes/diffs.ts";
 import type { SessionParts } from "../sessions/session-parts.ts";
 import type { SessionRepositories } from "../sessions/session-repositories.ts";
 import { BranchOperations } from "./branch/branch-operations.ts";
+import { CloneDrivers } from "./clones/clone-drivers.ts";
 import { createClones } from "./clones/create-clones.ts";
 import type { WorkspaceFiller } from "./clones/workspace-filler.ts";
 import { baseRemotes } from "./deliveries/base-remotes.ts";
@@ -13,6 +14,7 @@ import { CommitsOperations } from "./deliveries/commits-operations.ts";
 import { GitConventions } from "./deliveries/git-conventions.ts";
 import { DiscardsOperations } from "./discards/discards-operations.ts";
 import { type DraftHooks, DraftsOperations } from "./drafts/drafts-operations.ts";
+import { filteredDiff } from "./drivers/filtered-diff.ts";
 import { SessionDrivers } from "./drivers/session-drivers.ts";
 import type { FolderAccess } from "./folders/folder-access.ts";
 import { FoldersOperations } from "./folders/folders-operations.ts";
@@ -72,14 +74,15 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
   const { store, folders, remotes, names, gitAccess, mirrors, removal } = remoteParts;
   const basics = { ...context, ...parts, ...git, ...remoteParts, layout: storage.layout, devMode, github, credentials };
   const bases = baseRemotes(remotes, mirrors, devMode ? unpushedCommits : null);
-  const changes = createChanges(context, git, bases);
   const drivers = new SessionDrivers(basics);
   git.sandboxes.driversOf = (tenantId, session) => drivers.of(tenantId, session);
-  const conventions = new GitConventions(basics);
+  const changes = createChanges(context, git, bases, filteredDiff({ ...basics, drivers }));
+  const cloneDrivers = new CloneDrivers({ ...basics, drivers });
+  const conventions = new GitConventions({ ...basics, cloneDrivers });
   const registration = new Registration(folders, networks);
   const hosts = new CodeHosts({ ...basics, networks });
   const trust = new RepositoryTrust(basics);
-  const outgoing: OutgoingCheck = new OutgoingCheck(basics);
+  const outgoing: OutgoingCheck = new OutgoingCheck({ ...basics, drivers });
   const services = { ...basics, outgoing, trust, drivers, diffs: changes.diffs, conventions, registration, hostGrants, hosts };
   const commits = new CommitsOperations(context, parts, remotes, conventions, names, outgoing);
   const questions = new SideQuestions({ ...context, ...parts });
@@ -101,6 +104,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
 
   const clones = createClones(context, parts, { ...remoteParts, githubRepositories, pullRequests, trust });
   launchSettings.add(conventions.provide);
+  launchSettings.add(cloneDrivers.provide);
   launchSettings.add(provisionalBranch);
 
   return {

@@ -100,6 +100,7 @@ model Repository {
 
   ...RepositorySetup;
   workerLabels?: WorkerLabels;
+  unneededFilters?: UnneededFilters;
 
   /** Present if finished work is reviewed automatically. */
   autoReview?: AutoReview;
@@ -158,7 +159,21 @@ model NewRepository {
 
   ...RepositorySetup;
   workerLabels?: WorkerLabels;
+  unneededFilters?: UnneededFilters;
 }
+
+/** Name of a filter of git, as in `filter=NAME` of `.gitattributes`. */
+@maxLength(100)
+@pattern("^[!-~]+$")
+scalar GitFilterName extends string;
+
+/**
+ * Filters of git without which the files of a repository may be committed. Otherwise, a commit, an update, a delivery, a push or a landing
+ * fails with `INVALID_STATE` if it adds or changes a file whose filter the session cannot run. A filter that the session can run is used
+ * all the same.
+ */
+@maxItems(16)
+model UnneededFilters is GitFilterName[];
 
 /** Request body for changing a repository. Omitted fields stay unchanged, and null removes a field. */
 model RepositoryPatch {
@@ -227,6 +242,9 @@ model RepositoryPatch {
 
   /** New labels, which apply when a session next gets a worker. An empty list removes them. */
   workerLabels?: WorkerLabels;
+
+  /** New names of the filters that files do not need. An empty list removes them. */
+  unneededFilters?: UnneededFilters;
 
   /** The `hash` of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too. */
   reviewedSetup?: ContentHash;

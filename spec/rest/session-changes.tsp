@@ -288,7 +288,7 @@ interface SessionChanges {
     @query fetch?: boolean = true,
   ): ChangedFilePage | Problem;
 
-  /** Returns the diff of one file. */
+  /** Returns the diff of one file. If git stores it as binary data, a filter that the session runs decodes it first, as git-crypt does. */
   @get
   @route("/diff")
   @permission(Permission.sessionRead)

@@ -41,7 +41,8 @@ model NewUndo {
 /**
  * Discards change the working files, and the index where a change was staged. Commits stay. The agent is informed with its next prompt.
  * Both endpoints fail with `INVALID_STATE` if the workspace is not a git repository, or if the work needs git in the workspace: for a
- * submodule, a file with a filter, unresolved conflicts, or a file in the way that no checkpoint has.
+ * submodule, a file with a filter that the session cannot run, unresolved conflicts,
+ * or a file in the way that no checkpoint has.
  */
 @route("/api/v1/sessions/{sessionId}/discards")
 @tag("Changes")

@@ -27,6 +27,7 @@ import {
   PROJECT_COLUMN,
   REPOSITORY_SETUP_COLUMNS,
   TRUST_COLUMNS,
+  UNNEEDED_FILTERS_COLUMN,
   WORKER_LABELS_COLUMN,
 } from "./tables/repository-setup.ts";
 import { ROOM_TABLES, VISITOR_USE_COLUMN } from "./tables/rooms.ts";
@@ -65,7 +66,7 @@ export const MIGRATIONS: readonly string[] = [
     "\n",
   ),
   [TRUST_COLUMNS, STATUS_TABLES, LANDING_TABLES].join("\n"),
-  [IMPORT_TIME_COLUMN, PROJECT_COLUMN].join("\n"),
+  [IMPORT_TIME_COLUMN, PROJECT_COLUMN, UNNEEDED_FILTERS_COLUMN].join("\n"),
   // A step of its own, because gateways that write sessions without a `source` must reject the database.
   GITHUB_SESSIONS,
 ];

@@ -39,7 +39,6 @@ export type Refs = ReadonlyMap<string, string>;
 
 /** Folder of a clone with the settings and files that it has from the user's git. Only the gateway writes it. */
 export const CONVENTIONS = ".git/conventions";
-const INCLUDE = "[include]\n\tpath = conventions/config\n";
 const HEADS = "refs/heads/";
 const REMOTE_HEADER = /^\[remote "(.+)"\]\n/;
 
@@ -178,7 +177,12 @@ function lineOf(key: string, value: string): string {
 
 /** Replaces the settings that a clone has from the user's git. Its own settings take precedence. */
 export async function writeConventions(root: string, settings: readonly Pick<Setting, "key" | "value">[]): Promise<void> {
-  await writeWorkspaceFile(root, `${CONVENTIONS}/config`, configText(settings));
-  const config = await readConfig(root);
-  if (config !== "" && !config.includes(INCLUDE)) await writeWorkspaceFile(root, ".git/config", INCLUDE + config);
+  await includeConfig(root, "config", configText(settings));
+}
+
+/** Writes a file of `CONVENTIONS`, and lets the configuration of the clone include it. */
+export async function includeConfig(root: string, name: string, text: string): Promise<void> {
+  await writeWorkspaceFile(root, `${CONVENTIONS}/${name}`, text);
+  const [config, include] = [await readConfig(root), `[include]\n\tpath = conventions/${name}\n`];
+  if (config !== "" && !config.includes(include)) await writeWorkspaceFile(root, ".git/config", include + config);
 }

@@ -1,15 +1,13 @@
-import { access, constants, readFile, stat } from "node:fs/promises";
-import { homedir } from "node:os";
+import { access, constants } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { prependExclusions } from "../../files/workspace/git-exclusions.ts";
 import { statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
-import { nullIfOutside, readInside } from "../../files/workspace/workspace-path.ts";
 import { hookEvents, runsConfiguredHooks } from "../../sessions/git/configured-hooks.ts";
 import { nullIfGitFails } from "../failures.ts";
 import { type Folder, hasConsent } from "../folders/consent.ts";
 import { settingsOf, unacceptedHooks } from "../folders/folder-programs.ts";
-import { commonGitFolder, folderHooksPath, folderSettings, type Setting, settingPath, userGit, workingPath } from "../folders/user-git.ts";
+import { readRules, usualFile } from "../folders/rule-files.ts";
+import { commonGitFolder, folderHooksPath, folderSettings, type Setting, settingPath, userGit } from "../folders/user-git.ts";
 import { readConfig, textOrNull } from "../git-commands.ts";
 import { addSections, CONVENTIONS, writeConventions } from "./clone-config.ts";
 import { type ConventionsTarget, copyHooks, hookSettings } from "./folder-hooks.ts";
@@ -26,6 +24,8 @@ const PORTABLE = [
 const LOCAL = [
   /^(branch|core|extensions|feature|filter|gc|hook|i18n|include|includeif|index|lfs|maintenance|safe|submodule|worktree)\./,
   /^(credential|fetch|http|https|imap|protocol|push|receive|remote|remotes|sendemail|transfer|uploadpack|url)\./,
+  // A clone gets these as drivers.
+  /^merge\..+\./,
   /(token|pass|secret|auth|api-?key)[^.]*$/,
 ];
 
@@ -99,20 +99,6 @@ export async function copyIgnoreRules(source: Folder, clone: string): Promise<vo
   ]);
   // Later rules take precedence.
   await prependExclusions(clone, await Promise.all([global ?? usualFile("ignore"), own].map((file) => readRules(folder, file))));
-}
-
-/** Returns the path of one of the user's global files of git, for the case that no setting names it. */
-export function usualFile(name: string): string {
-  return join(process.env["XDG_CONFIG_HOME"] || join(homedir(), ".config"), "git", name);
-}
-
-/** Like git, skips a file that cannot be read. Follows no symlink out of the working files, because an agent may have written it. */
-export async function readRules(folder: string, given: string | null): Promise<Buffer> {
-  if (given === null) return Buffer.alloc(0);
-  const [file, inside] = [resolve(folder, given), workingPath(folder, given)];
-  if (inside !== null) return (await readInside(folder, inside, LIMITS.fileBytes).catch(nullIfOutside)) ?? Buffer.alloc(0);
-  const facts = await stat(file).catch(() => null);
-  return (facts?.isFile() && facts.size <= LIMITS.fileBytes ? await readFile(file).catch(() => null) : null) ?? Buffer.alloc(0);
 }
 
 async function namesHooks(clone: string): Promise<boolean> {

@@ -8,10 +8,16 @@ import { abbreviatedPaths, textOrNull } from "../git-commands.ts";
 import { type CloneTarget, dissociate, gitIn, isProxied } from "./clone.ts";
 import { addSections } from "./clone-config.ts";
 
-const FILTER = { clean: "git-lfs clean -- %f", smudge: "git-lfs smudge -- %f", process: "git-lfs filter-process", required: "true" };
+/** Settings of Git LFS for the git of a clone. */
+export const LFS_FILTER = {
+  clean: "git-lfs clean -- %f",
+  smudge: "git-lfs smudge -- %f",
+  process: "git-lfs filter-process",
+  required: "true",
+};
 
 /**
- * Replaces the pointers of Git LFS by their content: from the user's folder, or from the server.
+ * Sets up Git LFS in a clone that has a rule for it. Replaces the pointers by their content: from the user's folder, or from the server.
  *
  * @returns sentences about the files that stay pointers
  */
@@ -19,15 +25,17 @@ export async function addLargeFiles(place: CloneTarget): Promise<string[]> {
   const { root, folder, url, remote, signal } = place;
   const git = gitIn(place);
   const tracked = await git.records(["ls-files", "-z", "--", ":(attr:filter=lfs)"], { signal });
-  if (tracked.length === 0) return [];
   if ((await textOrNull(git, ["lfs", "version"], signal)) === null) {
-    return [`Git LFS is not installed on the gateway's machine, so these files are pointers: ${abbreviatedPaths(tracked)}.`];
+    return tracked.length === 0
+      ? []
+      : [`Git LFS is not installed on the gateway's machine, so these files are pointers: ${abbreviatedPaths(tracked)}.`];
   }
   // Git LFS 3.3 does not find objects that are borrowed by a relative path.
   await dissociate(place);
   // A missing object must not make the agent's checkouts fail.
-  await addSections(root, { 'filter "lfs"': FILTER, lfs: { skipDownloadErrors: "true" } });
+  await addSections(root, { 'filter "lfs"': LFS_FILTER, lfs: { skipDownloadErrors: "true" } });
   await writeWorkspaceFile(root, LARGE_FILES_MARK, "");
+  if (tracked.length === 0) return [];
   let reason = "The repository is not available.";
   if (folder !== null) {
     await copyContent(place, folder);

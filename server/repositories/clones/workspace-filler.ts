@@ -8,6 +8,7 @@ import { restorePermissions } from "../../files/workspace/versions/write-version
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { readMember } from "../../identity/people/members/member-store.ts";
 import { LOCAL_SETTINGS } from "../../sessions/changes/personal-files.ts";
+import { NO_DRIVERS, runsFilter } from "../../sessions/git/drivers.ts";
 import type { GitPlace, GitSandboxes } from "../../sessions/git/git-sandboxes.ts";
 import { gitProblem } from "../../sessions/git/git-version.ts";
 import { readHead } from "../../sessions/git/read-head.ts";
@@ -28,8 +29,9 @@ import type { Remotes } from "../remotes/remotes.ts";
 import type { RepositoryStore } from "../remotes/repository-store.ts";
 import { prepareSetup } from "../setup/clone-setup.ts";
 import type { CloneTarget } from "./clone.ts";
-import { cloneMirror, moveClone } from "./clone.ts";
+import { cloneMirror, gitIn, moveClone } from "./clone.ts";
 import { borrowObjects, borrows, isUnconfigured, refsOf, writeConfig, writeRefs } from "./clone-config.ts";
+import { addDrivers, namedFilters } from "./clone-drivers.ts";
 import { copyFiles } from "./copy-files.ts";
 import { copyConventions, copyHooksPath, copyIgnoreRules, missingHooks } from "./folder-rules.ts";
 import { addLargeFiles } from "./large-files.ts";
@@ -119,8 +121,10 @@ export class WorkspaceFiller {
     const inSandbox = (gitProxy: RemoteAccess["gitProxy"] | undefined, work: (place: GitPlace) => Promise<CleanCheckout | undefined>) =>
       isNew && gitProxy === undefined ? sandboxes.reuse(tenantId, session, work) : sandboxes.use(tenantId, session, { gitProxy }, work);
     const fillWith = ({ environment = {}, secrets = [], gitProxy }: Partial<RemoteAccess>) =>
-      inSandbox(gitProxy, async ({ sandbox, workspace, scratch, mirror, isIsolated }) => {
+      inSandbox(gitProxy, async (given) => {
+        const { sandbox, workspace, scratch, mirror, isIsolated, drivers = NO_DRIVERS } = given;
         const root = isRestored ? workspace : join(scratch, "clone");
+        let isFiltered = false;
         const hidden = new SecretValues(secrets);
         await limitedDownload(limits, root, async (limited) => {
           const place: CloneTarget = {
@@ -143,7 +147,12 @@ export class WorkspaceFiller {
           await writeConfig(root, settings);
           if (remote?.kind === "folder" && !isRestored && this.#options.devMode) await copyIgnoreRules(remote, root);
           if (!isRestored) await prependExclusions(root, [Buffer.from(LOCAL_SETTINGS.map((path) => `**/${path}\n`).join(""))]);
-          notes.push(...hidden.removeFrom([...(await addLargeFiles(place)), ...(await addSubmodules(place, author))]));
+          const filters = await namedFilters(gitIn(place), root, drivers, limited);
+          notes.unshift(...(await addDrivers({ ...given, workspace: root }, filters, saved?.unneededFilters ?? [], limited)));
+          isFiltered = filters.some((name) => runsFilter(drivers, name));
+          notes.push(
+            ...hidden.removeFrom([...(filters.includes("lfs") ? await addLargeFiles(place) : []), ...(await addSubmodules(place, author))]),
+          );
           const setup = remote && (await prepareSetup(root, folder, saved, commit));
           // First, because the message of a clone is short.
           notes.unshift(...(setup?.notes ?? []));
@@ -163,7 +172,7 @@ export class WorkspaceFiller {
         const { commit: head = null, branch = null } = (await readHead(root)) ?? {};
         await restorePermissions(root, uncommitted?.permissions ?? []);
         const isWhole = await moveClone(root, workspace);
-        return isWhole && uncommitted === null && head !== null ? { head, branch } : undefined;
+        return isWhole && !isFiltered && uncommitted === null && head !== null ? { head, branch } : undefined;
       });
     // Only files of Git LFS from a remote of the folder need the proxy.
     const ofFolder = (startRemote !== undefined && access) || {};

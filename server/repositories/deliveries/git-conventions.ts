@@ -20,6 +20,7 @@ import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import { isUntrusted } from "../../sessions/session-kinds.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
+import type { CloneDrivers } from "../clones/clone-drivers.ts";
 import { hookSettings, lendHooks } from "../clones/folder-hooks.ts";
 import { copyConventions, copyHooksPath } from "../clones/folder-rules.ts";
 import type { Folder } from "../folders/consent.ts";
@@ -37,6 +38,7 @@ export interface GitConventionsOptions
   extends Pick<ModuleContext, "storage" | "logger">,
     Pick<SessionParts, "git" | "catalogues" | "sandboxPolicy"> {
   readonly remotes: Pick<Remotes, "ofSession">;
+  readonly cloneDrivers: Pick<CloneDrivers, "update">;
   /** Whether the gateway's user is the one who creates sessions. */
   readonly devMode: boolean;
 }
@@ -96,6 +98,7 @@ export class GitConventions {
   ): Promise<SessionConventions | null> {
     const { git, sandboxPolicy, storage, devMode } = this.#options;
     const { record } = session;
+    if (devMode) await this.#options.cloneDrivers.update(tenantId, record);
     const source = devMode ? await this.#folderOf(tenantId, record) : null;
     if (source === null) return null;
     const folder = source.location;

@@ -7,6 +7,7 @@ import { removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../
 import { nullIfOutside, readInside } from "../../files/workspace/workspace-path.ts";
 import type { TreeChange, TreeFile } from "../../sessions/changes/tree-diff.ts";
 import { setIndexEntries } from "../../sessions/changes/trees.ts";
+import { NO_DRIVERS, runsFilter } from "../../sessions/git/drivers.ts";
 import { type Git, joinRecords } from "../../sessions/git/git.ts";
 import type { GitPlace } from "../../sessions/git/git-sandboxes.ts";
 import { fields, LARGE_FILES_MARK, OWN_GIT, openWorkTree } from "../../sessions/git/work-tree.ts";
@@ -53,20 +54,20 @@ export class WorkspaceEdit {
   }
 
   /**
-   * Rejects files whose stored content is the output of a filter, such as git-crypt, because only that filter can write them.
+   * Rejects files whose stored content is the output of a filter that the session does not run, because only that filter can write them.
    *
    * @param isInPlace whether the global settings of a user may define filters
    * @throws GatewayError INVALID_STATE
    */
   async expectUnfiltered(changes: readonly TreeChange[], isInPlace: boolean): Promise<void> {
-    const { workspace } = this.#place;
+    const { workspace, drivers = NO_DRIVERS } = this.#place;
     const input = joinRecords(changes.flatMap(({ bytes, after }) => (after === null ? [] : [bytes])));
     const attributes = fields(await this.#git.bytes(["check-attr", "-z", "--stdin", "filter"], { input, signal: this.#signal }));
     const config = String(await readInside(workspace, ".git/config", LIMITS.fileBytes).catch(nullIfOutside));
-    const runsLfs = (await statWorkspaceEntry(workspace, LARGE_FILES_MARK)) !== null;
+    const runsLfs = drivers.hasLfs || (await statWorkspaceEntry(workspace, LARGE_FILES_MARK)) !== null;
     for (const filter of attributes.filter((_, index) => index % 3 === 2)) {
-      if (/^(unspecified|unset|set)$/.test(filter) || (filter === "lfs" && runsLfs)) continue;
-      if (!isInPlace && !config.includes(`[filter "${filter}"]`)) continue;
+      if (/^(unspecified|unset|set)$/.test(filter) || (filter === "lfs" && runsLfs) || runsFilter(drivers, filter)) continue;
+      if (!isInPlace && !drivers.withheld.has(`filter.${filter}`) && !config.includes(`[filter "${filter}"]`)) continue;
       throw new GatewayError(
         "INVALID_STATE",
         "The file has a git filter that the gateway does not run. Use git restore, or ask the agent.",

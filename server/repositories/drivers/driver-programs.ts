@@ -5,13 +5,21 @@ import { isWithin } from "../../files/workspace/workspace-path.ts";
 import type { Setting } from "../folders/user-git.ts";
 
 const COMMAND_KEY = /\.(clean|smudge|process|driver)$/;
+/** Start of a command that runs a module of Python, as that of nbstripout does. */
+const PYTHON_MODULE = /^\S*python[\d.]*"? -m /;
 const ABSOLUTE_PATH = /(?<=")\/[^"]+(?=")|(?<=')\/[^']+(?=')|(?<=^|\s)\/[^\s"';|&()<>]+/g;
 
 /** Writes out the user's home in a command, because a sandbox has another one. */
 export function withUserHome(setting: Setting): Setting {
   const home = homedir();
   if (!COMMAND_KEY.test(setting.key) || !/^[\w/.@+-]+$/.test(home)) return setting;
-  return { ...setting, value: setting.value.replace(/(?<=^|\s)~(?=\/)|\$HOME(?=\/)|\$\{HOME\}/g, home) };
+  const value = setting.value.replace(/(?<=^|\s)~(?=\/)|\$HOME(?=\/)|\$\{HOME\}/g, home);
+  return { ...setting, value: process.platform === "linux" && PYTHON_MODULE.test(value) ? `${userPackages()}${value}` : value };
+}
+
+/** Returns the variable by which Python finds the packages of `pip install --user`, as the start of a command. */
+function userPackages(): string {
+  return `PYTHONUSERBASE=${homedir()}/.local `;
 }
 
 /**
@@ -24,7 +32,7 @@ export async function programPaths(settings: readonly Setting[], folder: string)
   const isTooWide = (path: string) => [homedir(), tmpdir(), folder].some((wide) => isWithin(path, wide));
   const installations = new Installations([homedir()], isTooWide);
   const named = settings.flatMap(({ key, value }) => (COMMAND_KEY.test(key) ? (value.match(ABSOLUTE_PATH) ?? []) : []));
-  const paths: string[] = [];
+  const paths = settings.some(({ value }) => value.startsWith(userPackages())) ? [`${homedir()}/.local/lib`] : [];
   for (const path of new Set(named)) {
     if (SCRIPT.test(path) || (await findProgram(path, "")) !== null) paths.push(...(await installations.ofProgram(path)));
   }

@@ -1,18 +1,20 @@
 import { realpath } from "node:fs/promises";
 import { join } from "node:path";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { findProgram } from "../../agents/agent-problems.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { projectFolder } from "../../files/workspace/project-folder.ts";
-import { type Drivers, KEYS, NO_DRIVERS } from "../../sessions/git/drivers.ts";
+import { readInside } from "../../files/workspace/workspace-path.ts";
+import { type Drivers, KEYS, NO_DRIVERS, USED_FILTERS } from "../../sessions/git/drivers.ts";
 import { GitError } from "../../sessions/git/git.ts";
 import type { GitSession } from "../../sessions/git/git-sandboxes.ts";
 import { wasIsolated } from "../../sessions/homes/prepare-home.ts";
 import { isUntrusted } from "../../sessions/session-kinds.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
-import { readRules, usualFile } from "../clones/folder-rules.ts";
-import { mayRunHooks } from "../deliveries/workspace-commit.ts";
 import { type Folder, hasConsent } from "../folders/consent.ts";
 import { type FolderSettings, HOW_TO_ACCEPT, settingsOf } from "../folders/folder-programs.ts";
+import { readRules, usualFile } from "../folders/rule-files.ts";
 import { commonGitFolder, globalSettings, type Setting, settingPath } from "../folders/user-git.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 import { programPaths, withUserHome } from "./driver-programs.ts";
@@ -23,17 +25,10 @@ export interface SessionDriversOptions extends Pick<ModuleContext, "storage">, P
   readonly devMode: boolean;
 }
 
-/** The drivers of a session, with the facts about those that it lacks. */
-export interface FoundDrivers extends Drivers {
-  /** Drivers that the user's git has and the session may not run, as `filter.NAME` or `merge.NAME`, each with the reason as sentences. */
-  readonly withheld: ReadonlyMap<string, string>;
-  /** Whether the user's git has no further drivers for this repository. False unless the session is on a folder of theirs. */
-  readonly isComplete: boolean;
-}
-
 /** Keys of drivers, with the driver as the first group. The gateway has its own settings for Git LFS. */
 const DRIVER_KEY = /^(?!filter\.lfs\.[^.]+$)((?:filter|merge)\..+)\.[^.]+$/s;
-const UNKNOWN: FoundDrivers = { ...NO_DRIVERS, withheld: new Map(), isComplete: false };
+const NO_LFS = "Git LFS is not installed on the gateway's machine.";
+const GONE = "The session has used it, but your git no longer has it. Set it up again in the folder, for example with git-crypt unlock.";
 
 /**
  * Decides which filters and merge drivers a session may run.
@@ -51,38 +46,49 @@ export class SessionDrivers {
     this.#options = options;
   }
 
-  /** Returns the drivers of a session; none if its folder cannot be read. Runs git only if the user's settings may have changed. */
-  async of(tenantId: string, session: GitSession): Promise<FoundDrivers> {
-    if (!this.#options.devMode) return UNKNOWN;
-    return this.#find(tenantId, session).catch((error: unknown) => {
-      if (error instanceof GitError || error instanceof GatewayError) return UNKNOWN;
+  /** Returns the drivers of a session; only Git LFS if its folder cannot be read. Runs git only if the user's settings may have changed. */
+  async of(tenantId: string, session: GitSession): Promise<Drivers> {
+    const { devMode, sandboxPolicy } = this.#options;
+    // The image of another launcher may lack it.
+    const hasOwnPrograms = sandboxPolicy.isolationOf(session.agentType)?.launcher.kind === "command";
+    const hasLfs = !hasOwnPrograms && (await findProgram("git-lfs", process.env["PATH"] ?? "")) !== null;
+    const others = { ...NO_DRIVERS, hasLfs };
+    if (!devMode) return others;
+    return this.#ofUser(tenantId, session, hasLfs).catch((error: unknown) => {
+      if (error instanceof GitError || error instanceof GatewayError) return others;
       throw error;
     });
   }
 
-  async #find(tenantId: string, session: GitSession): Promise<FoundDrivers> {
+  async #ofUser(tenantId: string, session: GitSession, isLfsInstalled: boolean): Promise<Drivers> {
+    const { layout } = this.#options.storage;
     const folder = await this.#folderOf(tenantId, session);
-    if (folder === null && session.source === null) return UNKNOWN;
     const all: FolderSettings = folder === null ? { usable: await globalSettings(), withheld: [] } : await settingsOf(folder);
     const common = folder && (await commonGitFolder(folder.location));
     const isInPlace = session.inPlaceFolder !== null;
-    // An agent that works in place can have written the folder's settings, and so name any of the user's files.
+    // An agent that works in place can have written the folder's settings and symlinks, and so name any of the user's files.
     const mayNameFiles = ({ isLocal }: Setting) => !(isInPlace && isLocal);
-    const root = folder?.location ?? this.#options.storage.layout.root;
+    const root = folder?.location ?? layout.root;
     const attributes = (await settingPath(root, all.usable.filter(mayNameFiles), "core.attributesFile")) ?? usualFile("attributes");
-    const local = isInPlace ? null : common && join(common, "info/attributes");
-    const [globalAttributes, localAttributes] = [String(await readRules(root, attributes)), String(await readRules(root, local))];
-    const found = { ...UNKNOWN, globalAttributes, localAttributes, isComplete: folder !== null };
+    const local = isInPlace ? readText(root, ".git/info/attributes") : readRules(root, common && join(common, "info/attributes"));
+    const [globalAttributes, localAttributes] = [String(await readRules(root, attributes)), String(await local)];
+
     const [usable, unaccepted] = [all.usable.filter(driverOf), all.withheld.filter(driverOf)];
-    if (usable.length + unaccepted.length === 0) return found;
-    const obstacle = await this.#obstacle(tenantId, session);
+    const obstacle = usable.length + unaccepted.length === 0 ? null : await this.#obstacle(tenantId, session);
     const reason = obstacle ?? `Nobody has accepted the folder's git settings. ${HOW_TO_ACCEPT}`;
     const withheld = new Map([...unaccepted, ...(obstacle === null ? [] : usable)].map((setting) => [driverOf(setting), reason]));
-    const settings = usable.filter((setting) => !withheld.has(driverOf(setting))).map(withUserHome);
-    const hasKeys = common !== null && obstacle === null && folder !== null && (await hasConsent(folder));
-    const keys = hasKeys ? await keysIn(common) : null;
-    const readable = [...(await programPaths(settings.filter(mayNameFiles), root)), ...(keys === null || isInPlace ? [] : [keys])];
-    return { ...found, settings: settings.map(({ key, value }) => ({ key, value })), withheld, keys, readable };
+    const allowed = usable.filter((setting) => !withheld.has(driverOf(setting))).map(withUserHome);
+    const used = (await readText(layout.workspace(session.id), USED_FILTERS)).split("\n").filter((name) => name !== "");
+    for (const driver of used.map((name) => `filter.${name}`)) {
+      if (![...usable, ...unaccepted].some((setting) => driverOf(setting) === driver)) withheld.set(driver, GONE);
+    }
+    const wantsLfs = folder === null || [...all.usable, ...all.withheld].some(({ key }) => /^filter\.lfs\.(clean|process)$/.test(key));
+    if (wantsLfs && !isLfsInstalled) withheld.set("filter.lfs", NO_LFS);
+
+    const keys = folder !== null && common !== null && allowed.length > 0 && (await hasConsent(folder)) ? await keysIn(common) : null;
+    const readable = [...(await programPaths(allowed.filter(mayNameFiles), root)), ...(keys === null || isInPlace ? [] : [keys])];
+    const [settings, hasLfs] = [allowed.map(({ key, value }) => ({ key, value })), wantsLfs && isLfsInstalled];
+    return { settings, globalAttributes, localAttributes, keys, readable, hasLfs, withheld, isComplete: folder !== null };
   }
 
   async #folderOf(tenantId: string, session: GitSession): Promise<Folder | null> {
@@ -94,10 +100,12 @@ export class SessionDrivers {
 
   /** Returns why a session may run no drivers; null if it may. */
   async #obstacle(tenantId: string, session: GitSession): Promise<string | null> {
-    const { sandboxPolicy, storage } = this.#options;
-    if (isUntrusted(session)) return "The session has other people's code, and gets no keys.";
+    const { sandboxPolicy, catalogues, storage } = this.#options;
+    if (isUntrusted(session) || session.source?.forkCommit !== undefined) return "The session has other people's code, and gets no keys.";
     if (sandboxPolicy.isolationOf(session.agentType) !== undefined) return null;
-    const mayRun = (await mayRunHooks(this.#options, tenantId, session.agentType)) && !(await wasIsolated(storage.layout, session.id));
+    const mayRun =
+      (await catalogues.of(tenantId, session.agentType)).runsCommands(session.agentType) &&
+      !(await wasIsolated(storage.layout, session.id));
     return mayRun ? null : "It would run files of the agent without a sandbox. Turn the sandbox on.";
   }
 }
@@ -111,4 +119,20 @@ function driverOf({ key }: Pick<Setting, "key">): string {
 async function keysIn(gitFolder: string): Promise<string | null> {
   const path = join(gitFolder, KEYS);
   return (await realpath(path).catch(() => null)) === path ? path : null;
+}
+
+/** Returns the text of a file that an agent can have written; an empty one if it cannot be read. */
+export async function readText(root: string, path: string): Promise<string> {
+  return String((await readInside(root, path, LIMITS.fileBytes).catch(() => null)) ?? "");
+}
+
+/**
+ * Returns why files under a filter that the session does not run cannot be committed, as sentences; null if they can. Pure.
+ *
+ * @param unneeded see `Repository.unneededFilters`
+ */
+export function missingFilter({ withheld, isComplete }: Drivers, name: string, unneeded: readonly string[]): string | null {
+  if (unneeded.includes(name)) return null;
+  const remedy = `If the files do not need it, an administrator can run: diminuendo repositories update REPOSITORY --unneeded-filter ${name}`;
+  return withheld.get(`filter.${name}`) ?? (isComplete ? null : `${name === "lfs" ? NO_LFS : "The gateway does not have it."} ${remedy}`);
 }

@@ -13,13 +13,14 @@ import { withTemporaryRepository } from "../git-commands.ts";
 import type { Mirrors } from "../remotes/mirrors.ts";
 import type { PushBody } from "../remotes/proxy/push-body.ts";
 import type { RefUpdate } from "../remotes/proxy/ref-updates.ts";
+import { expectFiltered, type FilterServices } from "./filters.ts";
 import { filesOfCommits, filesOfTree, type OutgoingWork } from "./outgoing-work.ts";
 import { expectNoSubmoduleEdits, expectPublishedSubmodules, type SubmoduleOptions } from "./submodules.ts";
 
-export interface OutgoingCheckOptions extends SubmoduleOptions {
+export interface OutgoingCheckOptions extends SubmoduleOptions, FilterServices {
   readonly mirrors: Pick<Mirrors, "refresh">;
   readonly checkpoints: Pick<Checkpoints, "storeOf" | "current" | "between">;
-  readonly sandboxes: Pick<GitSandboxes, "workspaces">;
+  readonly sandboxes: Pick<GitSandboxes, "use" | "workspaces">;
 }
 
 /** A commit, with all of its history that the repository lacks. */
@@ -100,6 +101,7 @@ export class OutgoingCheck {
   }
 
   async #applyRules(work: OutgoingWork): Promise<void> {
+    await expectFiltered(this.#options, work);
     await expectPublishedSubmodules(this.#options, work);
   }
 

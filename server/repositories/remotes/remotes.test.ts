@@ -34,7 +34,15 @@ const repository = (id: string): RepositoryFields => ({
     setupCommand: null,
     copyFiles: null,
   },
-  ...{ runCommand: null, branchPattern: null, workerLabels: null, reviewedSetups: null, isTrusted: true, acceptedVersions: null },
+  ...{
+    runCommand: null,
+    branchPattern: null,
+    workerLabels: null,
+    unneededFilters: null,
+    reviewedSetups: null,
+    isTrusted: true,
+    acceptedVersions: null,
+  },
   ...{ testCommand: null, testPaths: null, testTimeLimitMs: null, createdBy: "ada", createdAt: 1, version: 1 },
 });
 

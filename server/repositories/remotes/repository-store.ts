@@ -33,6 +33,8 @@ export interface RepositorySettings {
   readonly autoReview: AutoReview | null;
   /** Never empty. */
   readonly workerLabels: readonly string[] | null;
+  /** Never empty. */
+  readonly unneededFilters: readonly string[] | null;
   /** Hashes of the set-up files that people have accepted or dismissed, newest first; null before the first review. */
   readonly reviewedSetups: readonly string[] | null;
   readonly isTrusted: boolean;
@@ -69,6 +71,7 @@ const SETTINGS: Columns<RepositorySettings> = {
   testTimeLimitMs: "test_time_limit_ms",
   autoReview: json("auto_review"),
   workerLabels: json("worker_labels"),
+  unneededFilters: json("unneeded_filters"),
   reviewedSetups: json("reviewed_setups"),
   isTrusted: flag("is_trusted"),
   acceptedVersions: json("accepted_versions"),
@@ -218,6 +221,7 @@ function auditedState(repository: RepositoryFields) {
     ...(repository.acceptedVersions && { acceptedVersions: repository.acceptedVersions }),
     ...(repository.autoReview && { autoReview: repository.autoReview }),
     ...(repository.workerLabels && { workerLabels: repository.workerLabels }),
+    ...(repository.unneededFilters && { unneededFilters: repository.unneededFilters }),
     ...(repository.branchPattern !== null && { branchPattern: repository.branchPattern }),
   };
 }

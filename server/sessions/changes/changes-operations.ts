@@ -1,5 +1,5 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
-import type { ChangedFile, ChangedFilePage } from "../../../generated/gateway/types.ts";
+import type { ChangedFile, ChangedFilePage, FileDiff } from "../../../generated/gateway/types.ts";
 import { type GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { decodeCursor, encodeCursor, paginate } from "../../core/request/paging.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
@@ -8,8 +8,10 @@ import { omitUndefined } from "../../core/util/objects.ts";
 import { OBJECT_ID } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";
+import type { Git } from "../git/git.ts";
 import { commitsBetween, MAX_NAMED_PATHS, resolveRevisions, treeOf, treesOf } from "../git/store-queries.ts";
 import type { SessionCall } from "../session-call.ts";
+import type { SessionRecord } from "../session-record.ts";
 import type { BaseRemotes } from "./branch-bases.ts";
 import type { ChangeTracker } from "./change-tracker.ts";
 import type { CheckpointHistory } from "./checkpoint-history.ts";
@@ -17,7 +19,15 @@ import { type Diff, type Diffs, noRepository, reportingGitErrors } from "./diffs
 import { diffPaths, pathDiff } from "./file-diff.ts";
 import { markGenerated } from "./generated-files.ts";
 import { NO_PERSONAL_FILES, type PersonalFiles } from "./personal-files.ts";
-import { changedPaths, changeTotals, fingerprintedFiles, recountWithoutWhitespace, streamPatch, type TreeChange } from "./tree-diff.ts";
+import {
+  changedPaths,
+  changeTotals,
+  fingerprintedFiles,
+  recountWithoutWhitespace,
+  streamPatch,
+  type TreeChange,
+  type TreeFile,
+} from "./tree-diff.ts";
 
 /** Folders in which hook managers and conventions keep hooks. */
 const HOOK_FOLDER = /(^|\/)\.(husky|githooks|git-hooks|git_hooks|hooks|lefthook|lefthook-local|cargo-husky)(\/|$)/i;
@@ -25,7 +35,17 @@ const HOOK_FOLDER = /(^|\/)\.(husky|githooks|git-hooks|git_hooks|hooks|lefthook|
 const HOOK_CONFIG =
   /(^|\/)(\.?(lefthook(-local)?|simple-git-hooks)\.\w+|\.pre-commit-config\.ya?ml|\.overcommit\.yml|\.(husky|lintstaged)rc(\.\w+)?|(husky|lint-staged)\.config\.\w+)$/i;
 
+/** Compares the two sides of a change after their filter has written them. Returns null if the session runs none for them. */
+export type FilteredDiff = (
+  tenantId: string,
+  record: SessionRecord,
+  store: Git,
+  sides: readonly (Pick<TreeChange, "path" | "bytes"> & { readonly revision: string; readonly file: TreeFile | null })[],
+  ignoreWhitespace: boolean | undefined,
+) => Promise<FileDiff | null>;
+
 export interface ChangesOperationsOptions {
+  readonly filteredDiff: FilteredDiff;
   readonly checkpoints: Checkpoints;
   readonly diffs: Diffs;
   readonly history: CheckpointHistory;
@@ -42,7 +62,7 @@ type AllChanges = Omit<ChangedFilePage, "nextCursor">;
 const CACHED_LISTS = 32;
 const CACHED_FILES = { maxBytes: 100_000, bytesOf: ({ length }: readonly unknown[]) => length };
 
-/** REST operations of `/api/v1/sessions/{sessionId}/changes`. They read only the session's store. */
+/** REST operations of `/api/v1/sessions/{sessionId}/changes`. They read only the session's store, and no working file. */
 export class ChangesOperations implements rest.SessionChangesOperations<SessionCall> {
   readonly #options: ChangesOperationsOptions;
   readonly #lists = new BoundedMap<string, ChangedFile[]>(CACHED_LISTS, CACHED_FILES);
@@ -113,7 +133,20 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
     return reportingGitErrors(async () => {
       const store = await this.#storeOf(call);
       const changes = await this.#pathsOf(store, input.from, input.to, () => treesOf(store.git, input));
-      return { status: 200, body: await pathDiff(store.git, changes, paths, input.ignoreWhitespace) } as const;
+      const stored = await pathDiff(store.git, changes, paths, input.ignoreWhitespace);
+      if (!stored.binary || stored.tooLarge) return { status: 200, body: stored } as const;
+      // A filter such as git-crypt stores text as binary data.
+      const side = (wanted: string | undefined, revision: string, key: "before" | "after") =>
+        changes.flatMap(({ path, bytes, [key]: file }) => (path === wanted ? [{ path, bytes, revision, file }] : []));
+      const sides = [...side(paths.oldPath, input.from, "before"), ...side(paths.path, input.to, "after")];
+      const filtered = await this.#options.filteredDiff(
+        call.membership.tenantId,
+        call.session.record,
+        store.git,
+        sides,
+        input.ignoreWhitespace,
+      );
+      return { status: 200, body: filtered ?? stored } as const;
     });
   }
 

@@ -15,11 +15,36 @@ export interface Drivers {
   readonly keys: string | null;
   /** Paths that a sandbox has to show for the programs. */
   readonly readable: readonly string[];
+  /** Whether Git LFS runs for files under its rules. It is not among `settings`. */
+  readonly hasLfs: boolean;
+  /** Drivers that the user's git has and the session may not run, as `filter.NAME` or `merge.NAME`, each with the reason as sentences. */
+  readonly withheld: ReadonlyMap<string, string>;
+  /** Whether the user's git has no further drivers for this repository. False unless the session is on a folder of theirs. */
+  readonly isComplete: boolean;
 }
 
-export const NO_DRIVERS: Drivers = { settings: [], globalAttributes: "", localAttributes: "", keys: null, readable: [] };
+export const NO_DRIVERS: Drivers = {
+  settings: [],
+  globalAttributes: "",
+  localAttributes: "",
+  keys: null,
+  readable: [],
+  hasLfs: false,
+  withheld: new Map(),
+  isComplete: false,
+};
 /** Entry of a git directory in which git-crypt looks for its keys. */
 export const KEYS = "git-crypt";
+/** File of a clone with the names of the filters that have written its working files, one a line. */
+export const USED_FILTERS = ".git/info/filters";
+
+/** Whether a session runs a filter of the user. Pure. @param name by default any */
+export function runsFilter({ settings }: Drivers, name?: string): boolean {
+  return settings.some(({ key, value }) => {
+    const [, found] = /^filter\.(.+)\.(clean|smudge|process)$/s.exec(key) ?? [];
+    return found !== undefined && value !== "" && found === (name ?? found);
+  });
+}
 
 /** Returns the rules of a sandbox in which drivers can run. Pure. */
 export function withDrivers(isolation: Isolation | undefined, { readable }: Drivers): Isolation | undefined {

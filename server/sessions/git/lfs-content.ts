@@ -60,11 +60,17 @@ export function contentPath(hash: string): string {
 }
 
 export async function pointersAmong(git: Git, objects: readonly string[], signal?: AbortSignal): Promise<Set<string>> {
+  return new Set((await pointersById(git, objects, signal)).values());
+}
+
+/** Returns the hashes of the content that the LFS pointers among some objects stand for, by the IDs of the pointers. */
+export async function pointersById(git: Git, objects: readonly string[], signal?: AbortSignal): Promise<Map<string, string>> {
   const small = (await objectHeaders(git, objects, signal)).flatMap(({ id, type, size }) =>
     type === "blob" && size < MAX_POINTER_BYTES ? [id] : [],
   );
   const contents = await readObjects(git, small, signal);
-  return new Set([...contents.values()].flatMap((content) => POINTER.exec(content.toString("latin1"))?.[1] ?? []));
+  const hashes = [...contents].map(([id, content]) => [id, POINTER.exec(content.toString("latin1"))?.[1] ?? ""] as const);
+  return new Map(hashes.filter(([, hash]) => hash !== ""));
 }
 
 /** Returns false if the workspace has no file with this hash at the path. */

@@ -96,10 +96,13 @@ async function attempt(restore: Restore): Promise<void> {
   const { workspace } = place;
   const isNew = (await statWorkspaceEntry(workspace, ".git/config")) === null;
   const borrows = !isInPlace && (await repair(restore));
-  if (!isInPlace && (await restoreLfsContent(workspace, store, signal)) && isNew) await writeWorkspaceFile(workspace, LARGE_FILES_MARK, "");
+  const hasLfsContent = !isInPlace && (await restoreLfsContent(workspace, store, signal));
+  if (hasLfsContent && isNew) await writeWorkspaceFile(workspace, LARGE_FILES_MARK, "");
   const git = (await openWorkTree(place)).with({
     GIT_OBJECT_DIRECTORY: join(workspace, ".git/objects"),
     GIT_INDEX_FILE: join(workspace, INDEX),
+    // The clone gets the content afterwards.
+    ...(isNew && !hasLfsContent && { GIT_LFS_SKIP_SMUDGE: "1" }),
   });
   await copyObjects({
     from: store.git,

@@ -1,4 +1,5 @@
 import { join, posix } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { pathText, toBytePath } from "../../core/util/byte-path.ts";
 import { namesIn } from "../../core/util/files.ts";
 import { foldCase } from "../../files/workspace/spellings.ts";
@@ -6,11 +7,12 @@ import { removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../
 import { nullIfOutside, readInside, resolveInside, withFolder } from "../../files/workspace/workspace-path.ts";
 import { type Checkpoint, encodeCheckpoint, OBJECT_ID, type ReadPaths } from "./checkpoint.ts";
 import type { CheckpointStore } from "./checkpoint-store.ts";
+import { type Drivers, NO_DRIVERS, runsFilter } from "./drivers.ts";
 import { type Git, GitError } from "./git.ts";
 import { compareFiles, currentCopy, type IndexCopy, type IndexRequest, objectId, writeObject } from "./index-copy.ts";
 import { mergingCommits } from "./merge-state.ts";
 import { readHead } from "./read-head.ts";
-import { classifyFiles, fields, ignoredInCase, MAX_COPIED_BYTES, OWN_GIT, renamedInCase, updateIndex } from "./work-tree.ts";
+import { classifyFiles, fields, filteredFiles, ignoredInCase, MAX_COPIED_BYTES, OWN_GIT, renamedInCase, updateIndex } from "./work-tree.ts";
 
 /** A checkpoint, and what the next one needs in order to read only the files that have changed since. */
 export interface Snapshot {
@@ -22,6 +24,8 @@ export interface Snapshot {
   readonly base: Pick<IndexCopy, "scratch" | "tree"> | undefined;
   /** Start of the reading of the files, in Unix milliseconds. */
   readonly comparedAt: number;
+  /** The drivers with which the files were read. */
+  readonly drivers: Drivers;
 }
 
 export interface SnapshotRequest extends IndexRequest {
@@ -50,7 +54,7 @@ const MAX_SUBMODULE_DEPTH = 5;
  */
 export async function snapshot(request: SnapshotRequest, git: Git): Promise<Snapshot & { readonly paths: ReadPaths }> {
   const { place, earlier, signal } = request;
-  const { workspace, scratch } = place;
+  const { workspace, scratch, drivers = NO_DRIVERS } = place;
   const { branch, commit: head } = (await readHead(workspace)) ?? { branch: null, commit: null };
   if (branch === ".invalid") throw new GitError("The repository stores its branches as a reftable, which is not supported.");
   if (head === null && branch === null) throw new GitError("The repository is damaged: it has no valid HEAD.");
@@ -72,7 +76,8 @@ export async function snapshot(request: SnapshotRequest, git: Git): Promise<Snap
   for (const path of await ignoredInCase(git, workspace, added, signal)) changes.set(path, "!");
   const { stored, special, skipped } = await classifyFiles(workspace, [...pathsOf(/[^D?!]/), ...pathsOf(/\?/)]);
   const stamps = new Map([...[...pathsOf(/D/), ...special].map((path) => [path, DELETED] as const), ...stored]);
-  const same = unchangedPaths(earlier?.stamps ?? new Map(), stamps);
+  const same =
+    earlier !== undefined && isDeepStrictEqual(earlier.drivers, drivers) ? unchangedPaths(earlier.stamps, stamps) : new Set<string>();
   const { tree, base, files } = await workingTree(request, git, { copy, stamps }, same);
   for (const path of await changedSubmodules(files, workspace, signal)) skipped.push({ path, reason: "submodule" });
   if (files !== git) await removeTreeInside(scratch, FILES);
@@ -85,8 +90,10 @@ export async function snapshot(request: SnapshotRequest, git: Git): Promise<Snap
   if (checkpoint.id !== earlier?.checkpoint.id) for (const object of objects) await writeObject(scratch, object);
   const ignored = [...pathsOf(/!/), ...copy.hidden].map(pathText);
   const read = [...stored.keys()].filter((path) => !same.has(path));
-  const paths = { ignored, touched: [...read, ...touched.filter((path) => !changes.has(path))].map(pathText) };
-  return { checkpoint, copy, stamps, base, comparedAt, paths };
+  // Their objects are not what the files contain, so they need versions of their own.
+  const filtered = runsFilter(drivers) ? await filteredFiles(git, [], signal) : [];
+  const paths = { ignored, touched: [...read, ...filtered, ...touched.filter((path) => !changes.has(path))].map(pathText) };
+  return { checkpoint, copy, stamps, base, comparedAt, drivers, paths };
 }
 
 /**

@@ -34,8 +34,8 @@ const CONFIG = `[core]
 	untrackedCache = false
 `;
 
-/** Hashes of the files that `openWorkTree` has last written in a place. */
-const written = new WeakMap<GitPlace, string>();
+/** Hashes of the files that `openWorkTree` has last written for a sandbox. */
+const written = new WeakMap<GitPlace["sandbox"], string>();
 
 /**
  * Returns git on the files and objects of a workspace, with a separate git directory. The workspace's configuration and hooks do not
@@ -53,21 +53,21 @@ export async function openWorkTree(place: GitPlace): Promise<Git> {
     (await readInside(workspace, `.git/${path}`, MAX_COPIED_BYTES).catch(nullIfOutside)) ?? Buffer.alloc(0);
   const files = {
     HEAD: "ref: refs/heads/none\n",
-    config: CONFIG + configText(settings) + (await largeFileSettings(workspace)),
+    config: CONFIG + configText(settings) + (await largeFileSettings(workspace, drivers.hasLfs)),
     attributes: drivers.globalAttributes,
     "info/attributes": drivers.localAttributes,
     "objects/info/alternates": `${join(workspace, ".git/objects")}\n`,
     "info/exclude": Buffer.concat([Buffer.from(ignoreRules), await copied("info/exclude")]),
     shallow: await copied("shallow"),
   };
-  const text = JSON.stringify(Object.values(files).map((content) => hash("sha256", content)));
-  if (written.get(place) !== text) {
+  const text = JSON.stringify([...Object.values(files), drivers.keys ?? ""].map((content) => hash("sha256", content)));
+  if (written.get(sandbox) !== text) {
     await Promise.all([
       ...Object.entries(files).map(([path, content]) => writeWorkspaceFile(scratch, `${OWN_GIT}/${path}`, content)),
       withFolder(scratch, `${OWN_GIT}/refs`, { createsFolders: true }, async () => undefined),
     ]);
     if (drivers.keys !== null) await linkKeys(scratch, OWN_GIT, drivers.keys);
-    written.set(place, text);
+    written.set(sandbox, text);
   }
   return new Git(sandbox, workspace, { GIT_DIR: join(scratch, OWN_GIT), GIT_WORK_TREE: workspace, GIT_LITERAL_PATHSPECS: "1" });
 }
@@ -94,9 +94,9 @@ export async function ignoredInCase(git: Git, workspace: string, untracked: read
   return new Set(fields(output).map((path) => path.slice("./".length)));
 }
 
-/** Returns the settings of Git LFS for a clone that uses it. Content comes only from the clone: the URL keeps git-lfs from any server. */
-async function largeFileSettings(workspace: string): Promise<string> {
-  if (!(await statWorkspaceEntry(workspace, LARGE_FILES_MARK))?.isFile()) return "";
+/** Returns the settings of Git LFS for a clone that can use it. Content comes only from the clone: the URL keeps git-lfs from any server. */
+async function largeFileSettings(workspace: string, isAvailable: boolean): Promise<string> {
+  if (!isAvailable && !(await statWorkspaceEntry(workspace, LARGE_FILES_MARK))?.isFile()) return "";
   const storage = JSON.stringify(join(workspace, ".git/lfs"));
   return `[filter "lfs"]
 	process = git-lfs filter-process
@@ -105,6 +105,13 @@ async function largeFileSettings(workspace: string): Promise<string> {
 	url = file:///dev/null
 	skipDownloadErrors = true
 `;
+}
+
+/** Returns the output of `git ls-files` for the files that have a filter other than that of Git LFS. */
+export async function filteredFiles(git: Git, options: readonly string[], signal: AbortSignal): Promise<string[]> {
+  const patterns = ["!filter", "-filter", "filter=lfs"].map((attribute) => `:(exclude,attr:${attribute})`);
+  const environment = { GIT_LITERAL_PATHSPECS: "0" };
+  return fields(await git.bytes(["ls-files", "-z", ...options, "--", ...patterns], { environment, signal }));
 }
 
 /** Returns the files that are neither in the index nor ignored. A nested repository is one entry that ends with a slash. */

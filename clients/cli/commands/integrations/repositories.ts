@@ -33,6 +33,7 @@ const SETTINGS = {
   "test-time-limit": { value: "SECONDS", about: "time after which a test run is stopped (default: 600)" },
   "branch-pattern": { value: "PATTERN", about: "names of new sessions' branches, with {user}, {slug} and {id}" },
   "worker-labels": { value: "LABELS", about: "comma-separated labels that a worker of a cluster needs for its sessions" },
+  "unneeded-filter": { value: "NAME", about: "filter of git without which files may be committed; repeat it for several", multiple: true },
 } as const;
 const AUTO_REVIEW = {
   reviewer: { value: "AGENT", about: "agent that reviews all finished work automatically" },
@@ -94,6 +95,7 @@ export const COMMANDS = [
           ...(limit !== undefined && { testTimeLimitMs: timeLimitOf(limit) }),
           ...(branchPattern !== undefined && { branchPattern }),
           ...(labels !== undefined && { workerLabels: parseLabels(labels) }),
+          ...(options["unneeded-filter"].length > 0 && { unneededFilters: options["unneeded-filter"] }),
           ...(untrusted && { isTrusted: false }),
         },
       });
@@ -118,7 +120,7 @@ export const COMMANDS = [
   command({
     name: "repositories update",
     about: "change a repository",
-    details: "An empty value removes a credential, the use of your login, a command, patterns, labels, a limit or the reviewer.",
+    details: "An empty value removes a credential, the use of your login, a command, patterns, labels, filters, a limit or the reviewer.",
     example: 'diminuendo repositories update . --setup "npm ci"',
     arguments: [REPOSITORY],
     options: CHANGES,
@@ -138,6 +140,7 @@ export const COMMANDS = [
         "test-time-limit": limit,
         "branch-pattern": branchPattern,
         "worker-labels": labels,
+        "unneeded-filter": filters,
         ...others
       },
       rest,
@@ -158,6 +161,7 @@ export const COMMANDS = [
         ...(limit !== undefined && { testTimeLimitMs: limit === "" ? null : timeLimitOf(limit) }),
         ...(branchPattern !== undefined && { branchPattern: branchPattern || null }),
         ...(labels !== undefined && { workerLabels: parseLabels(labels) }),
+        ...(filters.length > 0 && { unneededFilters: filters.filter((filter) => filter !== "") }),
         ...(await autoReviewPatch(rest, repositoryId, others)),
       };
       if (Object.keys(body).length === 0) throw new UsageError(`Give at least one of --${Object.keys(CHANGES).join(", --")}.`);
@@ -249,6 +253,7 @@ function details(repository: Repository): Result {
     "Time limit": repository.testTimeLimitMs && `${repository.testTimeLimitMs / 1000} s`,
     Reviews: repository.autoReview && autoReviewText(repository.autoReview),
     "New branches": repository.branchPattern,
+    "No filter": repository.unneededFilters?.join(", "),
     Workers: repository.workerLabels?.join(", "),
   });
   const lines = fields.flatMap(([label, value]) => (value === undefined ? [] : `${label.padEnd(13)}${line(String(value))}`));

@@ -20,6 +20,7 @@ const FIELD_NAMES = {
   folder: "The folder",
   url: "The URL",
   workerLabels: "The worker labels",
+  unneededFilters: "The unneeded filters",
   name: "The name",
 };
 
@@ -45,21 +46,26 @@ export function RegistrationDialog({ repository, onDone, onClose }: Registration
   const [kind, setKind] = useState<string>(repository?.kind ?? "folder");
   const [credential, setCredential] = useState(repository?.credential ?? "");
   const isFolder = kind === "folder";
-  const submit = async ({ name = "", location = "", workerLabels: labels = "" }: Readonly<Record<string, string>>) => {
-    const workerLabels = parseLabels(labels);
+  const submit = async ({
+    name = "",
+    location = "",
+    workerLabels: labels = "",
+    unneededFilters: filters = "",
+  }: Readonly<Record<string, string>>) => {
+    const lists = { workerLabels: parseLabels(labels), unneededFilters: parseLabels(filters) };
     const { body } = await requested(
       () => {
         if (repository === undefined) {
           const about = { ...(name === "" ? {} : { name }), ...(isFolder || credential === "" ? {} : { credential }) };
           return rest.repositories.create({
-            body: { kind: kind as NewRepository["kind"], location: location.trim(), workerLabels, ...about },
+            body: { kind: kind as NewRepository["kind"], location: location.trim(), ...lists, ...about },
           });
         }
         // Naming a credential takes a further permission, even if it is the same one.
         const access = credential === (repository.credential ?? "") ? {} : { credential: credential || null };
         // Sending an unchanged location would undo a move by somebody else.
         const place = location === repository.location ? {} : { location: location.trim() };
-        return rest.repositories.update({ repositoryId: repository.id, body: { name, workerLabels, ...place, ...access } });
+        return rest.repositories.update({ repositoryId: repository.id, body: { name, ...lists, ...place, ...access } });
       },
       { ...FIELD_NAMES, location: isFolder ? FIELD_NAMES.folder : FIELD_NAMES.url },
     );
@@ -96,6 +102,17 @@ export function RegistrationDialog({ repository, onDone, onClose }: Registration
           autoComplete="off"
         />
         <WorkerLabelsField labels={repository?.workerLabels} />
+        <details open={repository?.unneededFilters !== undefined}>
+          <summary>Git filters (optional)</summary>
+          <Field
+            label="Unneeded filters"
+            hint="Files under these filters are committed as they are if the filter cannot run. Never name one that encrypts. Use commas between them."
+            name="unneededFilters"
+            required={false}
+            defaultValue={repository?.unneededFilters?.join(", ")}
+            {...VERBATIM}
+          />
+        </details>
       </Form>
     </Dialog>
   );

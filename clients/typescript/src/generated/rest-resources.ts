@@ -4247,7 +4247,7 @@ export class SessionChangesRest {
   }
 
   /**
-   * Returns the diff of one file.
+   * Returns the diff of one file. If git stores it as binary data, a filter that the session runs decodes it first, as git-crypt does.
    *
    * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/changes/diff`.
    */

@@ -26,3 +26,8 @@ export const TRUST_COLUMNS = inByteOrder(`
 export const PROJECT_COLUMN = inByteOrder(`
   ALTER TABLE registry_repositories ADD project text;
   ${tenantView("repositories")}`);
+
+/** Column for the filters of git that the files of a repository do not need. */
+export const UNNEEDED_FILTERS_COLUMN = inByteOrder(`
+  ALTER TABLE registry_repositories ADD unneeded_filters text;
+  ${tenantView("repositories")}`);

@@ -34,6 +34,7 @@ const COPIED = { backup: "copy", move: "copy" } as const;
 const CONVERTED = { backup: "convert", move: "convert" } as const;
 const OMITTED = { backup: "omit", move: "omit" } as const;
 const ANY_UUID = "*-*-*-*-*";
+const CLONES = ["sessions/*/workspace", "sessions/*/saved/*", "workspaces/*"];
 const LOST_SECRETS =
   "credentials and the secrets of integrations, webhooks and single sign-on providers cannot be read, and have to be stored again";
 
@@ -53,6 +54,9 @@ const RULES: readonly FolderRule[] = [
   // Work that the next gateway completes.
   { ...COPIED, paths: below("sessions/*", "importing", "pending-setup", "restoring", "rewind.json", "setup.json", "uncommitted") },
   { ...COPIED, paths: ["sessions/*/lost-files.json"] },
+
+  // The keys of git's filters, and their commands, which can contain keys. A clone gets them again from the user's git.
+  { ...OMITTED, paths: CLONES.flatMap((clone) => below(`${clone}/.git`, "conventions/drivers", "git-crypt")) },
 
   { ...COPIED, paths: ["encryption-keys"], loss: LOST_SECRETS },
   { backup: "copy", move: "report", paths: [KEY_VARIABLE_FILE], loss: LOST_SECRETS },

@@ -1,7 +1,7 @@
 /* The files by which a repository in a workspace can run programs, read other folders, or hold secrets. Pure. */
 
 const SETTINGS =
-  /(^|\/)\.git(\/(modules\/.+\/|worktrees\/[^/]+\/)?(config|config\.worktree|commondir|(hooks|conventions)\/.*|objects\/info\/(http-)?alternates))?$/i;
+  /(^|\/)\.git(\/(modules\/.+\/|worktrees\/[^/]+\/)?(config|config\.worktree|commondir|git-crypt|(hooks|conventions|git-crypt)\/.*|objects\/info\/(http-)?alternates))?$/i;
 const CONFIG = /(^|\/)\.git\/config$/;
 const SECTION = /^\[([a-z]+)(?: "([\w./@+-]+)")?\]$/i;
 /** A setting whose value needs no quotes and has no comment. */

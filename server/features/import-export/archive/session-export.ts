@@ -22,6 +22,7 @@ import { PrivatePaths } from "../../../files/workspace/versions/private-paths.ts
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
 import { versionBlobs } from "../../../sessions/git/checkpoint-files.ts";
 import { ALTERNATES, STORED_LFS_CONTENT } from "../../../sessions/git/checkpoint-store.ts";
+import { USED_FILTERS } from "../../../sessions/git/drivers.ts";
 import { storedLfsHashes } from "../../../sessions/git/lfs-content.ts";
 import { LARGE_FILES_MARK } from "../../../sessions/git/work-tree.ts";
 import { selectOmissions } from "../../../sessions/reduction/omissions.ts";
@@ -58,8 +59,8 @@ export interface SessionExportOptions {
 }
 
 const NOT_CLONED = "The session was exported before its repository was cloned.";
-/** The files by which a clone ignores attachments and copied files and uses Git LFS, and their folders. */
-const CLONE_SETTINGS: ReadonlySet<string> = new Set([".git/info", ".git/info/exclude", ".git/lfs", LARGE_FILES_MARK]);
+/** The files by which a clone ignores attachments and copied files and uses filters, and their folders. */
+const CLONE_SETTINGS: ReadonlySet<string> = new Set([".git/info", ".git/info/exclude", ".git/lfs", LARGE_FILES_MARK, USED_FILTERS]);
 /** Git records the URL of a fetch, in which earlier versions had the session's key for the proxy. */
 const FETCHED = /(^|\/)\.git\/(.+\/)?FETCH_HEAD$/;
 /** Number of events that are read at once. Each may have `eventBytes`. */

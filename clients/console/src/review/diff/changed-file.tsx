@@ -49,35 +49,40 @@ export const ChangedFileCard = memo(
     const isHeldBack = additions + deletions > MAX_LINES && !isAskedFor;
     if (isNeeded && !isHeldBack && !isFolded(sessionId, file)) trees.current = { from, to, ignoreWhitespace };
     const range = trees.current;
+    // The gateway shows a binary file as text if a filter such as git-crypt decodes it.
+    const hasNoDiff = binary && (comparisonId !== undefined || imageTypeOf(path) !== null);
     const {
       value: diff,
       problem,
       reload,
     } = useLoaded(async () => {
-      if (range === null || binary) return null;
+      if (range === null || hasNoDiff) return null;
       const query = { from: range.from, to: range.to, path, ...(oldPath === undefined ? {} : { oldPath }) };
       const request =
         comparisonId === undefined
           ? rest.sessionChanges.diff({ sessionId, ...range, ...query })
           : rest.comparisons.diff({ comparisonId, ...query });
       return { ...(await request).body, range };
-    }, [range?.from, range?.to, range?.ignoreWhitespace, binary]);
+    }, [range?.from, range?.to, range?.ignoreWhitespace, hasNoDiff]);
     // Changes of other files leave its rows and colours as they are.
     const lines = useMemo(
       () =>
-        binary || isHeldBack ? [] : diff && numberedLines(diffOfHunks(diff.hunks, diff.hunks.length === 0 ? "" : (diff.newContent ?? ""))),
-      [binary, isHeldBack, diff === null, diff?.oldContent, diff?.newContent, diff?.range.ignoreWhitespace],
+        hasNoDiff || isHeldBack
+          ? []
+          : diff && numberedLines(diffOfHunks(diff.hunks, diff.hunks.length === 0 ? "" : (diff.newContent ?? ""))),
+      [hasNoDiff, isHeldBack, diff === null, diff?.oldContent, diff?.newContent, diff?.range.ignoreWhitespace],
     );
     const findings = useFindingNotes(sessionId, file, comparisonId === undefined ? diff : null, mayChange);
-    const reason = diff?.tooLarge
-      ? "This file is too large to be shown."
-      : binary || diff?.binary
-        ? "This file is not text."
-        : diff?.newContent || diff?.oldContent
-          ? diff.newContent === diff.oldContent
-            ? "Its content is unchanged."
-            : "Only whitespace has changed."
-          : "Empty";
+    const reason =
+      diff?.tooLarge && !binary
+        ? "This file is too large to be shown."
+        : hasNoDiff || diff?.binary
+          ? "This file is not text."
+          : diff?.newContent || diff?.oldContent
+            ? diff.newContent === diff.oldContent
+              ? "Its content is unchanged."
+              : "Only whitespace has changed."
+            : "Empty";
     const isFile = comparisonId === undefined && change !== "deleted" && (mode === "file" || mode === "executable");
     const imageType = binary && isFile ? imageTypeOf(path) : null;
     const menu = comparisonId === undefined && (
@@ -100,7 +105,7 @@ export const ChangedFileCard = memo(
         remarks={remarksOn(file)}
         lines={lines}
         actions={menu}
-        hunkAction={mayDiscard && change !== "created" && isFile ? hunkAction : undefined}
+        hunkAction={mayDiscard && !binary && change !== "created" && isFile ? hunkAction : undefined}
         notes={comparisonId === undefined ? [...findings, ...threadNotes(sessionId, path, mayChange)] : undefined}
         warning={file.hook ? "This file is a git hook or configures hooks. It can run on the machine of whoever checks it out." : undefined}
       >

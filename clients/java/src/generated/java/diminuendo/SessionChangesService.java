@@ -38,7 +38,7 @@ public final class SessionChangesService {
   }
 
   /**
-   * Returns the diff of one file.
+   * Returns the diff of one file. If git stores it as binary data, a filter that the session runs decodes it first, as git-crypt does.
    * <p><code>GET /api/v1/sessions/{sessionId}/changes/diff</code>. Requires {@code session:read}.
    */
   public FileDiff diff(String sessionId, SessionChangesDiffParams params, CallOption... options) {

@@ -397,6 +397,7 @@ from .types import (
     TurnReceipt,
     TurnReference,
     TurnResult,
+    UnneededFilters,
     UpdateMethod,
     Upload,
     UploadedFile,
@@ -3435,6 +3436,7 @@ class SyncRepositoriesOperations:
         test_paths: Optional[TestPaths] = None,
         test_time_limit_ms: Optional[TestTimeLimit] = None,
         worker_labels: Optional[WorkerLabels] = None,
+        unneeded_filters: Optional[UnneededFilters] = None,
     ) -> Versioned[Repository]:
         """Registers a repository, and begins to mirror it. A folder requires development mode, or a real path below a root that
         `REPOSITORY_ROOTS` gives to the tenant; otherwise the request fails with `FORBIDDEN`. Fails with `CONFLICT` if the location is
@@ -3493,6 +3495,7 @@ class SyncRepositoriesOperations:
                     "testPaths": test_paths,
                     "testTimeLimitMs": test_time_limit_ms,
                     "workerLabels": worker_labels,
+                    "unneededFilters": unneeded_filters,
                 },
             ),
         )
@@ -3538,6 +3541,7 @@ class SyncRepositoriesOperations:
         test_time_limit_ms: Union[Optional[TestTimeLimit], Unset] = UNSET,
         auto_review: Union[Optional[AutoReview], Unset] = UNSET,
         worker_labels: Optional[WorkerLabels] = None,
+        unneeded_filters: Optional[UnneededFilters] = None,
         reviewed_setup: Optional[ContentHash] = None,
         is_trusted: Optional[bool] = None,
         accepted_versions: Optional[AcceptedVersions] = None,
@@ -3581,6 +3585,7 @@ class SyncRepositoriesOperations:
         - test_time_limit_ms: New time limit of a test run, in milliseconds.
         - auto_review: New settings for automatic reviews, with all fields.
         - worker_labels: New labels, which apply when a session next gets a worker. An empty list removes them.
+        - unneeded_filters: New names of the filters that files do not need. An empty list removes them.
         - reviewed_setup: The `hash` of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too.
         - is_trusted: Gives or withdraws the consent for the repository's own branches. False also withdraws that for all versions of pull requests.
         - accepted_versions: Versions from a `TrustRequest` that a person has accepted. They are added, and the repository keeps the newest 100.
@@ -3606,6 +3611,7 @@ class SyncRepositoriesOperations:
                     "copyFiles": copy_files,
                     "testPaths": test_paths,
                     "workerLabels": worker_labels,
+                    "unneededFilters": unneeded_filters,
                     "reviewedSetup": reviewed_setup,
                     "isTrusted": is_trusted,
                     "acceptedVersions": accepted_versions,
@@ -4247,7 +4253,7 @@ class SyncSessionChangesOperations:
         old_path: Optional[str] = None,
         ignore_whitespace: Optional[bool] = None,
     ) -> FileDiff:
-        """Returns the diff of one file.
+        """Returns the diff of one file. If git stores it as binary data, a filter that the session runs decodes it first, as git-crypt does.
 
         `GET /api/v1/sessions/{sessionId}/changes/diff`. Requires `session:read`.
 

@@ -6736,6 +6736,9 @@ class GetHistory(TypedDict):
 GhAccount: TypeAlias = str
 """User name of an account in `gh`."""
 
+GitFilterName: TypeAlias = str
+"""Name of a filter of git, as in `filter=NAME` of `.gitattributes`."""
+
 
 class GithubBranch(TypedDict):
     """A branch of a repository."""
@@ -8511,6 +8514,12 @@ TestPaths: TypeAlias = list[CopyFilePattern]
 TestTimeLimit: TypeAlias = int
 """Time limit of one run of a test command, in milliseconds."""
 
+UnneededFilters: TypeAlias = list[GitFilterName]
+"""Filters of git without which the files of a repository may be committed. Otherwise, a commit, an update, a delivery, a push or a landing
+fails with `INVALID_STATE` if it adds or changes a file whose filter the session cannot run. A filter that the session can run is used
+all the same.
+"""
+
 
 class NewRepository(TypedDict):
     """Request body for registering a repository."""
@@ -8542,6 +8551,7 @@ class NewRepository(TypedDict):
     testTimeLimitMs: NotRequired[TestTimeLimit]
     """Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes."""
     workerLabels: NotRequired[WorkerLabels]
+    unneededFilters: NotRequired[UnneededFilters]
 
 
 class NewReview(TypedDict):
@@ -9660,6 +9670,7 @@ class Repository(TypedDict):
     testTimeLimitMs: NotRequired[TestTimeLimit]
     """Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes."""
     workerLabels: NotRequired[WorkerLabels]
+    unneededFilters: NotRequired[UnneededFilters]
     autoReview: NotRequired[AutoReview]
     """Present if finished work is reviewed automatically."""
     state: Literal["mirroring", "ready", "failed"]
@@ -9756,6 +9767,8 @@ class RepositoryPatch(TypedDict):
     """New settings for automatic reviews, with all fields."""
     workerLabels: NotRequired[WorkerLabels]
     """New labels, which apply when a session next gets a worker. An empty list removes them."""
+    unneededFilters: NotRequired[UnneededFilters]
+    """New names of the filters that files do not need. An empty list removes them."""
     reviewedSetup: NotRequired[ContentHash]
     """The `hash` of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too."""
     isTrusted: NotRequired[bool]

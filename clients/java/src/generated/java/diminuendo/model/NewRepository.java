@@ -29,6 +29,9 @@ import java.util.Objects;
  * <p>While no worker fits, a session can be created, read, renamed, archived, deleted and given turns, which wait. Requests for files, git,
  * terminals, previews or forks fail with {@code OWNER_UNAVAILABLE}. Imports, comparisons and reviews wait too, and tests and sign-ins of agents
  * fail with {@code AGENT_UNAVAILABLE}. Optional.
+ * @param unneededFilters Filters of git without which the files of a repository may be committed. Otherwise, a commit, an update, a delivery, a push or a landing
+ * fails with {@code INVALID_STATE} if it adds or changes a file whose filter the session cannot run. A filter that the session can run is used
+ * all the same. Optional.
  */
 public record NewRepository(
     String kind,
@@ -43,7 +46,8 @@ public record NewRepository(
     String testCommand,
     List<String> testPaths,
     Long testTimeLimitMs,
-    List<String> workerLabels) {
+    List<String> workerLabels,
+    List<String> unneededFilters) {
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {
@@ -60,6 +64,7 @@ public record NewRepository(
     private List<String> testPaths;
     private Long testTimeLimitMs;
     private List<String> workerLabels;
+    private List<String> unneededFilters;
 
     private Builder() {}
 
@@ -102,7 +107,13 @@ public record NewRepository(
      * fail with {@code AGENT_UNAVAILABLE}. Optional.
      */
     public Builder workerLabels(List<String> value) { this.workerLabels = value; return this; }
+    /**
+     * Filters of git without which the files of a repository may be committed. Otherwise, a commit, an update, a delivery, a push or a landing
+     * fails with {@code INVALID_STATE} if it adds or changes a file whose filter the session cannot run. A filter that the session can run is used
+     * all the same. Optional.
+     */
+    public Builder unneededFilters(List<String> value) { this.unneededFilters = value; return this; }
 
-    public NewRepository build() { return new NewRepository(Objects.requireNonNull(kind, "kind is required"), Objects.requireNonNull(location, "location is required"), name, credential, isTrusted, setupCommand, copyFiles, runCommand, branchPattern, testCommand, testPaths, testTimeLimitMs, workerLabels); }
+    public NewRepository build() { return new NewRepository(Objects.requireNonNull(kind, "kind is required"), Objects.requireNonNull(location, "location is required"), name, credential, isTrusted, setupCommand, copyFiles, runCommand, branchPattern, testCommand, testPaths, testTimeLimitMs, workerLabels, unneededFilters); }
   }
 }

@@ -51,6 +51,9 @@ import java.util.List;
  * <p>While no worker fits, a session can be created, read, renamed, archived, deleted and given turns, which wait. Requests for files, git,
  * terminals, previews or forks fail with {@code OWNER_UNAVAILABLE}. Imports, comparisons and reviews wait too, and tests and sign-ins of agents
  * fail with {@code AGENT_UNAVAILABLE}. Optional.
+ * @param unneededFilters Filters of git without which the files of a repository may be committed. Otherwise, a commit, an update, a delivery, a push or a landing
+ * fails with {@code INVALID_STATE} if it adds or changes a file whose filter the session cannot run. A filter that the session can run is used
+ * all the same. Optional.
  * @param autoReview Present if finished work is reviewed automatically. Optional.
  * @param state {@code mirroring} until the mirror is complete. Sessions can be created before. If it has {@code failed}, the next session tries again. Values: {@code mirroring}, {@code ready}, {@code failed}.
  * @param progress Progress of mirroring in percent. Optional.
@@ -79,6 +82,7 @@ public record Repository(
     List<String> testPaths,
     Long testTimeLimitMs,
     List<String> workerLabels,
+    List<String> unneededFilters,
     AutoReview autoReview,
     String state,
     Long progress,
@@ -108,6 +112,7 @@ public record Repository(
     private List<String> testPaths;
     private Long testTimeLimitMs;
     private List<String> workerLabels;
+    private List<String> unneededFilters;
     private AutoReview autoReview;
     private String state;
     private Long progress;
@@ -187,6 +192,12 @@ public record Repository(
      * fail with {@code AGENT_UNAVAILABLE}. Optional.
      */
     public Builder workerLabels(List<String> value) { this.workerLabels = value; return this; }
+    /**
+     * Filters of git without which the files of a repository may be committed. Otherwise, a commit, an update, a delivery, a push or a landing
+     * fails with {@code INVALID_STATE} if it adds or changes a file whose filter the session cannot run. A filter that the session can run is used
+     * all the same. Optional.
+     */
+    public Builder unneededFilters(List<String> value) { this.unneededFilters = value; return this; }
     /** Present if finished work is reviewed automatically. Optional. */
     public Builder autoReview(AutoReview value) { this.autoReview = value; return this; }
     /** {@code mirroring} until the mirror is complete. Sessions can be created before. If it has {@code failed}, the next session tries again. Values: {@code mirroring}, {@code ready}, {@code failed}. */
@@ -206,6 +217,6 @@ public record Repository(
     /** Time of the registration. */
     public Builder createdAt(Instant value) { this.createdAt = value; return this; }
 
-    public Repository build() { return new Repository(id, name, kind, location, credential, ownLogin, ownLoginAccount, isTrusted, acceptedVersions, setupCommand, copyFiles, runCommand, branchPattern, testCommand, testPaths, testTimeLimitMs, workerLabels, autoReview, state, progress, message, defaultBranch, uncommittedFiles, uncommittedPaths, createdBy, createdAt); }
+    public Repository build() { return new Repository(id, name, kind, location, credential, ownLogin, ownLoginAccount, isTrusted, acceptedVersions, setupCommand, copyFiles, runCommand, branchPattern, testCommand, testPaths, testTimeLimitMs, workerLabels, unneededFilters, autoReview, state, progress, message, defaultBranch, uncommittedFiles, uncommittedPaths, createdBy, createdAt); }
   }
 }

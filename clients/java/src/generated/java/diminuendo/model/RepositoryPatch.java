@@ -33,6 +33,7 @@ import java.util.List;
  * @param testTimeLimitMs New time limit of a test run, in milliseconds. Optional.
  * @param autoReview New settings for automatic reviews, with all fields. Optional.
  * @param workerLabels New labels, which apply when a session next gets a worker. An empty list removes them. Optional.
+ * @param unneededFilters New names of the filters that files do not need. An empty list removes them. Optional.
  * @param reviewedSetup The {@code hash} of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too. Optional.
  * @param isTrusted Gives or withdraws the consent for the repository's own branches. False also withdraws that for all versions of pull requests. Optional.
  * @param acceptedVersions Versions from a {@code TrustRequest} that a person has accepted. They are added, and the repository keeps the newest 100. Optional.
@@ -52,6 +53,7 @@ public record RepositoryPatch(
     OrNull<Long> testTimeLimitMs,
     OrNull<AutoReview> autoReview,
     List<String> workerLabels,
+    List<String> unneededFilters,
     String reviewedSetup,
     Boolean isTrusted,
     List<String> acceptedVersions) {
@@ -72,6 +74,7 @@ public record RepositoryPatch(
     private OrNull<Long> testTimeLimitMs;
     private OrNull<AutoReview> autoReview;
     private List<String> workerLabels;
+    private List<String> unneededFilters;
     private String reviewedSetup;
     private Boolean isTrusted;
     private List<String> acceptedVersions;
@@ -142,6 +145,8 @@ public record RepositoryPatch(
     public Builder autoReviewAsNull() { this.autoReview = new OrNull<>(null); return this; }
     /** New labels, which apply when a session next gets a worker. An empty list removes them. Optional. */
     public Builder workerLabels(List<String> value) { this.workerLabels = value; return this; }
+    /** New names of the filters that files do not need. An empty list removes them. Optional. */
+    public Builder unneededFilters(List<String> value) { this.unneededFilters = value; return this; }
     /** The {@code hash} of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too. Optional. */
     public Builder reviewedSetup(String value) { this.reviewedSetup = value; return this; }
     /** Gives or withdraws the consent for the repository's own branches. False also withdraws that for all versions of pull requests. Optional. */
@@ -149,6 +154,6 @@ public record RepositoryPatch(
     /** Versions from a {@code TrustRequest} that a person has accepted. They are added, and the repository keeps the newest 100. Optional. */
     public Builder acceptedVersions(List<String> value) { this.acceptedVersions = value; return this; }
 
-    public RepositoryPatch build() { return new RepositoryPatch(name, location, credential, ownLogin, ownLoginAccount, setupCommand, copyFiles, runCommand, branchPattern, testCommand, testPaths, testTimeLimitMs, autoReview, workerLabels, reviewedSetup, isTrusted, acceptedVersions); }
+    public RepositoryPatch build() { return new RepositoryPatch(name, location, credential, ownLogin, ownLoginAccount, setupCommand, copyFiles, runCommand, branchPattern, testCommand, testPaths, testTimeLimitMs, autoReview, workerLabels, unneededFilters, reviewedSetup, isTrusted, acceptedVersions); }
   }
 }
