@@ -1,4 +1,4 @@
-import { readFile, writeFile } from "node:fs/promises";
+import { readFile, rename, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -34,14 +34,15 @@ async function openProject(settings: object = { testCommand: "! git grep broken 
     const { id } = await tenant.ok("bob", `POST ${path}/run`);
     const read = () => tenant.ok("ada", `GET automation-runs/${id}`);
     const [turn, { sessionId }] = [await agents.next(), await read()];
-    await writeFile(join(new Layout(gateway.dataDir).workspace(sessionId), "notes.txt"), notes);
+    const workspace = new Layout(gateway.dataDir).workspace(sessionId);
+    await writeFile(join(workspace, "notes.txt"), notes);
     const end = async (outcome?: Parameters<typeof turn.end>[0]) => {
       if (outcome === undefined) turn.succeed();
       else turn.end(outcome);
       await expect.poll(read, PATIENT).toHaveProperty("endedAt");
       return read();
     };
-    return { path, sessionId, turn, end };
+    return { path, sessionId, workspace, turn, end };
   }
   return { tenant, agents, location, repositoryId, begin, landings: landingClient(gateway, "acme~bob") };
 }
@@ -52,6 +53,13 @@ test("the work of a run lands, although its agent cannot push", async () => {
   expect(await end()).toMatchObject({ status: "succeeded" });
   expect(await landings.until(sessionId)).toMatchObject({ state: "landed", subject: "Tidy", approvedBy: "bob", maxRounds: 3 });
   expect(await readFile(join(location, "notes.txt"), "utf8")).toBe("new");
+});
+
+test("a run whose only work is in a nested repository fails, and names it", async () => {
+  const { begin } = await openProject();
+  const { workspace, end } = await begin("old");
+  await rename(await createRepository(), join(workspace, "vendor"));
+  expect(await end()).toMatchObject({ status: "failed", error: { message: expect.stringContaining("cannot be committed: vendor") } });
 });
 
 test("a repair follows the policy, and only the hold notifies, until it ends", async () => {

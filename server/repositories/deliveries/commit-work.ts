@@ -3,6 +3,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import type { Diffs } from "../../sessions/changes/diffs.ts";
 import { changedPaths } from "../../sessions/changes/tree-diff.ts";
+import { absentPaths } from "../../sessions/git/checkpoint.ts";
 import { isAncestor, treeOf } from "../../sessions/git/store-queries.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { abbreviatedPaths } from "../git-commands.ts";
@@ -31,6 +32,13 @@ export function needsReview(cause: string, advice = "Review the changes of the s
   return new GatewayError("INVALID_STATE", safeMessage(`${cause} ${advice}`));
 }
 
+/** Rejects work without a review if it would arrive in part. @param absent see `absentPaths` @throws GatewayError INVALID_STATE */
+export function expectNoneAbsent(absent: readonly string[]): void {
+  if (absent.length === 0) return;
+  const cause = `Nested repositories, worktrees and very large or unreadable files cannot be committed: ${abbreviatedPaths(absent)}.`;
+  throw needsReview(cause, "Have the agent merge, remove or ignore them. To continue without them, approve the reviewed tree.");
+}
+
 /**
  * Commits what the agent has not, without personal files. Returns the latest commit; null if the session has changed no files.
  *
@@ -46,6 +54,7 @@ export async function commitWork({ diffs, commits }: CommitWorkParts, call: Sess
   expectReviewed(tree, reviewed);
   // Also if nothing else has changed.
   expectNoSubmoduleEdits(checkpoint.skipped);
+  if (reviewed === undefined && approved === undefined) expectNoneAbsent(absentPaths(checkpoint.skipped));
   const headTree = await treeOf(store.git, head);
   if (tree === from) return null;
   const { uncommitted, committed } = await diffs.personalFiles(session, diff);

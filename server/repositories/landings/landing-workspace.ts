@@ -14,10 +14,9 @@ import type { SessionCall } from "../../sessions/session-call.ts";
 import { isWorking } from "../../sessions/state/session-state.ts";
 import type { Tip } from "../branch/branch-tips.ts";
 import { findUnfinished, type Unfinished } from "../branch/unfinished.ts";
-import { commitWork, needsReview, type SkippedSteps, type WorkCommit } from "../deliveries/commit-work.ts";
+import { commitWork, expectNoneAbsent, type SkippedSteps, type WorkCommit } from "../deliveries/commit-work.ts";
 import { expectReviewed } from "../deliveries/committer.ts";
 import { type FolderServer, folderServers, pushServer } from "../folders/folder-servers.ts";
-import { abbreviatedPaths } from "../git-commands.ts";
 import { upstreamOf } from "../pull-requests/host-access/upstream.ts";
 import { pushFailure } from "../pull-requests/push/remote-branches.ts";
 import type { Remote } from "../remotes/remote.ts";
@@ -74,10 +73,7 @@ export class LandingWorkspace {
   async commitApproved(call: SessionCall, tree: string | undefined, approved: string | undefined): Promise<Work> {
     const { work, unfinished, absent } = await this.read();
     expectReviewed(work.files, tree);
-    if (tree === undefined && absent.length > 0) {
-      const cause = `Nested repositories, worktrees and very large or unreadable files cannot be committed: ${abbreviatedPaths(absent)}.`;
-      throw needsReview(cause, "Have the agent merge, remove or ignore them. To land without them, approve the reviewed tree.");
-    }
+    if (tree === undefined) expectNoneAbsent(absent);
     if (unfinished !== null && approved === undefined)
       throw new GatewayError(
         "INVALID_STATE",

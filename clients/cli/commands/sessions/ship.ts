@@ -71,7 +71,7 @@ export const COMMANDS = [
       if (session.archived)
         throw new CommandError(`The session is archived. Unarchive it with: ${commandLine(COMMAND_LINES.unarchive, sessionId)}`);
       const { body: changes } = await rest.sessionChanges.list({ sessionId, limit: 1 });
-      checkSubmodules(changes);
+      checkComplete(changes);
       const { ways, ownLogin } = await readWays(rest, session);
       const isBehind = lacksCommit({ session, changes, branch: null });
       const branch = ways.length === 0 ? null : (await rest.sessionBranch.read({ sessionId, fetch: isBehind })).body;
@@ -146,12 +146,17 @@ function undelivered(step: Step | undefined, { id, pullRequest }: Session): Resu
   return { json, note: `There is no new work to deliver. ${next}` };
 }
 
-/** The gateway rejects these changes too, but is not asked if they are the only ones. @throws CommandError */
-function checkSubmodules({ skipped = [] }: ChangedFilePage): void {
-  const paths = skipped.filter(({ reason }) => reason === "submodule").map(({ path }) => path);
-  if (paths.length === 0) return;
-  const advice = "Make that change in a session of the submodule's repository, or ask the agent to undo it.";
-  throw new CommandError(`Uncommitted changes in a submodule cannot be delivered: ${formatPaths(paths)}. ${advice}`);
+/** Rejects work that would arrive in part. The gateway rejects edits in submodules too, but is not asked if they are the only changes. */
+export function checkComplete({ skipped = [] }: Pick<ChangedFilePage, "skipped">): void {
+  const { submodules, absent } = Object.groupBy(skipped, ({ reason }) => (reason === "submodule" ? "submodules" : "absent"));
+  const named = (items: typeof skipped) => formatPaths(items.map(({ path }) => path));
+  if (submodules !== undefined) {
+    const advice = "Make that change in a session of the submodule's repository, or ask the agent to undo it.";
+    throw new CommandError(`Uncommitted changes in a submodule cannot be delivered: ${named(submodules)}. ${advice}`);
+  }
+  if (absent === undefined) return;
+  const advice = "Have the agent merge, remove or ignore them. To continue without them, use: diminuendo sessions commit";
+  throw new CommandError(`Nested repositories and very large or unreadable files cannot be committed: ${named(absent)}. ${advice}`);
 }
 
 /** Names the user's unpushed commits. @throws CommandError if a push would publish files that they have not chosen */
