@@ -169,7 +169,7 @@ async function countsOf(store: CheckpointStore, { id, head, merging }: Checkpoin
   const behind = side === "pushed" && all > 0 ? (await lackingCommits(store, tip, head)).commits.length : all;
   if (behind === 0) return { ahead, behind, conflicts: [] };
   // The checkpoint is a commit of the working files, and contains an unfinished merge.
-  const merges = await Promise.all((ahead === 0 || merging ? [id] : [id, head]).map((commit) => tryMerge(store, commit, tip)));
+  const merges = await Promise.all((ahead === 0 || merging ? [id] : [id, head]).map((commit) => tryMerge(store, commit, tip, head)));
   const conflicts = [...new Set(merges.flatMap((merged) => merged?.conflicts ?? []))].sort().slice(0, MAX_NAMED_PATHS);
   return { ahead, behind, ...(!merges.includes(null) && { conflicts }) };
 }

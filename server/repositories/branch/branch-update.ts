@@ -4,8 +4,10 @@ import { safeMessage } from "../../core/security/error-message.ts";
 import type { PersonalFiles } from "../../sessions/changes/personal-files.ts";
 import { changedPaths, SUBMODULE, type TreeChange } from "../../sessions/changes/tree-diff.ts";
 import { tryMerge, withChanges } from "../../sessions/changes/trees.ts";
+import { EMPTY_TREE } from "../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
 import { pointersAmong } from "../../sessions/git/lfs-content.ts";
+import { DEFAULT_RULES } from "../../sessions/git/merge-rules.ts";
 import { BASE_REFS, isAncestor, MAX_NAMED_PATHS, mergeBase } from "../../sessions/git/store-queries.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import type { SessionConventions } from "../deliveries/git-conventions.ts";
@@ -211,7 +213,9 @@ export class BranchUpdate {
       workspace.unrecorded(checkpoint),
     ]);
     const resolutions = edits.filter(({ path }) => conflicts.has(path));
-    const reverted = await withChanges(store, await overlay(store, checkpoint.tree, resolutions), after.tree, before.tree);
+    // Rules such as `merge=union` would keep the lines that are to be undone.
+    const plain = { git: store.git, path: store.path, mergeRules: async () => DEFAULT_RULES };
+    const reverted = await withChanges(plain, await overlay(store, checkpoint.tree, resolutions), after.tree, before.tree, EMPTY_TREE);
     if (!reverted?.isClean) {
       throw actionError(
         safeMessage(`Aborting would lose later edits. Continue, or undo them: ${abbreviatedPaths(reverted?.conflicts ?? [])}`),

@@ -5,6 +5,7 @@ import { MAX_NAMED_PATHS } from "../../sessions/git/store-queries.ts";
 
 const KEEP_BOTH =
   "Keep the intent of both sides, and check that the result works. Do not push. Do not abort, which can lose uncommitted changes.";
+const UNMARKED = "A listed file without conflict markers may have the changes of only one side.";
 
 /** Asks the agent to complete an operation. */
 export function resolvePrompt(kind: UnfinishedOperation["kind"], conflicts: readonly string[], message?: string): string {
@@ -16,7 +17,7 @@ export function resolvePrompt(kind: UnfinishedOperation["kind"], conflicts: read
   };
   const other = `A ${kind} has stopped. Resolve the conflicts, stage the files, and run \`git -c core.editor=true ${kind} --continue\` until it is complete.`;
   const task = kind === "merge" || kind === "uncommitted" ? steps[kind] : other;
-  return `${task} If you cannot run git, only edit the files. ${KEEP_BOTH}${listOf(conflicts)}`;
+  return `${task} If you cannot run git, only edit the files. ${UNMARKED} ${KEEP_BOTH}${listOf(conflicts)}`;
 }
 
 /** Asks the agent to do an update that the gateway cannot do. @param command of git, without `git` */

@@ -3,6 +3,7 @@ import type { UnfinishedOperation } from "../../../generated/gateway/types.ts";
 import { replaceFile } from "../../core/util/durable-files.ts";
 import { readIfExists } from "../../core/util/files.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
+import { withCheckedOut } from "../../sessions/changes/merge-repository.ts";
 import { changedPaths } from "../../sessions/changes/tree-diff.ts";
 import { type Checkpoint, EMPTY_TREE } from "../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
@@ -36,13 +37,17 @@ export interface Unfinished {
   readonly conflicts: readonly string[];
   /** The conflicting files that still have conflict markers. */
   readonly marked: readonly string[];
+  /** Those, and the unmerged files that are still as the gateway has written them. A file that git cannot merge by lines has no markers. */
+  readonly unresolved: readonly string[];
   /** Set if the gateway has begun it. */
   readonly own: OwnUpdate | null;
 }
 
 /** File of a store with its `StoppedUpdate`. */
 const RECORD = "update.json";
-const MARKER = "^(<{7}|>{7}) ";
+/** The first marker of the gateway's own merges, whose attributes may have had another size. */
+const OWN_MARKER = "^<+ [0-9a-f]{40}";
+const DEFAULT_MARKER_SIZE = 7;
 
 /** Records an update that leaves conflicts, so that it can be continued and aborted. */
 export function recordStopped(store: CheckpointStore, update: StoppedUpdate): Promise<void> {
@@ -63,7 +68,9 @@ export async function findUnfinished(store: CheckpointStore, workspace: string, 
     canAbort: own !== null || kind !== "uncommitted",
     prompt: resolvePrompt(kind, conflicts, own?.message),
   };
-  return { view, conflicts, marked, own };
+  const edited = own && new Set((await changedPaths(store.git, own.after.tree, checkpoint.tree)).map(({ path }) => path));
+  const unresolved = [...new Set([...marked, ...conflicts.filter((path) => edited?.has(path) === false)])];
+  return { view, conflicts, marked, unresolved, own };
 }
 
 async function kindOf(workspace: string, { merging, conflicts }: Checkpoint): Promise<UnfinishedOperation["kind"] | null> {
@@ -78,15 +85,26 @@ async function unmergedPaths({ git }: CheckpointStore, { conflicts }: Checkpoint
 }
 
 /** Returns those of some paths that have conflict markers in a tree. */
-export async function markedPaths({ git }: CheckpointStore, tree: string, paths: readonly string[]): Promise<string[]> {
+export async function markedPaths(store: CheckpointStore, tree: string, paths: readonly string[]): Promise<string[]> {
+  if (paths.length === 0) return [];
+  const input = paths.map((path) => `${path}\0`).join("");
+  const sizes = await withCheckedOut(store, tree, (git) => git.records(["check-attr", "-z", "--stdin", "conflict-marker-size"], { input }));
   const marked: string[] = [];
-  for (let at = 0; at < paths.length; at += MAX_NAMED_PATHS) {
-    const some = paths.slice(at, at + MAX_NAMED_PATHS);
-    const search = await git.run(["--literal-pathspecs", "grep", "-l", "-z", "-E", MARKER, tree, "--", ...some]);
-    if (search.exitCode !== 1) expectSuccess(search);
-    marked.push(...splitRecords(search.output).map((entry) => entry.slice(`${tree}:`.length)));
+  for (const [size, all] of Map.groupBy(paths, (_, at) => markerSize(sizes[at * 3 + 2]))) {
+    const search = ["--literal-pathspecs", "grep", "-l", "-z", "-E", `^(<{${size}}|>{${size}}) |${OWN_MARKER}`, tree, "--"];
+    for (let at = 0; at < all.length; at += MAX_NAMED_PATHS) {
+      const found = await store.git.run([...search, ...all.slice(at, at + MAX_NAMED_PATHS)]);
+      if (found.exitCode !== 1) expectSuccess(found);
+      marked.push(...splitRecords(found.output).map((entry) => entry.slice(`${tree}:`.length)));
+    }
   }
   return marked;
+}
+
+/** Regular expressions on macOS count only up to 255. Pure. */
+function markerSize(attribute = ""): number {
+  const size = Number.parseInt(attribute, 10);
+  return size > 0 && size <= 255 ? size : DEFAULT_MARKER_SIZE;
 }
 
 async function ownUpdate(store: CheckpointStore, { head, branch, merging, conflicts = EMPTY_TREE }: Checkpoint): Promise<OwnUpdate | null> {

@@ -75,7 +75,7 @@ export async function planFiles(store: CheckpointStore, before: Committed, plan:
   const hasConflicts = plan.kind === "merge" && !plan.merged.isClean;
   // A checkpoint is a commit of the working files on top of HEAD.
   const files = await (hasConflicts
-    ? tryMerge(store, before.id, plan.onto)
+    ? tryMerge(store, before.id, plan.onto, before.head)
     : carry(store, { from: before.head, to: before.id }, plan.tree));
   const parts = hasConflicts ? [files, plan.merged] : [files];
   // Some conflicts between folders leave no unmerged file that could show them.

@@ -88,7 +88,8 @@ export class CommitDelivery {
     const [workspace, scratch] = [layout.workspace(session.record.id), resolve(layout.session(session.record.id), "delivery")];
     return this.#queue.run(folder, async () => {
       commit = (await conventions?.signWork(commit)) ?? commit;
-      const { isChanged, warning: ofHook, ...place } = await withStaging({ folder, workspace, scratch, store: store.path, author }, run);
+      const options = { folder, workspace, scratch, store: store.path, author, mergeRules: store.mergeRules };
+      const { isChanged, warning: ofHook, ...place } = await withStaging(options, run);
       const warning = [how === "merge" && openPullRequestWarning(session.record), ofHook].filter(Boolean).join(" ");
       const receipt = { how, ...place, ...(!isChanged && { unchanged: true }), ...(warning !== "" && { warning: safeMessage(warning) }) };
       if (session.deletion !== null) return receipt;

@@ -1,16 +1,14 @@
-import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { changedPaths, SUBMODULE, type TreeChange, type TreeFile } from "../../sessions/changes/tree-diff.ts";
-import { mergeTree, overlayTree, setIndexEntries } from "../../sessions/changes/trees.ts";
+import { gitTooOld, mergeTree, overlayTree, setIndexEntries, withChanges } from "../../sessions/changes/trees.ts";
 import { EMPTY_TREE } from "../../sessions/git/checkpoint.ts";
-import { configVariables, expectSuccess, type Git, joinRecords } from "../../sessions/git/git.ts";
+import { type Git, joinRecords } from "../../sessions/git/git.ts";
 import { isAncestor, mergeBase, resolveRevisions } from "../../sessions/git/store-queries.ts";
-import { NO_PROGRAMS } from "../git-commands.ts";
 import { ALL_ENTRIES, isAmong } from "../trust/program-files.ts";
 import { FolderFiles, isRegular } from "./folder-files.ts";
 import { copyLfsContent } from "./lfs-objects.ts";
 import { expectNoNewFilters } from "./new-filters.ts";
-import { filesConflict, type Staging } from "./staging.ts";
+import { filesConflict, folderAttributes, type Staging, TEMPORARY_INDEX } from "./staging.ts";
 import { writeFolder } from "./write-folder.ts";
 
 /** A path that the session has changed. */
@@ -19,8 +17,10 @@ interface Candidate extends Pick<TreeChange, "path" | "bytes" | "after"> {
   readonly versions: readonly (TreeFile | null)[];
 }
 
-/** The temporary index holds only the changed paths, and must leave nothing in the folder's `.git`. */
-const TEMPORARY_INDEX = ["core.splitIndex", "core.sparseCheckout", "core.ignoreStat"].map((name) => [name, "false"]);
+type Combined = TreeFile | null | "conflict";
+
+/** A file that both the folder and the session have changed. */
+interface FileMerge extends Pick<TreeChange, "bytes">, Readonly<Record<"ours" | "base" | "theirs", TreeFile>> {}
 
 /**
  * Applies the work of a session to the working files of the folder, or changes nothing. The folder's index and objects stay unchanged.
@@ -40,15 +40,14 @@ export async function deliverApply(staging: Staging, states: SessionStates): Pro
     throw filesConflict("/commit", paths, "Changes of submodules cannot be applied to files", "Commit the work, and merge it instead.");
   }
   const files = new FolderFiles(staging.folder, candidates);
-  const git = staging.staged.with({ GIT_INDEX_FILE: join(scratch, "index"), ...configVariables([...NO_PROGRAMS, ...TEMPORARY_INDEX]) });
+  const git = staging.staged.with({ GIT_INDEX_FILE: join(scratch, "index"), ...TEMPORARY_INDEX });
   const current = await readFolder(git, files, candidates);
   const present = new Map((await changedPaths(bare, EMPTY_TREE, current)).map(({ path, after }) => [path, after]));
+  const results = await combineAll(staging, present, candidates);
   const changes: TreeChange[] = [];
   const conflicts: string[] = [];
-  for (const candidate of candidates) {
-    const { path, bytes } = candidate;
-    const before = present.get(path) ?? null;
-    const after = await combine(staging, before, candidate);
+  for (const { path, bytes } of candidates) {
+    const [before = null, after = null] = [present.get(path), results.get(path)];
     if (after === "conflict") conflicts.push(path);
     else if (!isSame(before, after)) changes.push({ path, bytes, before, after });
   }
@@ -105,18 +104,27 @@ async function readFolder(git: Git, files: FolderFiles, candidates: readonly Can
   return git.text(["write-tree"]);
 }
 
-/** Returns the file that has the changes of both the folder and the session. */
-async function combine(staging: Staging, ours: TreeFile | null, candidate: Candidate): Promise<TreeFile | null | "conflict"> {
-  const { after: theirs, versions } = candidate;
+/** Returns the files that have the changes of both the folder and the session, by their paths. */
+async function combineAll(staging: Staging, present: ReadonlyMap<string, TreeFile | null>, candidates: readonly Candidate[]) {
+  const [results, merges] = [new Map<string, Combined>(), [] as FileMerge[]];
+  for (const candidate of candidates) {
+    const result = await combine(staging.bare, present.get(candidate.path) ?? null, candidate);
+    if (result !== null && result !== "conflict" && "base" in result) merges.push(result);
+    else results.set(candidate.path, result);
+  }
+  return new Map([...results, ...(await mergeFiles(staging, merges))]);
+}
+
+/** Returns the result for a file, or the versions that git has to merge for it. */
+async function combine(git: Git, ours: TreeFile | null, candidate: Candidate): Promise<Combined | FileMerge> {
+  const { bytes, after: theirs, versions } = candidate;
   if (isSame(ours, theirs) || versions.some((version) => isSame(version, ours))) return theirs;
   const bases = versions.filter(isRegular);
   if (!isRegular(ours) || !isRegular(theirs) || bases.length === 0) {
     // The folder has changed the file after it had received this version.
     return versions.length > 1 && isSame(versions[0] ?? null, theirs) ? ours : "conflict";
   }
-  const base = await nearest(staging.bare, ours, bases);
-  const id = await mergeContent(staging, [ours.id, base.id, theirs.id]);
-  return id === null ? "conflict" : { id, mode: base.mode === theirs.mode ? ours.mode : theirs.mode };
+  return { bytes, ours, base: await nearest(git, ours, bases), theirs };
 }
 
 /** Returns the version that a file differs least from. The user may have kept an earlier delivery, or discarded it. */
@@ -130,19 +138,22 @@ async function nearest(git: Git, file: TreeFile, versions: readonly TreeFile[]):
   return best.version;
 }
 
-/** Merges three blobs by lines. Returns null if they conflict, or are binary. */
-async function mergeContent(
-  { bare, scratch }: Staging,
-  ids: readonly [ours: string, base: string, theirs: string],
-): Promise<string | null> {
-  const [ours, base, theirs] = ids;
-  if (base === theirs || ours === theirs) return ours;
-  if (base === ours) return theirs;
-  for (const id of ids) {
-    expectSuccess(await bare.read(["cat-file", "blob", id], {}, (content) => writeFile(join(scratch, `${id}.blob`), content)));
-  }
-  const { exitCode } = await bare.run(["merge-file", "--quiet", ...ids.map((id) => `${id}.blob`)]);
-  return exitCode === 0 ? bare.text(["hash-object", "-w", "--no-filters", `${ours}.blob`]) : null;
+/** Returns the merged files by their paths; `conflict` for those that git cannot merge. */
+async function mergeFiles(staging: Staging, files: readonly FileMerge[]): Promise<Map<string, Combined>> {
+  if (files.length === 0) return new Map();
+  const { bare, scratch, merging } = staging;
+  const treeOf = (side: "ours" | "base" | "theirs") =>
+    overlayTree(
+      bare,
+      join(scratch, side),
+      EMPTY_TREE,
+      files.map((file) => ({ bytes: file.bytes, after: file[side] })),
+    );
+  const trees = await Promise.all([treeOf("ours"), treeOf("base"), treeOf("theirs"), folderAttributes(staging)]);
+  const merged = await withChanges(merging, ...trees);
+  if (merged === null) throw gitTooOld();
+  const results = (await changedPaths(bare, EMPTY_TREE, merged.tree)).map(({ path, after }) => [path, after] as const);
+  return new Map<string, Combined>([...results, ...merged.conflicts.map((path) => [path, "conflict"] as const)]);
 }
 
 function isSame(one: TreeFile | null, other: TreeFile | null): boolean {
@@ -191,12 +202,12 @@ async function sharedCommits({ git, bare }: Staging, { bases, target }: SessionS
 }
 
 /** Files that conflict get the version of the shared commit, which is the one that the folder has had. */
-async function mergeAll({ bare, scratch }: Staging, state: string, shared: readonly string[]) {
+async function mergeAll({ bare, scratch, merging }: Staging, state: string, shared: readonly string[]) {
   let commit = state;
   const conflicts: string[] = [];
   for (const other of shared) {
     if (await isAncestor(bare, other, commit)) continue;
-    const merged = await mergeTree(bare, commit, other);
+    const merged = await mergeTree(merging, commit, other);
     const paths = new Set(merged.conflicts);
     const theirs = (await changedPaths(bare, merged.tree, other)).filter(({ path }) => paths.has(path));
     const tree = await overlayTree(bare, join(scratch, "shared"), merged.tree, theirs);

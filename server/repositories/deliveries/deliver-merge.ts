@@ -13,7 +13,7 @@ import { FolderFiles } from "./folder-files.ts";
 import type { SessionConventions } from "./git-conventions.ts";
 import { copyLfsContent } from "./lfs-objects.ts";
 import { expectNoNewFilters } from "./new-filters.ts";
-import { addObjects, filesConflict, newObjects, type Staging } from "./staging.ts";
+import { addObjects, filesConflict, folderAttributes, newObjects, type Staging } from "./staging.ts";
 import { writeFolder } from "./write-folder.ts";
 
 /** The folder's branch after a merge. */
@@ -97,18 +97,18 @@ async function currentBranch({ git, gitDir }: Staging): Promise<string> {
 
 /** Returns a commit that contains both. */
 async function merge(
-  { bare, scratch }: Staging,
+  staging: Staging,
   sides: { branch: string; head: string; source: string; commit: string },
   conventions: SessionConventions | null,
 ): Promise<string> {
-  const { branch, head, source, commit } = sides;
+  const [{ bare, scratch, merging }, { branch, head, source, commit }] = [staging, sides];
   const base = await mergeBase(bare, head, commit);
   if (base === head) return commit;
   if (base === commit) return head;
   if (base === null) {
     throw new GatewayError("INVALID_STATE", `The work has no commit in common with ${branch}. Apply it, or deliver it as a branch.`);
   }
-  const { tree, isClean, conflicts } = await mergeTree(bare, head, commit);
+  const { tree, isClean, conflicts } = await mergeTree(merging, head, commit, await folderAttributes(staging));
   if (!isClean) {
     throw filesConflict(
       "/commit",

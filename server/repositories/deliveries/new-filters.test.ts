@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { GatewayError } from "../../core/request/gateway-error.ts";
-import { mergeTree } from "../../sessions/changes/trees.ts";
+import { mergedTreeOf } from "../../sessions/changes/trees.ts";
 import { Git } from "../../sessions/git/git.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { expectNoNewFilters, filtersOf } from "./new-filters.ts";
@@ -62,8 +62,8 @@ test("a filter is known by any of its three commands", async () => {
 });
 
 test("a git that cannot merge is reported, and not taken for a conflict", async () => {
-  const merge = (exitCode: number, line: string, output = "") =>
-    mergeTree({ run: async () => ({ exitCode, lines: ["hint: first", line], output: Buffer.from(output) }) } as never, "a", "b");
+  const merge = async (exitCode: number, line: string, output = "") =>
+    mergedTreeOf({ exitCode, lines: ["hint: first", line], output: Buffer.from(output) });
   for (const line of ["usage: git merge-tree", "fatal: unknown rev --write-tree"])
     await expect(merge(128, line)).rejects.toThrow("git 2.38");
   await expect(merge(1, "fatal: no commit")).rejects.toThrow("no commit");

@@ -2,10 +2,11 @@ import { copyFile, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
+import { ATTRIBUTE_FILES, type MergePlace } from "../../sessions/changes/merge-repository.ts";
 import { streamOutput } from "../../sessions/changes/tree-diff.ts";
-import type { Git } from "../../sessions/git/git.ts";
+import { configVariables, type Git } from "../../sessions/git/git.ts";
 import { type Author, authorVariables, userGit } from "../folders/user-git.ts";
-import { withEmptyRepository } from "../git-commands.ts";
+import { NO_PROGRAMS, withEmptyRepository } from "../git-commands.ts";
 
 /** A user's folder, and a temporary repository in which a delivery is prepared without changing the folder. */
 export interface Staging {
@@ -23,20 +24,27 @@ export interface Staging {
   readonly staged: Git;
   /** Git on the temporary repository. It sees the same objects, but has no settings or attributes, and so starts no drivers. */
   readonly bare: Git;
+  /** The temporary repository, for merges. */
+  readonly merging: MergePlace;
 }
 
-export interface StagingOptions extends Pick<Staging, "folder" | "workspace" | "scratch"> {
+export interface StagingOptions extends Pick<Staging, "folder" | "workspace" | "scratch">, Pick<MergePlace, "mergeRules"> {
   /** Path of the session's store. */
   readonly store: string;
   readonly author: Author;
 }
 
+/** Variables for a temporary index of the folder, which holds only some paths, and must leave nothing in its `.git`. */
+export const TEMPORARY_INDEX = configVariables([
+  ...NO_PROGRAMS,
+  ...["core.splitIndex", "core.sparseCheckout", "core.ignoreStat"].map((name) => [name, "false"]),
+]);
 /** Maximum number of files that an error names. */
 const MAX_NAMED = 100;
 
 /** Calls a function with a staging, and removes it afterwards. */
 export async function withStaging<Result>(options: StagingOptions, work: (staging: Staging) => Promise<Result>): Promise<Result> {
-  const { folder, workspace, scratch, store } = options;
+  const { folder, workspace, scratch, store, mergeRules } = options;
   const author = authorVariables(options.author);
   const git = userGit(folder).with(author);
   const pathOf = async (option: string) => resolve(folder, await git.text(["rev-parse", option]));
@@ -47,8 +55,17 @@ export async function withStaging<Result>(options: StagingOptions, work: (stagin
     const borrowed = [commonDir, store].map((repository) => `${JSON.stringify(resolve(repository, "objects"))}\n`);
     await writeFile(join(objects, "info", "alternates"), borrowed.join(""));
     await copyFile(join(commonDir, "shallow"), join(scratch, "shallow")).catch(nullIfMissing);
-    return work({ folder, gitDir, commonDir, workspace, scratch, git, staged: git.with({ GIT_OBJECT_DIRECTORY: objects }), bare });
+    const [staged, merging] = [git.with({ GIT_OBJECT_DIRECTORY: objects }), { git: bare, path: scratch, mergeRules }];
+    return work({ folder, gitDir, commonDir, workspace, scratch, git, staged, bare, merging });
   });
+}
+
+/** Returns a tree with the `.gitattributes` among the folder's working files, which its git follows whether they are committed or not. */
+export async function folderAttributes({ git, staged, scratch }: Staging): Promise<string> {
+  const input = await git.bytes(["ls-files", "-z", "--cached", "--others", "--exclude-standard", "--", ATTRIBUTE_FILES]);
+  const indexed = staged.with({ GIT_INDEX_FILE: join(scratch, "attributes"), ...TEMPORARY_INDEX });
+  await indexed.bytes(["update-index", "--add", "--remove", "-z", "--stdin"], { input });
+  return indexed.text(["write-tree"]);
 }
 
 /** Returns the objects of a commit that no ref of the folder has. */

@@ -80,8 +80,9 @@ export class LandingWorkspace {
         "An update of the branch is unfinished. Run diminuendo sessions update with --continue or --abort first.",
       );
     // After a failed repair, the next one begins with the same conflicts.
-    if (unfinished !== null) await this.update(call, { action: unfinished.view.hasMarkers ? "abort" : "continue" });
-    const reviewed = unfinished?.view.hasMarkers && tree !== undefined ? (await this.read()).work.files : tree;
+    const hasFailed = unfinished !== null && unfinished.unresolved.length > 0;
+    if (unfinished !== null) await this.update(call, { action: hasFailed ? "abort" : "continue" });
+    const reviewed = hasFailed && tree !== undefined ? (await this.read()).work.files : tree;
     const committed = await this.commit(call, { message: this.#target.options.commitMessage, reviewed, approved });
     if (committed === null) throw new GatewayError("INVALID_STATE", "The session has no changes to land.");
     return committed;

@@ -9,11 +9,12 @@ import type { Checkpoint } from "../git/checkpoint.ts";
 import { OBJECT_ID } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import type { CheckpointedSession } from "../git/checkpoints.ts";
-import { type Git, GitError } from "../git/git.ts";
+import { GitError } from "../git/git.ts";
 import { mirroredRef, NAMESPACES, sessionBase } from "../git/session-base.ts";
-import { combinedBase, mergeBase, mirrorTips, resolveRevisions } from "../git/store-queries.ts";
+import { mergeBase, mirrorTips, resolveRevisions } from "../git/store-queries.ts";
 import type { SessionRecord } from "../session-record.ts";
 import type { CheckpointHistory } from "./checkpoint-history.ts";
+import { combinedBase } from "./trees.ts";
 
 /** Access to the folders and servers that sessions were cloned from. */
 export interface BaseRemotes {
@@ -103,7 +104,7 @@ export class BranchBases {
     if (commit !== null && head !== null) {
       const ofFolder = tips.slice(0, own.length).includes(tip) ? commit : null;
       const remoteTips = tips.slice(own.length, -1).filter((found) => found !== null);
-      const newer = await withRemotes(store.git, ofFolder, remoteTips, [head, ...merging]);
+      const newer = await withRemotes(store, ofFolder, remoteTips, [head, ...merging]);
       if (newer !== null) return newer;
       if (tips.indexOf(tip) < candidates.length - 1) return { commit, tip };
       return { commit, tip, warning: `The branch ${name} no longer exists, so the files are compared with the default branch.` };
@@ -164,15 +165,15 @@ export class BranchBases {
  * @param ofFolder the merge base with the folder's branch; null if the session began from a remote
  */
 async function withRemotes(
-  git: Git,
+  store: CheckpointStore,
   ofFolder: string | null,
   tips: readonly string[],
   heads: readonly string[],
 ): Promise<BranchBase | null> {
-  const bases = await Promise.all([...new Set(tips)].map((tip) => mergeBase(git, tip, ...heads)));
+  const bases = await Promise.all([...new Set(tips)].map((tip) => mergeBase(store.git, tip, ...heads)));
   const ofRemotes = bases.filter((base) => base !== null).filter((base) => base !== ofFolder);
   if (ofRemotes.length === 0) return null;
-  const { commit, parents } = await combinedBase(git, ofFolder === null ? ofRemotes : [ofFolder, ...ofRemotes]);
+  const { commit, parents } = await combinedBase(store, ofFolder === null ? ofRemotes : [ofFolder, ...ofRemotes]);
   if (commit === ofFolder) return null;
   return { commit, tip: commit, parts: { ofRemotes, ofFolder: parents.find((parent) => parent === ofFolder) ?? null } };
 }

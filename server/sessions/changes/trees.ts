@@ -3,10 +3,10 @@ import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { EMPTY_TREE } from "../git/checkpoint.ts";
-import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import { decodePath, expectSuccess, type Git, joinRecords, splitBytes } from "../git/git.ts";
 import { MIN_GIT_VERSION } from "../git/git-version.ts";
 import { MERGER, mergeBase } from "../git/store-queries.ts";
+import { type MergePlace, withCheckedOut } from "./merge-repository.ts";
 import type { TreeChange } from "./tree-diff.ts";
 
 export type IndexEntry = Pick<TreeChange, "bytes" | "after">;
@@ -40,15 +40,24 @@ export async function overlayTree(git: Git, index: string, tree: string, entries
   return indexed.text(["write-tree"]);
 }
 
-/** Merges two commits without working files. @throws GatewayError INVALID_STATE if git is too old */
-export async function mergeTree(git: Git, ours: string, theirs: string): Promise<MergedTree> {
-  const result = await git.run(["merge-tree", "--write-tree", "-z", "--no-messages", "--allow-unrelated-histories", ours, theirs]);
-  if (result.lines.some((line) => /^usage: |unknown rev --write-tree/.test(line))) {
-    throw new GatewayError(
-      "INVALID_STATE",
-      `Merging requires git ${MIN_GIT_VERSION} or newer. Update it, or deliver the work as a branch.`,
-    );
-  }
+/**
+ * Merges two commits as the user's git would with `ours` checked out.
+ *
+ * @param attributes the tree whose `.gitattributes` count, if the working files have other ones than `ours`
+ * @throws GatewayError INVALID_STATE if git is too old
+ */
+export async function mergeTree(place: MergePlace, ours: string, theirs: string, attributes = ours): Promise<MergedTree> {
+  const options = ["--write-tree", "-z", "--no-messages", "--allow-unrelated-histories"];
+  return mergedTreeOf(await withCheckedOut(place, attributes, (git) => git.run(["merge-tree", ...options, ours, theirs])));
+}
+
+export function gitTooOld(): GatewayError {
+  return new GatewayError("INVALID_STATE", `Merging requires git ${MIN_GIT_VERSION} or newer. Update it, or deliver the work as a branch.`);
+}
+
+/** Reads the result of `git merge-tree`. Pure. */
+export function mergedTreeOf(result: Awaited<ReturnType<Git["run"]>>): MergedTree {
+  if (result.lines.some((line) => /^usage: |unknown rev --write-tree/.test(line))) throw gitTooOld();
   const [tree, ...records] = splitBytes(result.output, "\0");
   if (result.exitCode !== 1 || tree === undefined) expectSuccess(result);
   const stages = records.map((record) => {
@@ -60,10 +69,11 @@ export async function mergeTree(git: Git, ours: string, theirs: string): Promise
   return { tree: String(tree), isClean: result.exitCode === 0, conflicts, stages };
 }
 
-/** Like `mergeTree` in a store, with any version of git. Returns null if an old one would have to merge the lines of a file. */
-export async function tryMerge({ git, path }: CheckpointStore, ours: string, theirs: string): Promise<MergedTree | null> {
+/** Like `mergeTree` with any version of git. Returns null if an old one would have to merge the lines of a file. */
+export async function tryMerge(place: MergePlace, ours: string, theirs: string, attributes = ours): Promise<MergedTree | null> {
+  const { git, path } = place;
   try {
-    return await mergeTree(git, ours, theirs);
+    return await mergeTree(place, ours, theirs, attributes);
   } catch (error) {
     if (!(error instanceof GatewayError)) throw error;
   }
@@ -77,11 +87,30 @@ export async function tryMerge({ git, path }: CheckpointStore, ours: string, the
 }
 
 /** Returns a tree with the changes between two other trees; null if git cannot merge it. */
-export async function withChanges(store: CheckpointStore, tree: string, from: string, to: string): Promise<MergedTree | null> {
+export async function withChanges(
+  place: MergePlace,
+  tree: string,
+  from: string,
+  to: string,
+  attributes = tree,
+): Promise<MergedTree | null> {
   if (from === to) return { tree, isClean: true, conflicts: [], stages: [] };
-  const commit = (...args: string[]) => store.git.text(["commit-tree", "-m", "Base", ...args], { environment: MERGER });
+  const commit = (...args: string[]) => place.git.text(["commit-tree", "-m", "Base", ...args], { environment: MERGER });
   const base = await commit(from);
-  return tryMerge(store, ...(await Promise.all([commit("-p", base, tree), commit("-p", base, to)])));
+  return tryMerge(place, ...(await Promise.all([commit("-p", base, tree), commit("-p", base, to)])), attributes);
+}
+
+/** Returns a commit that contains some others: one of them if possible, else a merge of those in `parents`, which may have conflicts. */
+export async function combinedBase(place: MergePlace, commits: readonly string[]): Promise<{ commit: string; parents: string[] }> {
+  const { git } = place;
+  const parents = (await git.text(["merge-base", "--independent", ...commits])).split("\n");
+  let [commit = ""] = parents;
+  for (const other of parents.slice(1)) {
+    const merged = await tryMerge(place, commit, other);
+    if (merged !== null)
+      commit = await git.text(["commit-tree", "-m", "Base", "-p", commit, "-p", other, merged.tree], { environment: MERGER });
+  }
+  return { commit, parents };
 }
 
 /** Calls a function with the path of a temporary index in a folder. */

@@ -6,6 +6,7 @@ import { replaceFile } from "../../core/util/durable-files.ts";
 import { namesIn, readIfExists } from "../../core/util/files.ts";
 import { type Checkpoint, decodeCheckpoint, OBJECT_ID } from "./checkpoint.ts";
 import { expectSuccess, Git, splitRecords } from "./git.ts";
+import { DEFAULT_RULES, type MergeRules } from "./merge-rules.ts";
 
 /** File of a workspace that names the repository from which it borrows objects. See `alternatesLine`. */
 export const ALTERNATES = ".git/objects/info/alternates";
@@ -43,8 +44,10 @@ export class CheckpointStore {
   readonly path: string;
   /** Git on the store, outside of any sandbox. */
   readonly git: Git;
+  readonly mergeRules: () => Promise<MergeRules>;
 
-  private constructor(path: string) {
+  private constructor(path: string, mergeRules: () => Promise<MergeRules>) {
+    this.mergeRules = mergeRules;
     this.path = path;
     this.git = Git.outside(path, { GIT_DIR: path });
   }
@@ -55,7 +58,7 @@ export class CheckpointStore {
    *
    * @param mirror null if there is none yet
    */
-  static async open(path: string, mirror: string | null): Promise<CheckpointStore> {
+  static async open(path: string, mirror: string | null, mergeRules = async () => DEFAULT_RULES): Promise<CheckpointStore> {
     if ((await readIfExists(join(path, "HEAD"))) === null) {
       for (const folder of [".", "objects", "objects/info", "objects/pack", "refs"]) await makeFolder(join(path, folder));
       await replaceFile(join(path, "config"), CONFIG);
@@ -68,7 +71,7 @@ export class CheckpointStore {
         await replaceFile(file, line);
       }
     }
-    return new CheckpointStore(path);
+    return new CheckpointStore(path, mergeRules);
   }
 
   /** Returns null if the store has no such checkpoint. */

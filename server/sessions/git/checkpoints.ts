@@ -24,6 +24,7 @@ import { copyObjects } from "./copy-objects.ts";
 import { GitError } from "./git.ts";
 import type { GitPlace, GitSandboxes } from "./git-sandboxes.ts";
 import type { IndexCopy } from "./index-copy.ts";
+import { DEFAULT_RULES, type MergeRules } from "./merge-rules.ts";
 import { restoreCheckpoint } from "./restore-checkpoint.ts";
 import { existingMirror } from "./session-base.ts";
 import type { Snapshot } from "./snapshot.ts";
@@ -45,6 +46,7 @@ export interface CheckpointedSession {
 }
 
 type Listener = (tenantId: string, session: CheckpointedSession, checkpoint: Checkpoint) => void;
+type MergeRulesSource = (tenantId: string, record: SessionRecord) => Promise<MergeRules>;
 
 interface Occasion extends Pick<CheckpointCreated, "moment" | "turnId" | "changedPaths"> {
   readonly signal?: AbortSignal | undefined;
@@ -78,6 +80,7 @@ export class Checkpoints {
   readonly #opening = new SerialQueue();
   readonly #known = new WeakMap<SessionRecord, Known>();
   readonly #listeners: Listener[] = [];
+  #mergeRules: MergeRulesSource = async () => DEFAULT_RULES;
 
   constructor(options: CheckpointsOptions) {
     this.#options = options;
@@ -88,13 +91,19 @@ export class Checkpoints {
     this.#listeners.push(listener);
   }
 
+  /** Sets the function from which stores get their rules before each merge. */
+  mergeBy(source: MergeRulesSource): void {
+    this.#mergeRules = source;
+  }
+
   /** Returns the store of a session, which it creates if necessary. @throws GatewayError if the session was deleted */
   storeOf(tenantId: string, record: SessionRecord): Promise<CheckpointStore> {
     const { layout } = this.#options.storage;
     return this.#opening.run(record.id, async () => {
       if (this.#known.get(record)?.session.deletion != null) throw sessionNotFound(record.id);
       const mirror = await existingMirror(layout, tenantId, record);
-      const store = await CheckpointStore.open(layout.checkpoints(record.id), mirror).catch(nullIfAbsent);
+      const rules = () => this.#mergeRules(tenantId, record);
+      const store = await CheckpointStore.open(layout.checkpoints(record.id), mirror, rules).catch(nullIfAbsent);
       if (store === null) throw sessionNotFound(record.id);
       return store;
     });

@@ -110,6 +110,11 @@ export class Git {
     return new Git(this.#sandbox, this.#cwd, { ...this.#environment, ...environment });
   }
 
+  /** Returns the same git in another folder. */
+  in(cwd: string): Git {
+    return new Git(this.#sandbox, cwd, this.#environment);
+  }
+
   /** Runs a command, and returns its output with any exit code. */
   async run(args: readonly string[], call: GitCall = {}): Promise<GitExit & { readonly output: Buffer }> {
     const pieces: Buffer[] = [];

@@ -73,19 +73,6 @@ export async function mergeBase(git: Git, one: string, ...others: readonly strin
   return result.output.toString().trim();
 }
 
-/** Returns a commit that contains some others: one of them if possible, else a merge of those in `parents`, which may have conflicts. */
-export async function combinedBase(git: Git, commits: readonly string[]): Promise<{ commit: string; parents: string[] }> {
-  const parents = (await git.text(["merge-base", "--independent", ...commits])).split("\n");
-  let [commit = ""] = parents;
-  for (const other of parents.slice(1)) {
-    // Git before 2.38 cannot merge without working files, and prints no tree.
-    const [tree = ""] = (await git.run(["merge-tree", "--write-tree", commit, other])).output.toString().split("\n", 1);
-    if (OBJECT_ID.test(tree))
-      commit = await git.text(["commit-tree", "-m", "Base", "-p", commit, "-p", other, tree], { environment: MERGER });
-  }
-  return { commit, parents };
-}
-
 /** Whether a commit contains another one, or equals it. */
 export async function isAncestor(git: Git, ancestor: string, commit: string): Promise<boolean> {
   return (await mergeBase(git, ancestor, commit)) === ancestor;

@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { expect } from "vitest";
 import type { GatewayError } from "../../../core/request/gateway-error.ts";
+import { DEFAULT_RULES } from "../../../sessions/git/merge-rules.ts";
 import { fingerprint } from "../../clones/testing/test-clones.ts";
 import { deliverApply } from "../deliver-apply.ts";
 import { deliverMerge } from "../deliver-merge.ts";
@@ -15,7 +16,8 @@ const SNAPSHOT = "export GIT_INDEX_FILE=.git/snapshot; git read-tree HEAD; git a
 export async function startWork(folder: string, uncommitted = "true") {
   const [workspace, scratch] = [join(folder, "../workspace"), join(folder, "../scratch")];
   const bases = [await sh(folder, `git clone -q . ../workspace; cd ../workspace; ${uncommitted}; ${SNAPSHOT}`)];
-  const options = { folder, workspace, scratch, store: join(workspace, ".git"), author: { name: "Ada", email: "ada@example.com" } };
+  const author = { name: "Ada", email: "ada@example.com" };
+  const options = { folder, workspace, scratch, store: join(workspace, ".git"), author, mergeRules: async () => DEFAULT_RULES };
   const work = (script: string) => sh(workspace, script);
   /** Returns the commit that the folder has got. */
   const deliver = (how: "merge" | "apply") =>

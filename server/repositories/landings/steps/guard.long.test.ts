@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { stub } from "../../../core/request/testing/access-checks.ts";
 import { mergeTree } from "../../../sessions/changes/trees.ts";
 import { Git } from "../../../sessions/git/git.ts";
+import { DEFAULT_RULES } from "../../../sessions/git/merge-rules.ts";
 import { createRepository } from "../../../test/fixtures/git-repository.ts";
 import { sh } from "../../deliveries/testing/test-review.ts";
 import { guardRepairs } from "./guard.ts";
@@ -65,7 +66,8 @@ test.for<[string, string, boolean | string, { work?: string; base?: string; comm
     workspace: { store: async () => ({ git, path }) },
     ...{ key: { tenantId: "acme" }, session: {} },
   };
-  const result = await guardRepairs(stub(step), await mergeTree(git, head, tip), stub({ base: { commit: tip }, tree })).catch(
+  const approved = await mergeTree({ git, path, mergeRules: async () => DEFAULT_RULES }, head, tip);
+  const result = await guardRepairs(stub(step), approved, stub({ base: { commit: tip }, tree })).catch(
     ({ reason, message }: Hold) => `${reason}: ${message}`,
   );
   expect(result).toEqual(typeof expected === "string" ? expect.stringContaining(expected) : expected);

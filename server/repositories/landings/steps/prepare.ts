@@ -15,15 +15,18 @@ export async function prepare(step: Step): Promise<LandingEvent> {
   await step.call();
   expectUnchanged(landing, (await workspace.read()).work);
   const base = await workspace.fetchBase();
-  const { git } = await workspace.store();
+  const store = await workspace.store();
   await expectSameHistory(step, base.commit);
   await parts.outgoing.check(key.tenantId, session, { commit: work.head, known: [base.commit], isForBase: true, signal });
-  const { tree, isClean, conflicts } = await mergeTree(git, work.head, base.commit);
-  const candidate = { base, baseTree: await treeOf(git, base.commit), tree };
+  // A pull request gets the base merged into its branch. Otherwise the work is merged into the base.
+  const merge = (head: string) =>
+    landing.way === "pull_request" ? mergeTree(store, head, base.commit) : mergeTree(store, base.commit, head);
+  const { tree, isClean, conflicts } = await merge(work.head);
+  const candidate = { base, baseTree: await treeOf(store.git, base.commit), tree };
   if (!isClean) return { type: "prepared", candidate, conflicts: conflicts.length > 0 ? conflicts : ["a folder"] };
-  const marked = await markedPaths(await workspace.store(), tree, landing.conflicted ?? []);
+  const marked = await markedPaths(store, tree, landing.conflicted ?? []);
   if (marked.length > 0) return { type: "prepared", candidate, conflicts: marked, areCommitted: true };
-  const approved = work.head === approval.head ? null : await mergeTree(git, approval.head, base.commit);
+  const approved = work.head === approval.head ? null : await merge(approval.head);
   const isRepaired = approved !== null && (approved.tree !== tree || !approved.isClean);
   if (tree === candidate.baseTree) {
     if (isRepaired) throw new Hold("repair_failed", "The repair has undone all of the approved work.");

@@ -41,13 +41,14 @@ export async function confirmedEnd(step: Step, pullRequest: SessionPullRequest):
 
 /** A squash or a rebase makes other commits, so this looks for one to which a merge of the work adds nothing. */
 async function hasReachedBase({ landing: { work, pushed }, workspace }: Step): Promise<boolean> {
-  const [{ commit: tip }, { git }] = [await workspace.fetchBase(), await workspace.store()];
+  const [{ commit: tip }, store] = [await workspace.fetchBase(), await workspace.store()];
+  const { git } = store;
   if (await isAncestor(git, work.head, tip)) return true;
   // Later commits may have changed the same lines again.
   const log = await git.text(["log", "--first-parent", "--format=%H %T", tip, `^${pushed?.base ?? work.head}`, "--"]);
   for (const line of log.split("\n").filter(Boolean)) {
     const [commit = "", tree] = line.split(" ");
-    const merged = await mergeTree(git, commit, work.head);
+    const merged = await mergeTree(store, commit, work.head);
     if (merged.isClean && merged.tree === tree) return true;
   }
   return false;

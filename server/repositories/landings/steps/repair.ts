@@ -26,8 +26,8 @@ export async function repair(step: Step): Promise<LandingEvent | null> {
   }
   await parts.pullRequests.markSent(key.tenantId, session, landing.repair?.feedbackIds ?? []);
   const [{ unfinished }, call] = [await workspace.read(), await step.call()];
-  if (unfinished?.view.hasMarkers)
-    throw new Hold("repair_failed", `The repair has left conflicts in ${abbreviatedPaths(unfinished.marked)}.`);
+  if (unfinished?.unresolved.length)
+    throw new Hold("repair_failed", `The repair has left conflicts in ${abbreviatedPaths(unfinished.unresolved)}.`);
   if (unfinished !== null) await workspace.update(call, { action: "continue" });
   const message = `${subjectWith(landing.options.commitMessage, `repair ${landing.repairs}`)}\n\nRepair by the agent, after the approval.`;
   const work = await workspace.commit(call, { message, approved: landing.approval.head });
