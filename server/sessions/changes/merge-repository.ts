@@ -40,7 +40,8 @@ const STAND_IN = [
  */
 export async function withCheckedOut<Result>(place: MergePlace, tree: string, command: (git: Git) => Promise<Result>): Promise<Result> {
   const [rules, own] = await Promise.all([place.mergeRules(), attributeFiles(place.git, tree)]);
-  const outer = Object.entries({ "git/attributes": rules.attributes.global, "git/info/attributes": rules.attributes.local });
+  const { global, local } = rules.attributes;
+  const outer = Object.entries({ "git/attributes": Buffer.from(global), "git/info/attributes": Buffer.from(local) });
   const files = [...outer, ...own].map(([path, content]) => [path, withFilterRules(content.toString("latin1"), rules)] as const);
   const { drivers, settings } = driversFor(rules, Buffer.from(files.map(([, text]) => text).join("\n"), "latin1").toString());
   const root = join(place.path, `merge-${randomUUID()}`);

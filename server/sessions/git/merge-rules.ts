@@ -17,7 +17,7 @@ export interface MergeRules {
   /** Settings of git that start no program. */
   readonly settings: readonly (readonly [key: string, value: string])[];
   /** Contents of `core.attributesFile` and `info/attributes`. */
-  readonly attributes: { readonly global: Buffer; readonly local: Buffer };
+  readonly attributes: { readonly global: string; readonly local: string };
   /** Returns `withheld` for a driver that must not run, and null if git uses a built-in one for this name. */
   driver(name: string): MergeDriver | "withheld" | null;
   /** Whether the user's git would run a program for a filter. */
@@ -27,7 +27,7 @@ export interface MergeRules {
 /** The rules of a git without settings. */
 export const DEFAULT_RULES: MergeRules = {
   settings: [],
-  attributes: { global: Buffer.alloc(0), local: Buffer.alloc(0) },
+  attributes: { global: "", local: "" },
   driver: () => null,
   hasFilter: () => false,
 };
