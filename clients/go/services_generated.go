@@ -1143,9 +1143,10 @@ func (s *SessionCommitsService) Create(ctx context.Context, sessionID string, bo
 // If writing fails halfway or takes more than 5 minutes, the earlier files are restored. A delivery never writes through a symlink.
 // `apply` can be repeated after more work, and leaves the index unchanged. It fails if the session has changed a submodule.
 //
-// A delivery runs outside of the sandbox, so it starts no merge driver or diff driver. For a merge commit, the hooks `pre-merge-commit`,
-// `prepare-commit-msg` and `commit-msg` run in the session's sandbox. The only hook that runs in the folder is `post-merge`, in
-// development mode and for a session without a sandbox.
+// `merge` and `apply` follow the folder's attributes and settings for merges. Merge drivers run in the session's sandbox, and the files of
+// one that may not run conflict. No diff driver runs. For a merge commit, the hooks `pre-merge-commit`, `prepare-commit-msg` and
+// `commit-msg` run in the session's sandbox too. The only hook that runs in the folder is `post-merge`, in development
+// mode and for a session without a sandbox.
 //
 // The user's line endings and filters apply. `merge` and `apply` therefore reject work that makes `.gitattributes` select a filter other
 // than LFS, changes a file that a filter's command names, or changes `.lfsconfig` while the folder uses LFS. Deliver such work as a

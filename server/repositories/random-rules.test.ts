@@ -85,21 +85,23 @@ async function compare(clones: Awaited<ReturnType<typeof startClones>>, project:
   return [committed, { step: way.name, expected: merged || null, actual }];
 }
 
-test("the gateway commits and merges as plain git does, or names the file that it rejects", { timeout: 3_600_000 }, async () => {
+test("the gateway commits and merges as plain git does, or names the file that it rejects", { timeout: 3_600_000 }, async ({
+  annotate,
+}) => {
   const clones = await startClones();
-  const counts = { equal: 0, conflicting: 0, rejected: 0 };
+  const rejections: string[] = [];
+  let equal = 0;
   for (const seed of range(sample.seed, sample.seed + sample.size(WAYS.length * 2, 300, "RUNS"))) {
     const project = randomProject(seededRandom(seed));
     for (const { step, expected, actual } of await compare(clones, project, WAYS[seed % WAYS.length] as (typeof WAYS)[number])) {
       const context = [`${step} with SEED=${seed} RUNS=1`, ...Object.values(project)].join("\n\n");
       if ("files" in actual) expect.soft(actual.files, context).toBe(expected);
       else expect.soft(actual.rejection, context).toMatch(NAMES_A_FILE);
-      if ("rejection" in actual && expected !== null) console.log(`SEED=${seed}: only the gateway rejects ${step}: ${actual.rejection}`);
-      if (step !== "commit" || "rejection" in actual)
-        counts["files" in actual ? "equal" : expected === null ? "conflicting" : "rejected"]++;
+      if ("rejection" in actual && expected !== null) rejections.push(`SEED=${seed}, ${step}: ${actual.rejection}`);
+      if ("files" in actual && step !== "commit") equal++;
     }
   }
-  console.log(counts);
+  await annotate([`${equal} merges are equal. Only the gateway rejects these:`, ...rejections].join("\n"));
   // A gateway that rejects everything would pass otherwise.
-  expect(counts.rejected).toBeLessThanOrEqual(counts.equal);
+  expect(rejections.length, rejections.join("\n")).toBeLessThanOrEqual(equal);
 });

@@ -15,6 +15,7 @@ import { GitConventions } from "./deliveries/git-conventions.ts";
 import { DiscardsOperations } from "./discards/discards-operations.ts";
 import { type DraftHooks, DraftsOperations } from "./drafts/drafts-operations.ts";
 import { filteredDiff } from "./drivers/filtered-diff.ts";
+import { mergeRulesOf } from "./drivers/merge-drivers.ts";
 import { SessionDrivers } from "./drivers/session-drivers.ts";
 import type { FolderAccess } from "./folders/folder-access.ts";
 import { FoldersOperations } from "./folders/folders-operations.ts";
@@ -76,6 +77,9 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
   const bases = baseRemotes(remotes, mirrors, devMode ? unpushedCommits : null);
   const drivers = new SessionDrivers(basics);
   git.sandboxes.driversOf = (tenantId, session) => drivers.of(tenantId, session);
+  git.checkpoints.mergeBy(async (tenantId, record) =>
+    mergeRulesOf(await drivers.of(tenantId, record), (work) => git.sandboxes.useForHooks(tenantId, record, work)),
+  );
   const changes = createChanges(context, git, bases, filteredDiff({ ...basics, drivers }));
   const cloneDrivers = new CloneDrivers({ ...basics, drivers });
   const conventions = new GitConventions({ ...basics, cloneDrivers });

@@ -47,7 +47,7 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
   readonly #options: BranchOperationsOptions;
   readonly #history: CheckpointHistory;
   readonly #tips: BranchTips;
-  /** By session, side, checkpoint and commit, so that polling compares nothing twice. */
+  /** By session, side, checkpoint, commit and rules, so that polling compares nothing twice. */
   readonly #counts = new BoundedMap<string, Counts>(CACHED_COMPARISONS);
 
   constructor(options: BranchOperationsOptions) {
@@ -155,7 +155,8 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
   async #compare(store: CheckpointStore, checkpoint: Checkpoint, tips: Tips, side: Side): Promise<BranchComparison | undefined> {
     const tip = tips[side];
     if (tip === undefined) return undefined;
-    const key = [store.path, side, checkpoint.id, tip.commit].join(" ");
+    const rules = tip.commit === checkpoint.head ? "" : (await store.mergeRules()).fingerprint;
+    const key = [store.path, side, checkpoint.id, tip.commit, rules].join(" ");
     const counts = await this.#counts.cached(key, () => countsOf(store, checkpoint, tip.commit, side));
     return { ...tip, ...counts };
   }

@@ -18,6 +18,7 @@ import { readRules, usualFile } from "../folders/rule-files.ts";
 import { commonGitFolder, globalSettings, type Setting, settingPath } from "../folders/user-git.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 import { programPaths, withUserHome } from "./driver-programs.ts";
+import { plainSettings } from "./plain-settings.ts";
 
 export interface SessionDriversOptions extends Pick<ModuleContext, "storage">, Pick<SessionParts, "catalogues" | "sandboxPolicy"> {
   readonly remotes: Pick<Remotes, "ofSession">;
@@ -87,7 +88,8 @@ export class SessionDrivers {
 
     const keys = folder !== null && common !== null && allowed.length > 0 && (await hasConsent(folder)) ? await keysIn(common) : null;
     const readable = [...(await programPaths(allowed.filter(mayNameFiles), root)), ...(keys === null || isInPlace ? [] : [keys])];
-    const [settings, hasLfs] = [allowed.map(({ key, value }) => ({ key, value })), wantsLfs && isLfsInstalled];
+    const settings = [...plainSettings(all.usable, isInPlace), ...allowed].map(({ key, value }) => ({ key, value }));
+    const hasLfs = wantsLfs && isLfsInstalled;
     return { settings, globalAttributes, localAttributes, keys, readable, hasLfs, withheld, isComplete: folder !== null };
   }
 

@@ -15,7 +15,9 @@ const PASSIVE_KEYS = [
   /^remote\.(pushdefault|.+\.(fetch|push|mirror|prune|tagopt|skipfetchall|gh-resolved|glab-resolved[\w-]*|github-pr-remote))$/,
   /^submodule\.(active|recurse|.+\.(active|branch|ignore|shallow|url))$/,
   /^(pull\.(rebase|ff)|push\.(default|autosetupremote|followtags)|fetch\.prune(tags)?|rebase\.(autosquash|autostash|updaterefs))$/,
-  /^(merge\.(ff|conflictstyle)|diff\.(algorithm|renames)|commit\.(gpgsign|verbose)|tag\.(gpgsign|sort)|gpg\.format|init\.defaultbranch)$/,
+  // The driver that `merge.default` names is judged by itself.
+  /^(merge\.(ff|conflictstyle|default|renormalize|directoryrenames)|(merge|diff)\.rename(s|limit))$/,
+  /^(diff\.algorithm|commit\.(gpgsign|verbose)|tag\.(gpgsign|sort)|gpg\.format|init\.defaultbranch)$/,
   /^(gc\.auto|maintenance\.(auto|strategy)|gui\.(wmstate|geometry)|gitflow\.(branch|prefix)\.\w+|http\.(postbuffer|version))$/,
   /^credential\.(.+\.)?(username|usehttppath)$/,
   /^(lfs\.(repositoryformatversion|fetchinclude|fetchexclude|(.+\.)?(access|locksverify))|filter\.lfs\.required)$/,

@@ -5,7 +5,7 @@ import { withEntry } from "../../files/workspace/workspace-path.ts";
 
 /** The filters and merge drivers that git may run for a session, and the user's attributes that select them. See `SessionDrivers`. */
 export interface Drivers {
-  /** Settings `filter.NAME.*` and `merge.NAME.*`. Later ones take precedence. They can contain keys. */
+  /** Settings `filter.NAME.*` and `merge.NAME.*`, and those for line endings and merges. Later ones take precedence. They can contain keys. */
   readonly settings: readonly { readonly key: string; readonly value: string }[];
   /** Content of the user's `core.attributesFile`, which yields to those of the repository. */
   readonly globalAttributes: string;

@@ -14,6 +14,8 @@ export interface DriverCall {
 
 /** The rules by which the user's git would merge the work of a session, besides the `.gitattributes` of a commit. */
 export interface MergeRules {
+  /** Changes with the rules. */
+  readonly fingerprint: string;
   /** Settings of git that start no program. */
   readonly settings: readonly (readonly [key: string, value: string])[];
   /** Contents of `core.attributesFile` and `info/attributes`. */
@@ -26,6 +28,7 @@ export interface MergeRules {
 
 /** The rules of a git without settings. */
 export const DEFAULT_RULES: MergeRules = {
+  fingerprint: "",
   settings: [],
   attributes: { global: "", local: "" },
   driver: () => null,

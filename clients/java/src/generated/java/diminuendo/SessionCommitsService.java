@@ -34,9 +34,10 @@ public final class SessionCommitsService {
    * is replaced. Fails with {@code INVALID_STATE} if the repository is not a folder.
    * <p>If writing fails halfway or takes more than 5 minutes, the earlier files are restored. A delivery never writes through a symlink.
    * {@code apply} can be repeated after more work, and leaves the index unchanged. It fails if the session has changed a submodule.
-   * <p>A delivery runs outside of the sandbox, so it starts no merge driver or diff driver. For a merge commit, the hooks {@code pre-merge-commit},
-   * {@code prepare-commit-msg} and {@code commit-msg} run in the session's sandbox. The only hook that runs in the folder is {@code post-merge}, in
-   * development mode and for a session without a sandbox.
+   * <p>{@code merge} and {@code apply} follow the folder's attributes and settings for merges. Merge drivers run in the session's sandbox, and the files of
+   * one that may not run conflict. No diff driver runs. For a merge commit, the hooks {@code pre-merge-commit}, {@code prepare-commit-msg} and
+   * {@code commit-msg} run in the session's sandbox too. The only hook that runs in the folder is {@code post-merge}, in development
+   * mode and for a session without a sandbox.
    * <p>The user's line endings and filters apply. {@code merge} and {@code apply} therefore reject work that makes {@code .gitattributes} select a filter other
    * than LFS, changes a file that a filter's command names, or changes {@code .lfsconfig} while the folder uses LFS. Deliver such work as a
    * branch, and read these files before you merge it.
