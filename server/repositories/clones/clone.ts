@@ -2,19 +2,21 @@ import { lstat, mkdir, rename } from "node:fs/promises";
 import { join } from "node:path";
 import type { Sandbox } from "../../agents/process/sandbox.ts";
 import { whenNotHeld } from "../../core/util/work-guard.ts";
-import { moveToWorkspace, removeTreeInside } from "../../files/workspace/workspace.ts";
+import { moveToWorkspace, removeTreeInside, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { ALTERNATES } from "../../sessions/git/checkpoint-store.ts";
+import type { Drivers } from "../../sessions/git/drivers.ts";
 import { Git, GitError, NO_HOOKS, OUTSIDE } from "../../sessions/git/git.ts";
 import { joined } from "../../sessions/git/work-tree.ts";
 import { folderGit } from "../folders/folder-git.ts";
 import { copyAs, textOrNull } from "../git-commands.ts";
-import { borrowObjects, borrows, type CloneRemotes, refsOf, writeRefs } from "./clone-config.ts";
+import { addSections, borrowObjects, borrows, type CloneRemotes, CONVENTIONS, refsOf, writeRefs } from "./clone-config.ts";
 import type { readUncommitted } from "./uncommitted.ts";
 
 /** In the form of `GIT_CONFIG_PARAMETERS`, because the variables of the proxy use `GIT_CONFIG_COUNT`. */
 const CLONE_GIT_SETTINGS = [...NO_HOOKS, ["gc.auto", "0"], ["maintenance.auto", "false"]]
   .map(([key, value]) => `'${key}=${value}'`)
   .join(" ");
+const GLOBAL_ATTRIBUTES = `${CONVENTIONS}/core.attributesFile`;
 
 export interface CloneStart extends CloneRemotes {
   readonly mirror: string;
@@ -25,6 +27,8 @@ export interface CloneStart extends CloneRemotes {
   /** Branch to create; null to check out `ref` itself. */
   readonly branch: string | null;
   readonly uncommitted: Awaited<ReturnType<typeof readUncommitted>>;
+  /** The user's own attributes, which also decide how files are checked out. */
+  readonly attributes: Pick<Drivers, "globalAttributes" | "localAttributes">;
 }
 
 /**
@@ -60,7 +64,12 @@ export async function cloneMirror(given: CloneTarget, from: CloneStart, isMounte
   if (start !== null)
     await git.bytes(["update-ref", ...(checkedOut === null ? ["--no-deref"] : []), "HEAD", `${start}^{commit}`], { signal });
   const files = uncommitted?.tree ?? start;
-  if (files !== null) await git.bytes(["read-tree", "--reset", "-u", files], { signal });
+  const { globalAttributes, localAttributes } = from.attributes;
+  if (localAttributes !== "") await writeWorkspaceFile(root, ".git/info/attributes", localAttributes);
+  if (globalAttributes !== "") await writeWorkspaceFile(root, GLOBAL_ATTRIBUTES, globalAttributes);
+  // The clone of a folder gets this setting with its conventions.
+  if (globalAttributes !== "" && folder === null) await addSections(root, { core: { attributesFile: GLOBAL_ATTRIBUTES } });
+  if (files !== null) await git.bytes(["-c", `core.attributesFile=${GLOBAL_ATTRIBUTES}`, "read-tree", "--reset", "-u", files], { signal });
   if (uncommitted !== null) await git.bytes(["read-tree", "--reset", uncommitted.index], { signal });
   if (uncommitted?.intended?.length) {
     const args = ["--literal-pathspecs", "add", "--intent-to-add", "--force", "--pathspec-from-file=-", "--pathspec-file-nul"];

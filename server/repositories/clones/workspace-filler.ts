@@ -140,7 +140,7 @@ export class WorkspaceFiller {
           if (!isRestored)
             await cloneMirror(
               place,
-              { ...settings, mirror: base.mirror, commit, branch: session.source?.branch ?? null, uncommitted },
+              { ...settings, mirror: base.mirror, commit, branch: session.source?.branch ?? null, uncommitted, attributes: drivers },
               mirror !== null,
             );
           else if (mirror !== null && (await borrows(root))) await writeRefs(root, mirror, await refsOf(mirror, limited), ref, settings);

@@ -27,8 +27,7 @@ export function mergeRulesOf(drivers: Drivers, inSandbox: InSandbox): MergeRules
       if (command !== undefined) return { recursive, run: (call) => inSandbox((place) => runDriver(place, command, call)) };
       return withheld.has(`merge.${name}`) || !(isComplete || BUILT_IN.includes(name)) ? "withheld" : null;
     },
-    hasFilter: (name) =>
-      !isComplete || withheld.has(`filter.${name}`) || runsFilter(drivers, name),
+    hasFilter: (name) => !isComplete || withheld.has(`filter.${name}`) || runsFilter(drivers, name),
   };
 }
 

@@ -26,13 +26,19 @@ interface Work {
   land(): Promise<string | undefined>;
 }
 
+interface Way {
+  readonly name: string;
+  /** Does the same in a plain clone, where the work is the branch `work`. */
+  readonly command: string;
+  run(work: Work): Promise<Outcome>;
+}
+
 const FILES = "git ls-tree -r HEAD";
 /** Lists the working files as git would commit them. */
 const WORKING_FILES = `git add -A; git commit -q --allow-empty -m files; ${FILES}`;
 const NAMES_A_FILE = /\.(txt|md|gitattributes)\b/;
 
-/** Each way with the command that does the same in a plain clone, where the work is the branch `work`. */
-const WAYS: readonly { name: string; command: string; run(work: Work): Promise<Outcome> }[] = [
+const WAYS: readonly Way[] = [
   { name: "land", command: "git switch -q main; git merge work", run: async (work) => outcomeOf(await work.land(), work.folder) },
   { name: "deliver by merge", command: "git switch -q main; git merge work", run: (work) => deliver(work, "merge") },
   // Applying follows no renames.
@@ -56,7 +62,7 @@ async function update({ post, workspace }: Work, method: "merge" | "rebase"): Pr
 }
 
 /** Returns the outcomes of the commit and of a way, from plain git and from the gateway. Plain git has null for a conflict. */
-async function compare(clones: Awaited<ReturnType<typeof startClones>>, project: RandomProject, way: (typeof WAYS)[number]) {
+async function compare(clones: Awaited<ReturnType<typeof startClones>>, project: RandomProject, way: Way) {
   const { gateway, open } = clones;
   const root = await realpath(await temporaryFolder());
   const [folder, plain] = [join(root, "folder"), join(root, "plain")];
@@ -85,23 +91,23 @@ async function compare(clones: Awaited<ReturnType<typeof startClones>>, project:
   return [committed, { step: way.name, expected: merged || null, actual }];
 }
 
-test("the gateway commits and merges as plain git does, or names the file that it rejects", { timeout: 3_600_000 }, async ({
-  annotate,
-}) => {
+test("the gateway commits and merges as plain git does, or names the file that it rejects", { timeout: 3_600_000 }, async (context) => {
   const clones = await startClones();
-  const rejections: string[] = [];
+  const [differences, rejections]: [object[], string[]] = [[], []];
   let equal = 0;
   for (const seed of range(sample.seed, sample.seed + sample.size(WAYS.length * 2, 300, "RUNS"))) {
-    const project = randomProject(seededRandom(seed));
-    for (const { step, expected, actual } of await compare(clones, project, WAYS[seed % WAYS.length] as (typeof WAYS)[number])) {
-      const context = [`${step} with SEED=${seed} RUNS=1`, ...Object.values(project)].join("\n\n");
-      if ("files" in actual) expect.soft(actual.files, context).toBe(expected);
-      else expect.soft(actual.rejection, context).toMatch(NAMES_A_FILE);
-      if ("rejection" in actual && expected !== null) rejections.push(`SEED=${seed}, ${step}: ${actual.rejection}`);
-      if ("files" in actual && step !== "commit") equal++;
+    const way = WAYS[seed % WAYS.length] as Way;
+    for (const { step, expected, actual } of await compare(clones, randomProject(seededRandom(seed)), way)) {
+      const name = `SEED=${seed} RUNS=1, ${step}`;
+      if ("files" in actual ? actual.files !== expected : !NAMES_A_FILE.test(actual.rejection))
+        differences.push({ name, expected, ...actual });
+      else if ("files" in actual) equal += step === "commit" ? 0 : 1;
+      else if (expected !== null) rejections.push(`${name}: ${actual.rejection}`);
     }
   }
-  await annotate([`${equal} merges are equal. Only the gateway rejects these:`, ...rejections].join("\n"));
+  const summary = [`${equal} merges are equal. Only the gateway rejects ${rejections.length}.`, ...rejections].join("\n");
+  await context.annotate(summary);
+  expect(differences).toEqual([]);
   // A gateway that rejects everything would pass otherwise.
-  expect(rejections.length, rejections.join("\n")).toBeLessThanOrEqual(equal);
+  expect(rejections.length, summary).toBeLessThanOrEqual(equal);
 });
