@@ -2,10 +2,11 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { BranchState, BranchUpdateReceipt, ChangedFilePage } from "../../../generated/gateway/types.ts";
+import { testWith } from "../../../scripts/test/needs.ts";
 import { createRepository, registerRepository } from "../../test/fixtures/git-repository.ts";
 import { startClones } from "../clones/testing/test-clones.ts";
 import { LINES } from "../deliveries/testing/test-delivery.ts";
-import { sh } from "../deliveries/testing/test-review.ts";
+import { sh, startReview } from "../deliveries/testing/test-review.ts";
 import { landingClient } from "../landings/testing/test-landings.ts";
 
 test("a merge driver runs in the sandbox once the folder is trusted, and until then its files conflict", async () => {
@@ -29,4 +30,20 @@ test("a merge driver runs in the sandbox once the folder is trusted, and until t
   expect(await preview()).toEqual([]);
   expect(await update({ method: "merge" })).toMatchObject({ outcome: "updated" });
   expect([await sh(workspace, "git show HEAD:a"), existsSync(join(folder, "escaped"))]).toEqual(["Merged a", false]);
+});
+
+testWith("git-crypt")("files of git-crypt conflict, unless a driver decrypts and merges them", async () => {
+  const script =
+    "for file; do git-crypt smudge < $file > $file.plain; done; git merge-file -p $1.plain $2.plain $3.plain | git-crypt clean > $1";
+  const folder = await createRepository({ ".gitattributes": "secret filter=git-crypt merge=crypt\n", "driver.sh": script });
+  await sh(folder, "git-crypt init; seq 9 > secret; git add -A; git commit -qm Secret");
+  const { call, work } = await startReview(folder, {}, { SANDBOX: "required", SANDBOX_HOSTS: "none" });
+  const commit = await work("sed -i s/1/agent/ secret; git commit -qam agent; git rev-parse HEAD");
+  await sh(folder, "sed -i s/9/user/ secret; git commit -qam user");
+  await call("GET", "/changes");
+  const deliver = () => call("POST", "/deliveries", { commit, how: "merge" });
+  expect(await deliver()).toMatchObject({ code: "CONFLICT", details: [{ message: "secret" }] });
+  await sh(folder, "git config merge.crypt.driver 'sh driver.sh %A %O %B'");
+  expect(await deliver()).toMatchObject({ how: "merge" });
+  expect(await sh(folder, "sed -n '1p;$p' secret; git grep -l GITCRYPT HEAD")).toBe("agent\nuser\nHEAD:secret");
 });
