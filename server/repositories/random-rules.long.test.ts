@@ -41,8 +41,7 @@ const NAMES_A_FILE = /\.(txt|md|gitattributes)\b/;
 const WAYS: readonly Way[] = [
   { name: "land", command: "git switch -q main; git merge work", run: async (work) => outcomeOf(await work.land(), work.folder) },
   { name: "deliver by merge", command: "git switch -q main; git merge work", run: (work) => deliver(work, "merge") },
-  // Applying follows no renames.
-  { name: "apply", command: "git switch -q main; git -c merge.renames=false merge work", run: (work) => deliver(work, "apply") },
+  { name: "apply", command: "git switch -q main; git merge work", run: (work) => deliver(work, "apply") },
   { name: "update by merge", command: "git merge main", run: (work) => update(work, "merge") },
   { name: "update by rebase", command: "git rebase main", run: (work) => update(work, "rebase") },
 ];
@@ -97,7 +96,9 @@ test("the gateway commits and merges as plain git does, or names the file that i
   let equal = 0;
   for (const seed of range(sample.seed, sample.seed + sample.size(WAYS.length * 2, 300, "RUNS"))) {
     const way = WAYS[seed % WAYS.length] as Way;
-    for (const { step, expected, actual } of await compare(clones, randomProject(seededRandom(seed)), way)) {
+    // Like a patch, applying follows no renames.
+    const project = randomProject(seededRandom(seed), way.name !== "apply");
+    for (const { step, expected, actual } of await compare(clones, project, way)) {
       const name = `SEED=${seed} RUNS=1, ${step}`;
       if ("files" in actual ? actual.files !== expected : !NAMES_A_FILE.test(actual.rejection))
         differences.push({ name, expected, ...actual });

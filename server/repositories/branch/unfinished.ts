@@ -37,7 +37,7 @@ export interface Unfinished {
   readonly conflicts: readonly string[];
   /** The conflicting files that still have conflict markers. */
   readonly marked: readonly string[];
-  /** Those, and the unmerged files that are still as the gateway has written them. A file that git cannot merge by lines has no markers. */
+  /** The marked files, and the unmerged ones that are still as the gateway has written them. Not every conflict leaves markers. */
   readonly unresolved: readonly string[];
   /** Set if the gateway has begun it. */
   readonly own: OwnUpdate | null;

@@ -6,7 +6,7 @@ import { statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/wo
 import { readInside } from "../../files/workspace/workspace-path.ts";
 import type { LaunchSettingsSource } from "../../sessions/agent/launch-settings.ts";
 import { configText, type Drivers, linkKeys, NO_DRIVERS, runsFilter, USED_FILTERS, withDrivers } from "../../sessions/git/drivers.ts";
-import type { Git } from "../../sessions/git/git.ts";
+import { configVariables, type Git } from "../../sessions/git/git.ts";
 import type { GitPlace } from "../../sessions/git/git-sandboxes.ts";
 import { fields, filteredFiles, joined, openWorkTree, updateIndex } from "../../sessions/git/work-tree.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
@@ -116,9 +116,17 @@ async function checkOut(place: GitPlace, name: string, signal: AbortSignal): Pro
   const attributes = fields(await git.bytes(["check-attr", "-z", "--stdin", "filter"], { input: joined(all.map(pathOf)), signal }));
   const own = all.filter((_, index) => attributes[3 * index + 2] === name);
   const unwritten: string[] = [];
+  const unfiltered = git.with(configVariables(["clean", "process"].map((step) => [`filter.${name}.${step}`, ""])));
+  const converted = await convertedPaths(git, own.map(pathOf), signal);
   for (const entry of own) {
-    const content = await read(entry);
-    if (content !== null && blobId(content) === entry.split(" ")[1]) unwritten.push(entry);
+    const [content, path] = [await read(entry), pathOf(entry)];
+    if (content === null) continue;
+    const ids = [blobId(content)];
+    if (converted.has(path)) {
+      const { output } = await unfiltered.run(["hash-object", `--path=${pathText(path)}`, "--stdin"], { input: content, signal });
+      ids.push(output.toString().trim());
+    }
+    if (ids.includes(entry.split(" ")[1] ?? "")) unwritten.push(entry);
   }
   // Git skips a file whose entry still has its time.
   await updateIndex(git, ["--index-info"], unwritten, signal);
@@ -131,4 +139,11 @@ async function checkOut(place: GitPlace, name: string, signal: AbortSignal): Pro
   if ((await run.clean(pathText(pathOf(sample ?? "sample")), content ?? Buffer.alloc(0))) !== null) return null;
   // A filter may reject an empty file.
   return content !== null || run.failure === NOT_FOUND ? run.failure : null;
+}
+
+/** Returns those of some paths whose bytes git changes during a checkout, even without their filter. */
+async function convertedPaths(git: Git, paths: readonly string[], signal: AbortSignal): Promise<Set<string>> {
+  const args = ["check-attr", "-z", "--stdin", "eol", "ident", "working-tree-encoding"];
+  const found = fields(await git.bytes(args, { input: joined(paths), signal }));
+  return new Set(found.filter((_, at) => at % 3 === 0 && !/^(unspecified|unset|lf)$/.test(found[at + 2] ?? "")));
 }

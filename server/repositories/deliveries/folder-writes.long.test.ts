@@ -100,7 +100,7 @@ test("apply knows the files of the last ten deliveries, needs the first checkpoi
   const applied = vi.spyOn(CheckpointHistory.prototype, "delivered").mockResolvedValue(earlier.flatMap((id) => [id, id]));
   const layout = new Layout(join(folder, "../data"));
   await mkdir(layout.session("a"), { recursive: true });
-  const store = { path: options.store, git: Git.outside(options.workspace), read: async () => ({}) };
+  const store = { path: options.store, mergeRules: options.mergeRules, git: Git.outside(options.workspace), read: async () => ({}) };
   const queue = { run: vi.fn((_key: string, deliver: () => Promise<unknown>) => deliver()) };
   const commitDelivery = new CommitDelivery({ layout } as never, { storeOf: async () => store } as never, queue as never, {} as never, {
     check: async () => undefined,

@@ -40,7 +40,7 @@ const OUTER_ATTRIBUTE_FILES = [".git/info/attributes", ".git/global-attributes"]
 const FUNCTIONS = `put() { mkdir -p "$(dirname "$1")"; rm -f "$1"; for line in $2; do printf "$line$3"; done > "$1"; }
   add() { mkdir -p "$(dirname "$1")"; echo "$2" >> "$1"; }`;
 
-export function randomProject(random: Random): RandomProject {
+export function randomProject(random: Random, hasRenames: boolean): RandomProject {
   const pick = <Item>(items: readonly Item[]) => items[random(items.length)] as Item;
   const some = (max: number, make: () => string) => Array.from({ length: random(max + 1) }, make);
   const rule = (files: readonly string[], attributes: readonly string[]) => `add ${pick(files)} '${pick(PATTERNS)} ${pick(attributes)}'`;
@@ -58,8 +58,8 @@ export function randomProject(random: Random): RandomProject {
       (path) => put(path, { 2: `$Id:${word}$` }, path, pick(["\\n", "\\r\\n"])),
       (path) => `test -L '${path}' || ! test -f '${path}' || chmod +x '${path}'`,
       (path) => `rm -f '${path}'`,
-      (path) => `rm -f '${path}'; ${put(path, {}, `${path}-${word}.txt`)}`,
-      () => `rm -rf d/é; ${put("d/é/g.txt", {}, "d/moved/g.txt")}`,
+      (path) => (hasRenames ? `rm -f '${path}'; ${put(path, {}, `${path}-${word}.txt`)}` : ""),
+      () => (hasRenames ? `rm -rf d/é; ${put("d/é/g.txt", {}, "d/moved/g.txt")}` : ""),
       () => `put 'd/é/${word}.txt' ${word} '\\r\\n'`,
       () => `ln -sf a.txt ${word}-link`,
       () => `put ${word}.log ${word} '\\n'; put ${word}.tmp ${word} '\\n'`,
