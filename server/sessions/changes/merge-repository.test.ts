@@ -2,6 +2,7 @@ import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { sh } from "../../repositories/deliveries/testing/test-review.ts";
+import { seededRandom } from "../../test/fixtures/seeded-random.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { Git } from "../git/git.ts";
 import { DEFAULT_RULES, type DriverCall, type MergeRules } from "../git/merge-rules.ts";
@@ -16,7 +17,7 @@ async function merge(script: string, rules: Partial<MergeRules> = {}) {
   const git = Git.outside(path, { GIT_DIR: path });
   const merged = await mergeTree({ git, path, mergeRules: async () => ({ ...DEFAULT_RULES, ...rules }) }, ours, theirs);
   expect((await readdir(path)).filter((name) => /^merge-|^escaped$/.test(name))).toEqual([]);
-  return { ...merged, read: (file: string) => git.text(["cat-file", "blob", `${merged.tree}:${file}`]) };
+  return { ...merged, git, read: (file: string) => git.text(["cat-file", "blob", `${merged.tree}:${file}`]) };
 }
 
 /** Returns a script in which each side changes its own end of the files. */
@@ -37,6 +38,17 @@ test("a path of a commit cannot lead out of the temporary repository", async () 
     for name in escaped .. ..; do tree=$(printf '040000 tree %s\t%s\n' $tree $name | git mktree); done
     git update-ref refs/heads/main $(git commit-tree -p main -m escape $({ git ls-tree main; git ls-tree $tree; } | git mktree))`;
   expect((await merge(script)).isClean).toBe(true);
+});
+
+test("diff.algorithm counts if it does for git merge", async () => {
+  const random = seededRandom(1);
+  const bases = Array.from({ length: 100 }, () => Array.from({ length: 14 }, () => "abc"[random(3)] as string));
+  const write = (lines: string[], index: number) => `printf '%s\\n' ${lines.join(" ")} > ${index}`;
+  const side = () => bases.map((lines, index) => write(lines.toSpliced(random(14), 0, "a").toSpliced(random(14), 1), index)).join("; ");
+  const script = `echo '* merge=union' > .gitattributes; ${bases.map(write).join("; ")}; save; git switch -qc other; ${side()}; save
+    git switch -q main; ${side()}; save; git switch -qc expected; git -c diff.algorithm=myers merge -q --no-edit other`;
+  const { tree, git } = await merge(script, { settings: [["diff.algorithm", "myers"]] });
+  expect(tree).toBe(await git.text(["rev-parse", "expected^{tree}"]));
 });
 
 test("a driver merges each file once, and decides whether it conflicts", async () => {

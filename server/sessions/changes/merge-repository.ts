@@ -38,7 +38,11 @@ const STAND_IN = [
  *
  * @param command is called again whenever drivers have merged files for it
  */
-export async function withCheckedOut<Result>(place: MergePlace, tree: string, command: (git: Git) => Promise<Result>): Promise<Result> {
+export async function withCheckedOut<Result>(
+  place: MergePlace,
+  tree: string,
+  command: (git: Git, rules: MergeRules) => Promise<Result>,
+): Promise<Result> {
   const [rules, own] = await Promise.all([place.mergeRules(), attributeFiles(place.git, tree)]);
   const { global, local } = rules.attributes;
   const outer = Object.entries({ "git/attributes": Buffer.from(global), "git/info/attributes": Buffer.from(local) });
@@ -65,7 +69,7 @@ export async function withCheckedOut<Result>(place: MergePlace, tree: string, co
       ]),
     });
     for (;;) {
-      const result = await command(git);
+      const result = await command(git, rules);
       if (!(await answerCalls(join(root, "git/calls"), drivers))) return result;
     }
   } finally {

@@ -4,7 +4,8 @@ import { join } from "node:path";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { EMPTY_TREE } from "../git/checkpoint.ts";
 import { decodePath, expectSuccess, type Git, joinRecords, splitBytes } from "../git/git.ts";
-import { MIN_GIT_VERSION } from "../git/git-version.ts";
+import { gitVersion, isOlder, MIN_GIT_VERSION } from "../git/git-version.ts";
+import type { MergeRules } from "../git/merge-rules.ts";
 import { MERGER, mergeBase } from "../git/store-queries.ts";
 import { type MergePlace, withCheckedOut } from "./merge-repository.ts";
 import type { TreeChange } from "./tree-diff.ts";
@@ -48,7 +49,15 @@ export async function overlayTree(git: Git, index: string, tree: string, entries
  */
 export async function mergeTree(place: MergePlace, ours: string, theirs: string, attributes = ours): Promise<MergedTree> {
   const options = ["--write-tree", "-z", "--no-messages", "--allow-unrelated-histories"];
-  return mergedTreeOf(await withCheckedOut(place, attributes, (git) => git.run(["merge-tree", ...options, ours, theirs])));
+  const merge = async (git: Git, rules: MergeRules) =>
+    git.run(["merge-tree", ...options, ...(await algorithmOptions(rules)), ours, theirs]);
+  return mergedTreeOf(await withCheckedOut(place, attributes, merge));
+}
+
+/** `git merge` follows `diff.algorithm` from version 2.47 on, but `git merge-tree` never does. */
+async function algorithmOptions({ settings }: MergeRules): Promise<string[]> {
+  const algorithm = new Map(settings).get("diff.algorithm");
+  return algorithm === undefined || isOlder((await gitVersion()) ?? "0", "2.47") ? [] : [`-Xdiff-algorithm=${algorithm}`];
 }
 
 export function gitTooOld(): GatewayError {
