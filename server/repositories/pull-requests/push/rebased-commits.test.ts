@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { stub } from "../../../core/request/testing/access-checks.ts";
 import { Git } from "../../../sessions/git/git.ts";
+import { DEFAULT_RULES } from "../../../sessions/git/merge-rules.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { sh } from "../../deliveries/testing/test-review.ts";
 import { isRebasedIn } from "./rebased-commits.ts";
@@ -19,7 +20,7 @@ test("a rebase replaces a pushed branch only if it has each of its commits, and 
     git update-ref refs/checkpoints/a $(git commit-tree -m Checkpoint -p main -p two HEAD^{tree})
     git clone -q --bare --single-branch -b main --template= . ../mirror; echo $PWD/../mirror/objects > .git/objects/info/alternates`,
   );
-  const store = stub({ path: join(folder, ".git"), git: Git.outside(folder) });
+  const store = stub({ path: join(folder, ".git"), git: Git.outside(folder), mergeRules: async () => DEFAULT_RULES });
   for (const [pushed, head, isReplaced] of [
     ["own", "rebased", true],
     ["two", "rebased", false],
