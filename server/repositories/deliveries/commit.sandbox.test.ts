@@ -42,7 +42,9 @@ test("a commit in the user's folder runs their global hooks, and names others th
   const commit = async (script: string) => {
     await sh(folder, script);
     const { to: tree } = (await (await gateway.request("GET", `/api/v1/sessions/${sessionId}/changes`)).json()) as ChangedFilePage;
-    return (await gateway.request("POST", `/api/v1/sessions/${sessionId}/commits`, { body: { message: "Work\n", tree } })).text();
+    return (
+      await gateway.request("POST", `/api/v1/sessions/${sessionId}/commits`, { body: { message: "Work\n", tree, omitPersonal: false } })
+    ).text();
   };
   expect(await commit("touch a")).toContain(await sh(folder, "git rev-parse HEAD"));
   expect(await sh(folder, "git log -1 --format=%B")).toBe("Work\nChecked");
