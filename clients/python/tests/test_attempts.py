@@ -126,11 +126,8 @@ def test_backoff_grows_slowly_to_its_limit_and_has_jitter() -> None:
 def test_reads_stay_at_one_node_as_long_as_it_serves() -> None:
     known = nodes("a:1", "b:1", "c:1")
     assert {known.destination(False).address for _ in range(5)} == {"a:1"}
-    known.failed("a:1", UNREACHABLE, pause=0.0)
-    moved = known.destination(False).address
     known.failed("a:1", UNREACHABLE)
-    assert known.destination(False).address in ("b:1", moved)
-    assert {known.destination(False).address for _ in range(5)} == {known.destination(False).address}
+    assert {known.destination(False).address for _ in range(5)} in ({"b:1"}, {"c:1"})
 
 
 def test_former_members_are_forgotten_and_those_that_were_given_are_not() -> None:
