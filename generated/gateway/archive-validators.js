@@ -25,8 +25,6 @@ const func_af38e15c7e24 = utf8Bytes;
 
 const func_d00d3541ce50 = jsonBytes;
 
-const pattern_0a49ff91cd0e = new RegExp("^[!-~]+$");
-
 const pattern_0b426fb2f296 = new RegExp("^(?!\\.\\.?$)[A-Za-z0-9._-]+$");
 
 const pattern_0c384b868124 = new RegExp("^[ -~]*$");
@@ -64,6 +62,8 @@ const pattern_7fd537dcad87 = new RegExp("^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-
 const pattern_8aad5ce69ab7 = new RegExp("^[a-z0-9][a-z0-9._=-]*$");
 
 const pattern_95f1ff475fbc = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$");
+
+const pattern_a72eaae34926 = new RegExp("^[^\\u0000-\\u0020\\u007f]+$");
 
 const pattern_a9ecf3101f00 = new RegExp("^[a-z][a-z0-9_]{0,39}$");
 
@@ -24377,8 +24377,8 @@ validate_type_UnneededFilters.errors = [{instancePath:instancePath+"/" + i0,sche
 return false;
 }
 else {
-if(!pattern_0a49ff91cd0e.test(data0)){
-validate_type_UnneededFilters.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/GitFilterName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[!-~]+$\""}];
+if(!pattern_a72eaae34926.test(data0)){
+validate_type_UnneededFilters.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/GitFilterName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[^\\u0000-\\u0020\\u007f]+$\""}];
 return false;
 }
 }

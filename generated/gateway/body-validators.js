@@ -121,6 +121,8 @@ const func_d00d3541ce50 = jsonBytes;
 
 const pattern_028eeb1a57d4 = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$", "");
 
+const pattern_044b8fd3c9ea = new RegExp("^[^\\u0000-\\u0020\\u007f]+$", "");
+
 const pattern_0ced3a1b20e4 = new RegExp("^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$", "");
 
 const pattern_104c4714be7b = new RegExp("^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$", "");
@@ -6226,8 +6228,8 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_bd26c00ea490.test(data0)){
-validate_type_UnneededFilters.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/GitFilterName/pattern",keyword:"pattern",params:{pattern: "^[!-~]+$"},message:"must match pattern \""+"^[!-~]+$"+"\""}];
+if(!pattern_044b8fd3c9ea.test(data0)){
+validate_type_UnneededFilters.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/GitFilterName/pattern",keyword:"pattern",params:{pattern: "^[^\\u0000-\\u0020\\u007f]+$"},message:"must match pattern \""+"^[^\\u0000-\\u0020\\u007f]+$"+"\""}];
 return false;
 }
 else {

@@ -114,7 +114,7 @@ export const SCALARS = {
   /** User name of an account in `gh`. */
   GhAccount: { pattern: "^[A-Za-z0-9_][A-Za-z0-9_.-]*$", maxLength: 100 },
   /** Name of a filter of git, as in `filter=NAME` of `.gitattributes`. */
-  GitFilterName: { pattern: "^[!-~]+$", maxLength: 100 },
+  GitFilterName: { pattern: "^[^\\u0000-\\u0020\\u007f]+$", maxLength: 100 },
   /** Full hash of a commit or tree. */
   GitObjectId: { pattern: "^[0-9a-f]{40}$" },
   /** Name of a branch or tag. */

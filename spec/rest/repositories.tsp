@@ -164,7 +164,7 @@ model NewRepository {
 
 /** Name of a filter of git, as in `filter=NAME` of `.gitattributes`. */
 @maxLength(100)
-@pattern("^[!-~]+$")
+@pattern("^[^\\u0000-\\u0020\\u007f]+$")
 scalar GitFilterName extends string;
 
 /**

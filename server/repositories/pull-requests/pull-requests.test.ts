@@ -226,7 +226,7 @@ test("an automation commits only uncommitted work, publishes none of a user, and
     stub({
       owners: { define: (_name: string, operation: (...given: unknown[]) => unknown) => (work: unknown) => operation(session, work) },
       diffs: {
-        ofBranch: async () => ({ store, from: "base", checkpoint: { tree, head: OLD }, unpushed }),
+        ofBranch: async () => ({ store, from: "base", checkpoint: { tree, head: OLD, skipped: [] }, unpushed }),
         personalFiles: async () => personal,
       },
       ...{ commits: { create }, pullRequests: service, members: { current: async () => memberWithout() } },

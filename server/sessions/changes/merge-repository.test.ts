@@ -73,7 +73,7 @@ test("the files of a withheld driver conflict, also with several merge bases", a
 
 test("with merge.renormalize, line endings are converted, and files under a filter conflict", async () => {
   const attributes = String.raw`printf 'a text\nb filter=own\nc filter=undefined\n' > .gitattributes`;
-  const script = apart("a b c", "true", attributes, String.raw`awk '{ printf "%s\r\n", $0 }' a > new; mv new a`);
+  const script = apart("a b c", "true", attributes, String.raw`printf '%s\r\n' $(cat a) > new; mv new a`);
   const hasFilter = (name: string) => name === "own";
   expect((await merge(script, { hasFilter })).conflicts).toEqual(["a"]);
   expect((await merge(script, { hasFilter, settings: [["merge.renormalize", "true"]] })).conflicts).toEqual(["b"]);

@@ -55,7 +55,7 @@ test.each([
   ["nothing", "true; MARK", false],
   ["a silent command", "MARK; sleep 600", true],
   ["a command in the background", "env -i sleep 600 & MARK", true],
-  ["a detached command", "(nohup sleep 600 >/dev/null 2>&1 &); MARK", true],
+  ["a detached command", "(sh -c 'MARK; sleep 600; true' &)", true],
   ["a command in the place of the shell", `exec sh -c 'MARK; exec sleep 600'`, true],
   ["a builtin", "MARK; read -t 600", true],
 ])("a shell that runs %s (%s) has a job: %s", async (_case, line, hasJob) => {

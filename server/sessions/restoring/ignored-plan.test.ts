@@ -1,3 +1,4 @@
+import { statSync } from "node:fs";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { Work } from "../../files/workspace/testing/work.ts";
@@ -66,7 +67,7 @@ test.each(WITH_AND_WITHOUT_GIT)(
     });
     for (const one of [turn, first]) {
       expect(await session.rewind(one)).not.toHaveProperty("filesLeft");
-      expect([filesOf(session.workspace), sh(session.workspace, "stat -c %a data/keys/key")]).toEqual([before, "600\n"]);
+      expect([filesOf(session.workspace), statSync(`${session.workspace}/data/keys/key`).mode & 0o777]).toEqual([before, 0o600]);
     }
   },
 );
