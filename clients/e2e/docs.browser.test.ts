@@ -129,7 +129,7 @@ test("the anchor of a type or endpoint leads to its page, which has an entry in 
   for (const [from, to] of [
     ["gateway/types#sessionid", "gateway/types/sessionid"],
     ["concordance/rest#get-metrics", "concordance/rest/get-metrics"],
-    ["gateway/rest-turns#post-apiv1turns", "gateway/rest-sessions/post-apiv1turns"],
+    ["gateway/rest-sessions#post-apiv1turns", "gateway/rest-sessions/post-apiv1turns"],
   ]) {
     await page.goto(`${gateway.url}/docs/reference/${from}`, { waitUntil: "commit" });
     await page.waitForURL(`${gateway.url}/docs/reference/${to}`);
