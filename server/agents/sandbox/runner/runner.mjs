@@ -317,10 +317,11 @@ function ignore() {
 }
 
 const connection = new Duplex({
-  read: () => process.stdin.resume(),
+  read: ignore,
   writev: (batch, done) => process.stdout.write(Buffer.concat(batch.map(({ chunk }) => chunk)), done),
 });
-process.stdin.on("data", (chunk) => connection.push(chunk) || process.stdin.pause());
+// Never pause: HTTP/2 stops reading while it writes, so both sides could wait for each other. Its flow control limits the buffer.
+process.stdin.on("data", (chunk) => connection.push(chunk));
 process.stdout.on("error", () => process.exit());
 const session = performServerHandshake(connection, {
   // The client is trusted.

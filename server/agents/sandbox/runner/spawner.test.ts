@@ -1,6 +1,6 @@
 import { execFile } from "node:child_process";
 import { once } from "node:events";
-import { text } from "node:stream/consumers";
+import { buffer, text } from "node:stream/consumers";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
 import { signalGroup } from "../../process/process-group.ts";
@@ -15,6 +15,17 @@ test("a program gets its input and folder, and is no child of this process", asy
   const results = await Promise.all([text(program.stdout), text(program.stderr), program.ended]);
   expect(results).toEqual(["input", `${process.cwd()}\n`, { exitCode: 3, signal: null }]);
   await expect(startBySpawner({ command: "missing", args: [], cwd: "/", env: {}, shell: false })).rejects.toMatchObject({ code: "ENOENT" });
+});
+
+test("input and output that fill the pipes in both directions do not block each other", async () => {
+  const input = Buffer.alloc(2 ** 21);
+  const copy = async () => {
+    const { stdin, stdout, stderr } = await shell("cat");
+    stdin.end(input);
+    stderr.resume();
+    expect((await buffer(stdout)).length).toBe(input.length);
+  };
+  await Promise.all(Array.from({ length: 32 }, copy));
 });
 
 test("if the spawner is killed, its programs end and the next one starts", async () => {
