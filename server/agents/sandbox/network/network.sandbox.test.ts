@@ -46,6 +46,13 @@ test("a port of the machine is relayed only for the entry that names it, never f
   expect(rejected).toEqual([`a.example:${gatewayPort}`, expect.stringMatching(/^127\.53\./)]);
 });
 
+test("the network takes no random port, which a relay could need", async () => {
+  const { run } = await withNames([]);
+  const { stdout } = await run("cat /proc/net/tcp*");
+  const ports = [...stdout.matchAll(/:(\w{4}) 0+:0000 0A/g)].map(([, hex = ""]) => Number.parseInt(hex, 16));
+  expect(ports.sort()).toEqual([53, 54]);
+});
+
 test("any protocol reaches a permitted name without proxy variables, and large bodies pass whole", async () => {
   const body = randomBytes(4 * 2 ** 20);
   const hash = (bytes: Buffer) => createHash("sha256").update(bytes).digest("hex");

@@ -6,6 +6,9 @@ import { TERMINAL_MARKER } from "../sandbox-sharing.ts";
 import { type Lookup, NameServer } from "./name-server.ts";
 import { INTERCEPT_PORT, originalDestination } from "./packet-rules.ts";
 
+/** Not a random port, which could be one that a relay needs later. */
+const DNS_PORT = INTERCEPT_PORT + 1;
+
 /** The way out for the programs of one user of a sandbox. */
 export interface Egress {
   readonly isForTerminals: boolean;
@@ -27,8 +30,8 @@ export class TransparentNetwork {
   static async open(runner: RunnerClient): Promise<TransparentNetwork> {
     const network = new TransparentNetwork(runner);
     // Its own port, so that queries do not wait at the limit of connections.
-    const dnsPort = await runner.listen(0, (inner) => void network.#names.serve(inner).catch(() => inner.destroy()));
-    await runner.listen(INTERCEPT_PORT, (inner, ends) => void network.#accept(inner, ends).catch(() => inner.destroy()), dnsPort);
+    await runner.listen(DNS_PORT, (inner) => void network.#names.serve(inner).catch(() => inner.destroy()));
+    await runner.listen(INTERCEPT_PORT, (inner, ends) => void network.#accept(inner, ends).catch(() => inner.destroy()), DNS_PORT);
     return network;
   }
 
