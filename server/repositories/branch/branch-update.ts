@@ -139,7 +139,7 @@ export class BranchUpdate {
     await workspace.replace(before, after, unrecorded);
     const downloads = await downloadsFor(store, changes);
     const resolve = files.isClean ? [] : [resolvePrompt(isMerging ? "merge" : "uncommitted", files.conflicts, message)];
-    const prompt = [...(downloads.length === 0 ? [] : [downloadPrompt(downloads)]), ...resolve].join("\n\n");
+    const prompt = [...resolve, ...(downloads.length === 0 ? [] : [downloadPrompt(downloads, !files.isClean)])].join("\n\n");
     const hook = files.isClean ? await this.#runLastHook(rewritten) : [];
     const warning = [...downloads.map((command) => `The workspace still needs: ${command}.`), ...hook].join(" ");
     return {

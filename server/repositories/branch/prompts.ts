@@ -27,9 +27,10 @@ export function updatePrompt(branch: string, command: string, conflicts: readonl
   return `${task} ${care} ${KEEP_BOTH}${listOf(conflicts)}`;
 }
 
-/** Asks the agent to run the commands that download what an update lacks. */
-export function downloadPrompt(commands: readonly string[]): string {
-  return `The update of this branch needs further downloads. Run ${commands.map((command) => `\`${command}\``).join(" and ")}.`;
+/** Asks the agent to run the commands that download what an update lacks. `git lfs pull` fails while files are unmerged. */
+export function downloadPrompt(commands: readonly string[], hasConflicts: boolean): string {
+  const run = hasConflicts ? "Once you have finished the steps above, run" : "Run";
+  return `The update of this branch needs further downloads. ${run} ${commands.map((command) => `\`${command}\``).join(" and ")}.`;
 }
 
 function listOf(paths: readonly string[]): string {

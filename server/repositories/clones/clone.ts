@@ -7,6 +7,7 @@ import { ALTERNATES } from "../../sessions/git/checkpoint-store.ts";
 import type { Drivers } from "../../sessions/git/drivers.ts";
 import { Git, GitError, NO_HOOKS, OUTSIDE } from "../../sessions/git/git.ts";
 import { joined } from "../../sessions/git/work-tree.ts";
+import type { Folder } from "../folders/consent.ts";
 import { folderGit } from "../folders/folder-git.ts";
 import { copyAs, textOrNull } from "../git-commands.ts";
 import { addSections, borrowObjects, borrows, type CloneRemotes, CONVENTIONS, refsOf, writeRefs } from "./clone-config.ts";
@@ -117,6 +118,10 @@ export interface CloneTarget {
   readonly url: string | null;
   /** Remote of the folder that the session began from. */
   readonly remote?: string | undefined;
+  /** Remote of the folder from which to download the files of Git LFS that are newer than the folder. */
+  readonly upstream?: string | undefined;
+  /** The outermost folder, if it is that of the gateway's user, whose logins reach the servers of its submodules. */
+  readonly ownFolder?: Folder | undefined;
   /** Variables by which git finds the proxy. */
   readonly environment: Readonly<Record<string, string>>;
   /** Port of the proxy; undefined if there is none. */

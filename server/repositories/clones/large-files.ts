@@ -1,12 +1,18 @@
 import { join } from "node:path";
 import { copyToWorkspace, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { gitFailure } from "../../sessions/git/git.ts";
+import { contentPath } from "../../sessions/git/lfs-content.ts";
+import { resolvePaths } from "../../sessions/git/store-queries.ts";
 import { LARGE_FILES_MARK } from "../../sessions/git/work-tree.ts";
 import { nullIfGitFails } from "../failures.ts";
+import { folderGit } from "../folders/folder-git.ts";
 import { commonGitFolder } from "../folders/user-git.ts";
 import { abbreviatedPaths, textOrNull } from "../git-commands.ts";
 import { type CloneTarget, dissociate, gitIn, isProxied } from "./clone.ts";
 import { addSections } from "./clone-config.ts";
+
+/** Stays below the size of one argument that Linux accepts. */
+const MAX_PATTERNS_LENGTH = 100_000;
 
 /** Settings of Git LFS for the git of a clone. */
 export const LFS_FILTER = {
@@ -22,7 +28,7 @@ export const LFS_FILTER = {
  * @returns sentences about the files that stay pointers
  */
 export async function addLargeFiles(place: CloneTarget): Promise<string[]> {
-  const { root, folder, url, remote, signal } = place;
+  const { root, folder, url, remote, upstream, signal } = place;
   const git = gitIn(place);
   const tracked = await git.records(["ls-files", "-z", "--", ":(attr:filter=lfs)"], { signal });
   if ((await textOrNull(git, ["lfs", "version"], signal)) === null) {
@@ -40,18 +46,33 @@ export async function addLargeFiles(place: CloneTarget): Promise<string[]> {
   if (folder !== null) {
     await copyContent(place, folder);
     reason = "The folder lacks their content: run git lfs pull there.";
-    if (remote !== undefined) reason = await download(place, await git.text(["ls-remote", "--get-url", "--", remote], { signal }), remote);
+    const newer = remote === undefined && upstream !== undefined ? await newerThanFolder(place, folder) : [];
+    const name = newer.length > 0 ? upstream : remote;
+    if (name !== undefined) reason = await download(place, await git.text(["ls-remote", "--get-url", "--", name], { signal }), name, newer);
   } else if (url !== null && (await isProxied(place, url))) reason = await download(place, url, "origin");
   await git.run(["lfs", "checkout"], { signal });
   const missing = (await pointersOf(place)).map(({ path }) => path);
   return missing.length === 0 ? [] : [`These files are pointers of Git LFS: ${abbreviatedPaths(missing)}. ${reason}`];
 }
 
-/** Returns the reason that applies if files stay pointers. */
-async function download(place: CloneTarget, url: string, remote: string): Promise<string> {
+/** Returns the files without content that differ from those of the folder. The user has chosen not to download the others. */
+async function newerThanFolder(place: CloneTarget, folder: string): Promise<string[]> {
+  const paths: string[] = [];
+  for (const { id, path } of await pointersOf(place))
+    if ((await statWorkspaceEntry(place.root, contentPath(id))) === null) paths.push(path);
+  if (paths.length === 0) return [];
+  const [ours, theirs] = await Promise.all([resolvePaths(gitIn(place), "HEAD", paths), resolvePaths(folderGit(folder), "HEAD", paths)]);
+  return paths.filter((_, index) => ours[index] !== theirs[index]);
+}
+
+/** Returns the reason that applies if files stay pointers. @param paths none for all files */
+async function download(place: CloneTarget, url: string, remote: string, paths: readonly string[] = []): Promise<string> {
+  // Commas separate the patterns.
+  const patterns = paths.map((path) => path.replace(/[^\w/.-]+/g, "*")).join(",");
+  const only = patterns === "" || patterns.length > MAX_PATTERNS_LENGTH ? [] : [`--include=${patterns}`];
   // Otherwise `.lfsconfig` could name any server.
   const endpoint = `lfs.url=${url.replace(/(\.git)?\/?$/, ".git")}/info/lfs`;
-  const { lines } = await gitIn(place).run(["-c", endpoint, "-c", "lfs.transfer.maxRetries=1", "lfs", "fetch", remote], {
+  const { lines } = await gitIn(place).run(["-c", endpoint, "-c", "lfs.transfer.maxRetries=1", "lfs", "fetch", ...only, remote], {
     signal: place.signal,
   });
   return gitFailure(

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { expect } from "vitest";
 import { testWith } from "../../../scripts/test/needs.ts";
 import { commitFiles, createRepository, git, registerRepository } from "../../test/fixtures/git-repository.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { startClones } from "./testing/test-clones.ts";
 
 testWith("git-lfs")(
@@ -37,3 +38,23 @@ testWith("git-lfs")(
     for (const one of [id, fork.id]) expect(await shell(one, state)).toBe("library\nbase\ncommitted\nuntracked\n?? c.bin\ncommitted");
   },
 );
+
+testWith("git-lfs")("a fork gets the files of Git LFS and the commits of submodules that the folder has not pulled", async () => {
+  const { gateway, open, shell } = await startClones();
+  const [server, library, folder] = [await createRepository(), await createRepository({ "lib.txt": "old\n" }), await temporaryFolder()];
+  const local = ["-c", "protocol.file.allow=always"];
+  await git(server, ...local, "submodule", "add", library, "lib");
+  await git(server, "lfs", "install", "--local");
+  await commitFiles(server, { ".gitattributes": "*.bin filter=lfs -text\n", "omitted.bin": "omitted\n" });
+  await git(folder, ...local, "-c", "lfs.fetchexclude=*", "clone", "--recurse-submodules", server, ".");
+  await git(folder, "lfs", "install", "--local");
+  const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: folder });
+  const { id } = await open({ source: { repositoryId, ref: "main" } });
+
+  await commitFiles(library, { "lib.txt": "new\n" });
+  await git(join(server, "lib"), ...local, "pull");
+  await commitFiles(server, { "new, large.bin": "large\n" });
+  await shell(id, "GIT_LFS_SKIP_SMUDGE=1 git pull -q --no-recurse-submodules origin main; git -C lib pull -q --rebase origin main");
+  const fork = (await (await gateway.request("POST", `/api/v1/sessions/${id}/fork`, { body: {} })).json()) as { id: string };
+  expect(await shell(fork.id, "cat lib/lib.txt new*.bin; head -c 7 omitted.bin")).toBe("new\nlarge\nversion");
+});

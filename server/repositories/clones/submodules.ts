@@ -4,9 +4,10 @@ import { removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../
 import { isWithin, withFolder } from "../../files/workspace/workspace-path.ts";
 import { GitError, gitFailure } from "../../sessions/git/git.ts";
 import { folderGit } from "../folders/folder-git.ts";
+import { gitForSubmodules } from "../folders/folder-servers.ts";
 import type { Author } from "../folders/user-git.ts";
 import { urlAtServer } from "../git-address.ts";
-import { configEntries, textOrNull } from "../git-commands.ts";
+import { configEntries, copyAs, textOrNull, withTemporaryRepository } from "../git-commands.ts";
 import { pathOf } from "../remotes/remote-paths.ts";
 import { type CloneTarget, copyFromFolder, gitIn, isProxied } from "./clone.ts";
 import { addSections } from "./clone-config.ts";
@@ -67,7 +68,7 @@ async function checkOut(outer: CloneTarget, { path, commit, url: named }: Submod
   if (folder === null && (url === null || !(await isProxied(outer, url)))) {
     throw new GitError("It is not on the server of the repository. The agent or the set-up command can run git submodule update.");
   }
-  const place = { ...outer, root: join(outer.root, path), folder, url, remote: undefined };
+  const place = { ...outer, root: join(outer.root, path), folder, url, remote: undefined, upstream: undefined };
   const [git, { root, signal }] = [gitIn(place), place];
   await git.bytes(["init", "--quiet", "--template="], { signal });
   const remote = url === null ? {} : { 'remote "origin"': { url, fetch: "+refs/heads/*:refs/remotes/origin/*" } };
@@ -75,10 +76,26 @@ async function checkOut(outer: CloneTarget, { path, commit, url: named }: Submod
   if (folder === null) await fetchCommit(place, commit);
   else {
     await writeWorkspaceFile(root, ".git/shallow", `${commit}\n`);
-    await copyFromFolder(folder, place, ["--no-walk", commit]);
+    await copyCommit(folder, place, commit);
   }
   await git.bytes(["checkout", "--quiet", "--force", "--detach", commit], { signal });
   return place;
+}
+
+/** Copies a commit from the user's checkout of a submodule, or from its `origin` if the checkout is older. @throws GitError */
+async function copyCommit(folder: string, place: CloneTarget, commit: string): Promise<void> {
+  const [checkout, revisions, { ownFolder, signal }] = [folderGit(folder), ["--no-walk", commit], place];
+  const isMissing = (await textOrNull(checkout, ["cat-file", "-e", commit], signal)) === null;
+  // Not the URL in `.gitmodules`, which an agent can change.
+  const url = isMissing ? await textOrNull(checkout, ["config", "remote.origin.url"], signal) : null;
+  if (ownFolder === undefined || url === null) return copyFromFolder(folder, place, revisions);
+  await withTemporaryRepository(async (from, repository) => {
+    const fetch = ["--git-dir=.", "fetch", "--quiet", "--depth=1", "--no-tags", "--no-auto-gc", "--", url, commit];
+    // The output is not shown, because the URL may contain credentials.
+    const { exitCode } = await (await gitForSubmodules(ownFolder, repository)).run(fetch, { signal });
+    if (exitCode !== 0) throw new GitError("The folder lacks its commit, and its server has not sent it.");
+    await copyAs("pack", { from, to: gitIn(place), revisions, signal });
+  });
 }
 
 /** @throws GitError with the remedy if the gateway has no access */

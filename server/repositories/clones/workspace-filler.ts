@@ -20,6 +20,7 @@ import type { SessionRecord } from "../../sessions/session-record.ts";
 import { copyAgentFiles } from "../folders/agent-files.ts";
 import { omittedServers } from "../folders/folder-servers.ts";
 import { type Author, folderAuthor } from "../folders/user-git.ts";
+import { passiveGit } from "../git-commands.ts";
 import { limitedDownload } from "../remotes/download.ts";
 import type { GitAccess } from "../remotes/git-access.ts";
 import type { Mirrors } from "../remotes/mirrors.ts";
@@ -118,6 +119,9 @@ export class WorkspaceFiller {
 
     // The sandbox that has restored a new repository is still open.
     const isNew = isRestored && (await isUnconfigured(layout.workspace(session.id)));
+    // A checkpoint can have commits of a remote that the folder has not pulled, for example the merge that a landing tests.
+    const lfsRemote = isNew && startRemote === undefined && remote?.isOwn ? (upstream?.remote ?? access?.servers?.[0]?.name) : undefined;
+    const hasNewerLfs = lfsRemote !== undefined && (await sandboxes.reuse(tenantId, session, (place) => hasLfsRule(place, signal)));
     const inSandbox = (gitProxy: RemoteAccess["gitProxy"] | undefined, work: (place: GitPlace) => Promise<CleanCheckout | undefined>) =>
       isNew && gitProxy === undefined ? sandboxes.reuse(tenantId, session, work) : sandboxes.use(tenantId, session, { gitProxy }, work);
     const fillWith = ({ environment = {}, secrets = [], gitProxy }: Partial<RemoteAccess>) =>
@@ -133,6 +137,8 @@ export class WorkspaceFiller {
             folder,
             url,
             remote: startRemote,
+            upstream: hasNewerLfs ? lfsRemote : undefined,
+            ownFolder: remote?.isOwn ? remote : undefined,
             environment,
             proxyPort: gitProxy?.port,
             signal: limited,
@@ -175,13 +181,17 @@ export class WorkspaceFiller {
         return isWhole && !isFiltered && uncommitted === null && head !== null ? { head, branch } : undefined;
       });
     // Only files of Git LFS from a remote of the folder need the proxy.
-    const ofFolder = (startRemote !== undefined && access) || {};
+    const ofFolder = ((startRemote !== undefined || hasNewerLfs) && access) || {};
     const checkout = await (remote === null || folder !== null ? fillWith(ofFolder) : gitAccess.forGateway(remote, fillWith));
     if (remote?.setupCommand) await planSetup(layout, session.id, remote.setupCommand);
     const ofGit = await gitProblem();
     if (ofGit !== null) notes.unshift(ofGit);
     return { ref, ...found, notes, checkout };
   }
+}
+
+async function hasLfsRule(place: GitPlace, signal: AbortSignal): Promise<boolean> {
+  return (await namedFilters(passiveGit(place), place.workspace, place.drivers ?? NO_DRIVERS, signal)).includes("lfs");
 }
 
 /** Returns the author of the commits in a member's clone. */

@@ -77,6 +77,12 @@ export async function publishingServers(folder: string, session: ServerUser): Pr
   return own === undefined ? [] : [own, projectServer([own, ...servers]) ?? own];
 }
 
+/** Returns git that fetches from the server of a submodule into another repository, with the logins of the folder's user. */
+export async function gitForSubmodules(folder: Folder, repository: string): Promise<Git> {
+  const limits = { GIT_ALLOW_PROTOCOL: "file:git:http:https:ssh", GIT_NO_LAZY_FETCH: "1" };
+  return gitWithUserLogins(repository, { ...(await transportVariables(folder)), ...limits });
+}
+
 /** Returns a sentence about the remotes that `folderServers` leaves out, if there are any. @throws GitError */
 export async function omittedServers(folder: string): Promise<string[]> {
   const names = serversIn(folder, await folderSettings(folder)).flatMap(({ name }) => (PLAIN_NAME.test(name) ? [] : name));

@@ -3,8 +3,7 @@ import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
 import type { Checkpoints } from "../../sessions/git/checkpoints.ts";
 import { Git } from "../../sessions/git/git.ts";
-import { folderServers, projectServer, transportVariables } from "../folders/folder-servers.ts";
-import { gitWithUserLogins } from "../folders/user-logins.ts";
+import { folderServers, gitForSubmodules, projectServer } from "../folders/folder-servers.ts";
 import { addressOf, urlAtServer } from "../git-address.ts";
 import { passiveGit, textOrNull } from "../git-commands.ts";
 import type { GitAccess } from "../remotes/git-access.ts";
@@ -82,10 +81,7 @@ export class SubmoduleServers {
       if (exit?.exitCode === 0) return "fetched";
       return server === null || exit?.lines.some((line) => line.includes(`not our ref ${commit}`)) ? "missing" : "unknown";
     };
-    if (remote.isOwn) {
-      const limits = { GIT_ALLOW_PROTOCOL: "file:git:http:https:ssh", GIT_NO_LAZY_FETCH: "1" };
-      return fetchWith(gitWithUserLogins(repository, { ...(await transportVariables(remote)), ...limits }));
-    }
+    if (remote.isOwn) return fetchWith(await gitForSubmodules(remote, repository));
     if (remote.kind === "folder" || server === null || !/^https?:/.test(server) || !URL.canParse(server)) return "unknown";
     return gitAccess.forGateway(remote, ({ environment }) => fetchWith(Git.outside(repository, environment)), new URL(server).origin);
   }
