@@ -14,7 +14,7 @@ import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { Author } from "../folders/user-git.ts";
 import { abbreviatedPaths, overlay } from "../git-commands.ts";
 import type { OutgoingCheck } from "../outgoing/outgoing-check.ts";
-import { expectNoSubmoduleEdits } from "../outgoing/submodules.ts";
+import { expectNoSubmoduleEdits, expectUpdatedSubmodules } from "../outgoing/submodules.ts";
 import type { SessionConventions } from "./git-conventions.ts";
 import { commitInWorkspace, mayRunHooks, type PlannedCommit } from "./workspace-commit.ts";
 
@@ -52,6 +52,7 @@ export class Committer {
     expectReviewed(before.tree, tree);
     if (paths === undefined) expectNoSubmoduleEdits(before.skipped);
     const store = await checkpoints.storeOf(tenantId, session.record);
+    await expectUpdatedSubmodules(store.git, before, paths);
     const runsHooks = !skipHooks && (await mayRunHooks(this.#parts, tenantId, session.record.agentType));
     const { uncommitted: personal } = await findPersonalFiles(this.#history, session, { store, checkpoint: before, since: before.head });
     const omitted = paths === undefined ? [...personal.keys()].filter((path) => omitPersonal || personal.get(path) === "settings") : [];

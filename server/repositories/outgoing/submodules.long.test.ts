@@ -48,6 +48,15 @@ test("a commit is delivered only when the servers of its submodules have theirs"
   expect(await deliver("merge")).toMatchObject({ how: "merge" });
 });
 
+test("a commit does not return a submodule to an earlier commit, unless that is staged", async () => {
+  const { work, commit } = await startWithSubmodules();
+  await work(`(cd lib; ${COMMIT}; git push -q origin HEAD:refs/heads/new); ${COMMIT}; git -C lib checkout -q HEAD~1; touch a`);
+  expect(await commit()).toMatchObject(rejected("The submodule lib is checked out at an earlier commit"));
+  expect(await commit({ paths: ["a"] })).toHaveProperty("commit");
+  await work("git add lib");
+  expect(await commit()).toHaveProperty("commit");
+});
+
 test("a submodule needs a URL that others can clone, in each commit", async () => {
   const { work, deliver, session } = await startWithSubmodules();
   await work(`git init -q own; (cd own; ${COMMIT}); git add own; ${COMMIT}`);

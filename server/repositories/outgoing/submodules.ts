@@ -1,7 +1,8 @@
 import type { SkippedPath } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
-import { SUBMODULE } from "../../sessions/changes/tree-diff.ts";
+import { changedPaths, SUBMODULE } from "../../sessions/changes/tree-diff.ts";
+import type { Checkpoint } from "../../sessions/git/checkpoint.ts";
 import { Git } from "../../sessions/git/git.ts";
 import { existingMirror, mirroredRef } from "../../sessions/git/session-base.ts";
 import { mirrorTips } from "../../sessions/git/store-queries.ts";
@@ -29,6 +30,24 @@ const MAX_DEPTH = 5;
 export function expectNoSubmoduleEdits(skipped: readonly SkippedPath[]): void {
   const paths = skipped.filter(({ reason }) => reason === "submodule").map(({ path }) => path);
   if (paths.length > 0) throw rejection(`Uncommitted changes in a submodule cannot be delivered: ${abbreviatedPaths(paths)}. ${ADVICE}.`);
+}
+
+/**
+ * Rejects a commit that would return a submodule to an earlier commit of the branch, unless that change is staged. A merge leaves the
+ * checkout of a submodule as it is, so such a commit would undo the change of somebody else.
+ *
+ * @param paths the selected files; undefined for all
+ * @throws GatewayError; GitError
+ */
+export async function expectUpdatedSubmodules(git: Git, { head, index, tree }: Checkpoint, paths?: readonly string[]): Promise<void> {
+  if (head === null) return;
+  for (const { path, before, after } of await changedPaths(git, index, tree)) {
+    if (before?.mode !== SUBMODULE || after?.mode !== SUBMODULE || paths?.includes(path) === false) continue;
+    const log = ["--literal-pathspecs", "log", "-1", "--format=%H", "--ignore-submodules=none", `--find-object=${after.id}`];
+    if ((await git.text([...log, head, "--", path])) === "") continue;
+    const advice = "Ask the agent to run git submodule update, or to stage the submodule if it is meant to go back";
+    throw rejection(`The submodule ${path} is checked out at an earlier commit than the branch has. ${advice}.`);
+  }
 }
 
 /** Rejects work that refers to a commit which the server of its submodule lacks, because nobody could clone it. @throws GatewayError */
