@@ -30,6 +30,9 @@ export interface SessionDriversOptions extends Pick<ModuleContext, "storage">, P
 const DRIVER_KEY = /^(?!filter\.lfs\.[^.]+$)((?:filter|merge)\..+)\.[^.]+$/s;
 const NO_LFS = "Git LFS is not installed on the gateway's machine.";
 const GONE = "The session has used it, but your git no longer has it. Set it up again in the folder, for example with git-crypt unlock.";
+/** Filters of git-crypt: that of its default key, and those of named keys. The user's git does not define them while a folder is locked. */
+const GIT_CRYPT = /^git-crypt(-|$)/;
+const LOCKED = "The folder is locked, so the files would not be encrypted. Run git-crypt unlock there.";
 
 /**
  * Decides which filters and merge drivers a session may run.
@@ -136,5 +139,8 @@ export async function readText(root: string, path: string): Promise<string> {
 export function missingFilter({ withheld, isComplete }: Drivers, name: string, unneeded: readonly string[]): string | null {
   if (unneeded.includes(name)) return null;
   const remedy = `If the files do not need it, an administrator can run: diminuendo repositories update REPOSITORY --unneeded-filter ${name}`;
-  return withheld.get(`filter.${name}`) ?? (isComplete ? null : `${name === "lfs" ? NO_LFS : "The gateway does not have it."} ${remedy}`);
+  const reason = withheld.get(`filter.${name}`);
+  if (reason !== undefined) return reason;
+  if (isComplete) return GIT_CRYPT.test(name) ? LOCKED : null;
+  return `${name === "lfs" ? NO_LFS : "The gateway does not have it."} ${remedy}`;
 }
