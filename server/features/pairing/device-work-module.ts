@@ -10,7 +10,6 @@ import { finishAll } from "../../core/util/queues.ts";
 import { DEVELOPER } from "../../identity/people/auth/authenticator.ts";
 import type { People } from "../../identity/people/people-module.ts";
 import { orElse } from "../../repositories/failures.ts";
-import { requireMember } from "../../sessions/api/background/background-sessions.ts";
 import type { Subscriber } from "../../sessions/log/broadcaster.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import { stopTurn, stopTurns } from "../../sessions/runtime/stop-turns.ts";
@@ -45,7 +44,7 @@ export function deviceWorkModule({ storage, logger, now }: ModuleContext, { part
   const ofRevoked = () => Object.entries(devices.state.work).filter(([deviceId]) => !devices.has(deviceId));
 
   async function stop({ kind, id, sessionId = "" }: DeviceWork, deviceId: string): Promise<unknown> {
-    const membership = await requireMember(people.members, DEVELOPER);
+    const membership = await people.members.membership(DEVELOPER);
     const session = sessionId === "" ? null : await parts.directory.find(tenantId, sessionId);
     const call = new Call<SessionRuntime, Subscriber>({
       membership,

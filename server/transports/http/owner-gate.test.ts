@@ -1,4 +1,5 @@
 import { once } from "node:events";
+import { mkdir, rmdir } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
@@ -20,6 +21,12 @@ test("a connection of an unknown user needs the key, which a link turns into a c
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const get = (path: string, cookie = "") => fetch(url + path, { redirect: "manual", headers: { cookie } });
   const upgrade = async (cookie: string) => String(await once(new WebSocket(url, { headers: { cookie } }), "error"));
+
+  // A key that cannot be read admits nobody, and is read again for the next request.
+  await mkdir(layout.ownerKey);
+  const unreadable = await get("/?key=");
+  expect([unreadable.status, await unreadable.text()]).toEqual([403, expect.stringContaining("cannot read or create the file owner-key")]);
+  await rmdir(layout.ownerKey);
 
   for (const denied of [get("/"), get("/?key=wrong"), get("/?key="), get("/", "owner-key=wrong")]) expect((await denied).status).toBe(403);
   expect(await upgrade("")).toContain("403");

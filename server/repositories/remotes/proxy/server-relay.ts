@@ -66,11 +66,11 @@ export class ServerRelay {
     const hooks = requireWritable(target);
     if (request.headers["content-encoding"] !== undefined) throw new Rejection(415, "A push must not be compressed.");
     const push = action === "push" ? await readPush(request) : null;
-    if (push === null) return this.#passPush(git, target, null);
+    if (push === null) return this.#passPush(git, target, hooks, null);
     const body = new PushBody(push);
     try {
       const reason = await hooks.check(push, body);
-      if (reason === null) return await this.#passPush(git, target, { ...push, body: body.whole() });
+      if (reason === null) return await this.#passPush(git, target, hooks, { ...push, body: body.whole() });
       // Git reads the response only after it has sent everything.
       for await (const _ of body.whole());
       git.response.writeHead(200, { "content-type": "application/x-git-receive-pack-result" }).end(pushReport(push, reason));
@@ -80,8 +80,8 @@ export class ServerRelay {
   }
 
   /** @param push null for the list of refs before a push */
-  async #passPush(git: GitRequest, target: Target, push: ReceivedPush | null): Promise<void> {
-    const [{ response }, hooks] = [git, requireWritable(target)];
+  async #passPush(git: GitRequest, target: Target, hooks: PushHooks, push: ReceivedPush | null): Promise<void> {
+    const { response } = git;
     const { method, headers, body } = passedOn(git);
     // The hooks read the response.
     const passed = { method, headers: { ...headers, "accept-encoding": "identity" }, body: push?.body ?? body };
