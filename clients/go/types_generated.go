@@ -433,6 +433,7 @@ const (
 
 // HoldReason: Reason why a landing is held.
 //
+//   - `unread`: a repair has new code, which neither the approved work nor the base explains, and which nobody has read.
 //   - `tests_changed`: a repair has removed or skipped tests, passes only without the approved tests, or has changed tests that cannot be run.
 //   - `protected_files`: a repair has changed hooks, CI files, or files that select the tests.
 //   - `repair_failed`: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
@@ -445,6 +446,7 @@ type HoldReason = string
 
 // Known values of [HoldReason].
 const (
+	HoldReasonUnread         = "unread"
 	HoldReasonTestsChanged   = "tests_changed"
 	HoldReasonProtectedFiles = "protected_files"
 	HoldReasonRepairFailed   = "repair_failed"
@@ -7324,6 +7326,8 @@ type Landing struct {
 	Commit *string `json:"commit,omitzero"`
 	// Present if it has landed with repairs since the last approval: the trees without and with them, for a diff or patch of the session.
 	Repaired *LandingRepaired `json:"repaired,omitzero"`
+	// Present while its repairs have new code that nobody has read. A diff or patch of the session between the two trees shows only that.
+	Unread *LandingUnread `json:"unread,omitzero"`
 	// Page of its pull request.
 	PullRequestURL *string `json:"pullRequestUrl,omitzero"`
 	// Number of all its repairs.
@@ -7346,6 +7350,16 @@ type LandingRepaired struct {
 	From string `json:"from"`
 	// The tested files.
 	To string `json:"to"`
+}
+
+// LandingUnread: Present while its repairs have new code that nobody has read. A diff or patch of the session between the two trees shows only that.
+type LandingUnread struct {
+	// The work without the new code, merged with the base. It has markers where the two sides do not explain a resolution.
+	From string `json:"from"`
+	// The same files with the new code.
+	To string `json:"to"`
+	// Tree of the working files that have this code, for the approval. If the session has other files, somebody has edited them since.
+	Tree string `json:"tree"`
 }
 
 // LandingStep: An entry in the history of a landing.

@@ -97,8 +97,6 @@ const schema_01f72e10fb4c = {"type":"object","properties":{"type":{"type":"strin
 
 const schema_0345012993e9 = {"type":"string","enum":["own","new"]};
 
-const schema_079ef74bc67a = {"type":"string","enum":["tests_changed","protected_files","repair_failed","changed","base_fails","limit","checks","blocked"]};
-
 const schema_07c92cbaafdd = {"type":"string","enum":["session:create","session:read","session:write","session:delete","session:delete_own","session:archive","session:steer","session:manage","host:grant","member:read","member:write","member:delete","billing:read","billing:read_own","billing:write","tenant:admin","project:read","project:write","project:manage","automation:read","automation:write","automation:manage","skill:read","skill:write","skill:manage","file:read","file:write","file:manage","room:read","room:write","room:create","room:manage","credential:read","credential:manage","integration:manage","config:read","config:write","config:manage","audit:read"]};
 
 const schema_08f6aa4f1d9d = {"type":"string","enum":["active","paused"]};
@@ -162,6 +160,8 @@ const schema_85ccdc1ba01c = {"type":"object","properties":{"repositoryId":{"$ref
 const schema_86a79b5f97dc = {"type":"object","properties":{"methods":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/MergeMethod"}},"usesQueue":{"type":"boolean"},"blocker":{"$ref":"spec://protocol/#/$defs/MergeBlocker"},"message":{"type":"string"},"needsResolvedThreads":{"type":"boolean"},"requestedReviewers":{"type":"array","items":{"type":"string"}},"autoMerge":{"type":"string","enum":["available","enabled"]},"removedFromQueue":{"type":"string"}},"required":["methods"]};
 
 const schema_8aa546904c18 = {"type":"string","enum":["none","github","slack","stripe","standard"]};
+
+const schema_9483c4d8bcc4 = {"type":"string","enum":["unread","tests_changed","protected_files","repair_failed","changed","base_fails","limit","checks","blocked"]};
 
 const schema_9878f4c5e6fc = {"type":"string","enum":["running","testing","ready","stopped","kept"]};
 
@@ -11070,8 +11070,8 @@ if(typeof data2 !== "string"){
 validate_type_LandingStatus.errors = [{instancePath:instancePath+"/reason",schemaPath:"spec://protocol/#/$defs/HoldReason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((data2 === "tests_changed") || (data2 === "protected_files")) || (data2 === "repair_failed")) || (data2 === "changed")) || (data2 === "base_fails")) || (data2 === "limit")) || (data2 === "checks")) || (data2 === "blocked"))){
-validate_type_LandingStatus.errors = [{instancePath:instancePath+"/reason",schemaPath:"spec://protocol/#/$defs/HoldReason/enum",keyword:"enum",params:{allowedValues: schema_079ef74bc67a.enum},message:"must be equal to one of the allowed values"}];
+if(!(((((((((data2 === "unread") || (data2 === "tests_changed")) || (data2 === "protected_files")) || (data2 === "repair_failed")) || (data2 === "changed")) || (data2 === "base_fails")) || (data2 === "limit")) || (data2 === "checks")) || (data2 === "blocked"))){
+validate_type_LandingStatus.errors = [{instancePath:instancePath+"/reason",schemaPath:"spec://protocol/#/$defs/HoldReason/enum",keyword:"enum",params:{allowedValues: schema_9483c4d8bcc4.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs7 === errors;

@@ -75,8 +75,6 @@ const pattern_ff2eb8677a2e = new RegExp("^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.
 
 const schema_03ec75acade2 = {"type":"string","enum":["none","minimal","low","medium","high","xhigh","max"]};
 
-const schema_079ef74bc67a = {"type":"string","enum":["tests_changed","protected_files","repair_failed","changed","base_fails","limit","checks","blocked"]};
-
 const schema_1cc7928049bb = {"type":"string","enum":["schedule","interval","event","webhook","user"]};
 
 const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
@@ -94,6 +92,8 @@ const schema_848efbd271b9 = {"type":"object","properties":{"runtime":{"type":"st
 const schema_8a67a9fc4e37 = {"type":"string","enum":["tenant","sessions","session"]};
 
 const schema_8fa8a6399e2a = {"type":"object","required":["type"],"properties":{"type":{"enum":["hello","input","call","abort","result","warn","health","processes","screen","process_result"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/HostHello"},{"$ref":"spec://protocol/#/$defs/HostInput"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostAbort"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostWarning"},{"$ref":"spec://protocol/#/$defs/HostHealth"},{"$ref":"spec://protocol/#/$defs/HostedProcesses"},{"$ref":"spec://protocol/#/$defs/HostedScreen"},{"$ref":"spec://protocol/#/$defs/HostProcessResult"}]};
+
+const schema_9483c4d8bcc4 = {"type":"string","enum":["unread","tests_changed","protected_files","repair_failed","changed","base_fails","limit","checks","blocked"]};
 
 const schema_9a223d5042da = {"type":"object","properties":{"type":{"type":"string","const":"warn"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"message":{"type":"string"},"detail":{},"level":{"type":"string","enum":["info","warn"]}},"required":["type","sessionId","message"]};
 
@@ -5340,8 +5340,8 @@ if(typeof data2 !== "string"){
 validate_type_LandingEntry.errors = [{instancePath:instancePath+"/reason",schemaPath:"spec://protocol/#/$defs/HoldReason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((data2 === "tests_changed") || (data2 === "protected_files")) || (data2 === "repair_failed")) || (data2 === "changed")) || (data2 === "base_fails")) || (data2 === "limit")) || (data2 === "checks")) || (data2 === "blocked"))){
-validate_type_LandingEntry.errors = [{instancePath:instancePath+"/reason",schemaPath:"spec://protocol/#/$defs/HoldReason/enum",keyword:"enum",params:{allowedValues: schema_079ef74bc67a.enum},message:"must be equal to one of the allowed values"}];
+if(!(((((((((data2 === "unread") || (data2 === "tests_changed")) || (data2 === "protected_files")) || (data2 === "repair_failed")) || (data2 === "changed")) || (data2 === "base_fails")) || (data2 === "limit")) || (data2 === "checks")) || (data2 === "blocked"))){
+validate_type_LandingEntry.errors = [{instancePath:instancePath+"/reason",schemaPath:"spec://protocol/#/$defs/HoldReason/enum",keyword:"enum",params:{allowedValues: schema_9483c4d8bcc4.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs7 === errors;

@@ -1132,6 +1132,7 @@ export function serializeLanding(value: Landing): string {
   if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
   if (value.commit !== undefined) json += ",\"commit\":" + JSON.stringify(value.commit);
   if (value.repaired !== undefined) json += ",\"repaired\":" + writeLandingRepaired(value.repaired);
+  if (value.unread !== undefined) json += ",\"unread\":" + writeLandingUnread(value.unread);
   if (value.pullRequestUrl !== undefined) json += ",\"pullRequestUrl\":" + JSON.stringify(value.pullRequestUrl);
   if (value.usage !== undefined) json += ",\"usage\":" + serializeTurnUsage(value.usage);
   return json + "}";
@@ -2982,6 +2983,14 @@ function writeLandingRepaired(value: {
   to: GitObjectId;
 }): string {
   return "{\"from\":" + JSON.stringify(value.from) + ",\"to\":" + JSON.stringify(value.to) + "}";
+}
+
+function writeLandingUnread(value: {
+  from: GitObjectId;
+  to: GitObjectId;
+  tree: GitObjectId;
+}): string {
+  return "{\"from\":" + JSON.stringify(value.from) + ",\"to\":" + JSON.stringify(value.to) + ",\"tree\":" + JSON.stringify(value.tree) + "}";
 }
 
 function writeTrustRequestAcceptance(value: {

@@ -46,6 +46,7 @@ union LandingState {
 
 /**
  * Reason why a landing is held.
+ * - `unread`: a repair has new code, which neither the approved work nor the base explains, and which nobody has read.
  * - `tests_changed`: a repair has removed or skipped tests, passes only without the approved tests, or has changed tests that cannot be run.
  * - `protected_files`: a repair has changed hooks, CI files, or files that select the tests.
  * - `repair_failed`: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
@@ -57,6 +58,7 @@ union LandingState {
  *   is unreachable for 6 hours, or if a required review is missing for 7 days.
  */
 union HoldReason {
+  "unread",
   "tests_changed",
   "protected_files",
   "repair_failed",
@@ -187,6 +189,18 @@ model Landing {
 
     /** The tested files. */
     to: GitObjectId;
+  };
+
+  /** Present while its repairs have new code that nobody has read. A diff or patch of the session between the two trees shows only that. */
+  unread?: {
+    /** The work without the new code, merged with the base. It has markers where the two sides do not explain a resolution. */
+    from: GitObjectId;
+
+    /** The same files with the new code. */
+    to: GitObjectId;
+
+    /** Tree of the working files that have this code, for the approval. If the session has other files, somebody has edited them since. */
+    tree: GitObjectId;
   };
 
   /** Page of its pull request. */

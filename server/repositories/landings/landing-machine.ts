@@ -9,6 +9,7 @@ import {
   type Approval,
   type Candidate,
   candidateOf,
+  clearedOf,
   hasEnded,
   type Phase,
   type Repair,
@@ -122,8 +123,9 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
       break;
     case "prepared":
       landing.candidate = event.candidate;
-      if (event.conflicts.length === 0) proceed(landing);
-      else resolveConflicts(landing, event);
+      if (event.conflicts.length > 0) resolveConflicts(landing, event);
+      else if (event.candidate.unread === undefined) clearWork(landing);
+      else proceed(landing);
       break;
     case "tests_passed":
       landing.testedTree = candidateOf(landing).tree;
@@ -191,6 +193,7 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
 function approve(landing: StoredLanding, approval: Approval): void {
   const { head, checkpoint, files } = approval;
   Object.assign(landing, { approval, work: { head, checkpoint, files }, round: 0, earlierCost: costOf(landing.usage), failedChecks: [] });
+  landing.cleared = head;
   landing.testedTree = undefined;
   landing.candidate = undefined;
   changePushed(landing, { result: "outdated" });
@@ -206,7 +209,7 @@ function needsLane({ way, pushed, work }: StoredLanding): boolean {
 /** Git itself rejects a write to a base that has moved, so repeating one needs no lane. */
 function send(landing: StoredLanding): void {
   const { stop, hasLane, isSent, way } = landing;
-  landing.isSent = stop === undefined && (hasLane || !needsLane(landing) || (isSent && way !== "pull_request"));
+  landing.isSent = stop === undefined && isCleared(landing) && (hasLane || !needsLane(landing) || (isSent && way !== "pull_request"));
   if (!landing.isSent) restart(landing);
   else if (way === "pull_request") landing.message ??= "The server has been asked to merge the pull request.";
 }
@@ -216,12 +219,26 @@ function restart(landing: StoredLanding): void {
   enter(landing, needsLane(landing) && !landing.hasLane ? "queue" : "prepare");
 }
 
-/** Begins the first phase that the candidate still needs. */
+function isCleared(landing: StoredLanding): boolean {
+  return clearedOf(landing) === landing.work.head;
+}
+
+/** Records that the work has nothing unread, and continues. */
+function clearWork(landing: StoredLanding): void {
+  landing.cleared = landing.work.head;
+  candidateOf(landing).unread = undefined;
+  proceed(landing);
+}
+
+/** Begins the first phase that the candidate still needs. Only cleared work is pushed or merged. */
 function proceed(landing: StoredLanding): void {
   const { way, pushed, work, approval, testedTree } = landing;
-  const { tree } = candidateOf(landing);
+  const { tree, unread } = candidateOf(landing);
   const isPushed = pushed?.commit === work.head && pushed.result !== "outdated";
   if (approval.tests.command !== null && testedTree !== tree) enter(landing, "test", `Running ${approval.tests.command}`);
+  else if (unread !== undefined)
+    hold(landing, "unread", `The repair has changes that nobody has read, in ${abbreviatedPaths(unread.paths)}.`);
+  else if (!isCleared(landing)) restart(landing);
   else if (way !== "pull_request") enter(landing, "merge");
   // Without a test command, only the checks can test a new merge.
   else if (!isPushed || (testedTree !== tree && pushed.tree !== tree)) enter(landing, "push");
@@ -262,6 +279,8 @@ function endRepair(landing: StoredLanding, work: Work, tree: string): void {
 
 function watchCommit(landing: StoredLanding, work: Work, url: string): void {
   const { tree, base } = candidateOf(landing);
+  // The push has only merged the base into the work.
+  if (isCleared(landing)) landing.cleared = work.head;
   landing.work = work;
   landing.pullRequestUrl = url;
   landing.pushed = { commit: work.head, tree, base: base.commit, reruns: [] };
@@ -271,7 +290,8 @@ function watchCommit(landing: StoredLanding, work: Work, url: string): void {
 
 function acceptChecks(landing: StoredLanding, usesQueue: boolean): void {
   changePushed(landing, { result: "passed", usesQueue });
-  if (landing.options.stopBeforeMerge) enter(landing, "ready");
+  if (!isCleared(landing)) restart(landing);
+  else if (landing.options.stopBeforeMerge) enter(landing, "ready");
   else if (usesQueue) enter(landing, "merge");
   else restart(landing);
 }
@@ -300,6 +320,8 @@ function enter(landing: StoredLanding, wanted: Phase, text?: string): void {
   const phase = stop === undefined ? wanted : "stopped";
   const sentences = [stop?.message, text].filter((sentence) => sentence !== undefined);
   const message = sentences.length === 0 ? undefined : safeMessage(sentences.join(" "));
+  // A repair has changed the files that `unread` describes.
+  if (landing.phase === "repair" && landing.candidate !== undefined) landing.candidate.unread = undefined;
   Object.assign(landing, {
     phase,
     message,

@@ -55,6 +55,15 @@ export interface Approval extends Work {
   readonly base: string | undefined;
 }
 
+/** The new code of repairs, as two trees whose diff shows nothing else. */
+export interface Unread {
+  /** Has markers where the two sides do not explain the resolution of a conflict. */
+  readonly from: string;
+  /** The tree of the candidate. */
+  readonly to: string;
+  readonly paths: readonly string[];
+}
+
 /** The work, merged with one commit of the base. */
 export interface Candidate {
   readonly base: Tip;
@@ -62,8 +71,8 @@ export interface Candidate {
   readonly tree: string;
   /** The approved work, merged with the same commit. Set only if a repair has made `tree` differ from it. */
   readonly approvedTree?: string;
-  /** Whether the tests of `approvedTree` or their settings differ. */
-  readonly hasOtherTests?: boolean;
+  /** The changes since `cleared` that the two sides do not explain. */
+  unread?: Unread | undefined;
 }
 
 /** A task for the session's agent. */
@@ -98,6 +107,8 @@ export interface StoredLanding extends Pick<Landing, "id" | "sessionId" | "repos
   options: Omit<LandingRequest, "tree" | "way"> & { readonly commitMessage: string };
   approval: Approval;
   work: Work;
+  /** The newest commit whose changes are all approved, explained, written by the fix command or reviewed. Read it with `clearedOf`. */
+  cleared?: string;
   phase: Phase;
   /** Increases whenever a phase begins. The job of an earlier step can change nothing. */
   step: number;
@@ -161,17 +172,23 @@ export function candidateOf({ candidate }: StoredLanding): Candidate {
   return candidate;
 }
 
+export function clearedOf({ cleared, approval }: StoredLanding): string {
+  return cleared ?? approval.head;
+}
+
 export function statusOf({ id, phase, reason, message, round, options }: StoredLanding): LandingStatus {
   return { id, state: STATES[phase], ...omitUndefined({ reason, message }), round, maxRounds: options.maxRounds };
 }
 
 export function presentLanding(landing: StoredLanding): Landing {
   const { sessionId, repositoryId, way, base, approval, commit, pullRequestUrl, repairs, usage, phase, candidate } = landing;
+  const unread = phase === "repair" || hasEnded(phase) ? undefined : candidate?.unread;
   return {
     ...statusOf(landing),
     ...{ sessionId, repositoryId, subject: commitSubject(landing.options.commitMessage), way, base, repairs },
     ...omitUndefined({ commit, pullRequestUrl, usage }),
     ...(phase === "landed" && candidate?.approvedTree && { repaired: { from: candidate.approvedTree, to: candidate.tree } }),
+    ...(unread && { unread: { from: unread.from, to: unread.to, tree: landing.work.files } }),
     approvedCheckpoint: approval.checkpoint,
     approvedBy: approval.requester.userId,
     steps: [...landing.steps],

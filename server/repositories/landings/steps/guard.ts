@@ -1,107 +1,28 @@
-/* Compares the repaired work with the approved one. Both are merged with the same base, so that only the agent's changes differ. */
-import type { TestChange } from "../../../../generated/gateway/types.ts";
-import { parsedJson } from "../../../core/util/json.ts";
-import { isRecord } from "../../../core/util/objects.ts";
-import { yieldIfBusy } from "../../../core/util/time-slice.ts";
+/* Compares the repaired work with the cleared one. Both are merged with the same base, so that only the repairs differ. */
 import { isHook } from "../../../sessions/changes/changes-operations.ts";
-import type { MergedTree } from "../../../sessions/changes/trees.ts";
+import { changedPaths } from "../../../sessions/changes/tree-diff.ts";
+import { type MergedTree, mergeTree } from "../../../sessions/changes/trees.ts";
 import { abbreviatedPaths } from "../../git-commands.ts";
-import { CheckpointDiff, readText } from "../../test-runs/checkpoint-diff.ts";
-import { isRunnerFile, mayAffectRunner, scriptsOf, settingsMerge } from "../../test-runs/runner-settings.ts";
-import type { FileChange } from "../../test-runs/verdicts/file-change.ts";
-import { testPathMatcher } from "../../test-runs/verdicts/test-paths.ts";
-import { describeTestChanges } from "../../test-runs/verdicts/verdict-tasks.ts";
-import type { Candidate } from "../stored-landing.ts";
+import { type Candidate, clearedOf, type Unread } from "../stored-landing.ts";
 import { Hold, type Step } from "./step.ts";
 
 const CI_FILE =
   /^\.(github|gitea|forgejo|gitlab|circleci|buildkite|woodpecker|semaphore|teamcity|ci)\/|^ci\/|(^|\/)(Jenkinsfile|CODEOWNERS)|(^|\/|\.)(gitlab-ci|travis|drone|woodpecker|appveyor|cirrus|codecov|(azure|bitbucket)-pipelines)\.ya?ml$/i;
-/** Start of the tests within a source file of Rust. */
-const INLINE_TESTS = /#\[cfg\(test\)\]\s*mod \w+ \{|#\[(\w+::)?test\b/;
-/** Entries of `package.json` that run programs during an installation or a commit. */
-const AUTOMATIC_ENTRY = /^((pre|post)?(install|prepare)|prepublish|husky|lint-staged|simple-git-hooks)$/;
 
-/** The meaning of a file for the guard. The run of the approved tests restores only `test` and `settings`. */
-type Role = "test" | "settings" | "protected" | "code";
-
-/**
- * Returns whether tests or their settings differ, so that the approved tests have to run too.
- *
- * @throws Hold for a change that no test run can justify
- */
-export async function guardRepairs(step: Step, approved: MergedTree, candidate: Candidate): Promise<boolean> {
-  const { parts, landing, key } = step;
-  const [{ sessionId, approval }, { tree }] = [landing, candidate];
-  const diff = await CheckpointDiff.open(parts.storage.layout, { sessionId, checkpoint: approved.tree }, { sessionId, checkpoint: tree });
-  const changes = await diff.paths();
-  const roles = await rolesOf(step, approved, candidate, new Set([...changes.map(({ path }) => path), ...approved.conflicts]));
-  const withRole = (role: Role) => [...roles.keys()].filter((path) => roles.get(path) === role);
-  const isRestored = (path: string) => roles.get(path) === "test" || roles.get(path) === "settings";
-  holdFor("protected_files", "The repair has changed hooks, CI files, or files that decide which tests run:", withRole("protected"));
-  holdFor("tests_changed", "The agent has resolved conflicts in tests or their settings:", approved.conflicts.filter(isRestored));
-
-  const ofTests = await describeTestChanges(key.tenantId, await diff.contents(changes.filter(({ path }) => roles.get(path) === "test")));
-  const sources = await diff.contents(changes.filter(({ path }) => path.endsWith(".rs") && roles.get(path) === "code"));
-  const inline = await describeTestChanges(key.tenantId, sources.flatMap(inlineTests));
-  const named = (kind: "removedTests" | "skippedTests") => [...ofTests, ...inline].flatMap((file) => file[kind].map((name) => `"${name}"`));
-  const deleted = changes.flatMap(({ path, after }) => (after === null && isRestored(path) ? path : []));
-  holdFor("tests_changed", "The repair has deleted", named("removedTests"));
-  holdFor("tests_changed", "The repair has deleted", deleted);
-  holdFor("tests_changed", "The repair has skipped", named("skippedTests"));
-  // A check can run other tests than the test command does.
-  const canRun = approval.tests.command !== null && landing.failedChecks.length === 0;
-  const unproven = [...rewritten(inline), ...(canRun ? [] : [...rewritten(ofTests), ...withRole("settings")])];
-  holdFor("tests_changed", "The repair has changed tests or settings whose approved version the gateway cannot run:", unproven);
-  return [...roles.keys()].some(isRestored);
+/** @throws Hold if hooks, CI files or installed packages differ from the approved ones, whoever has written them */
+export async function expectUnprotected({ parts, key, session, workspace }: Step, approved: MergedTree, tree: string): Promise<void> {
+  const [{ git }, hooksPath] = [await workspace.store(), await parts.hooksPath(key.tenantId, session.record)];
+  const changed = new Set([...(await changedPaths(git, approved.tree, tree)).map(({ path }) => path), ...approved.conflicts]);
+  const paths = [...changed].filter((path) => isHook(path, hooksPath) || CI_FILE.test(path) || path.split("/").includes("node_modules"));
+  if (paths.length > 0)
+    throw new Hold("protected_files", `The repair has changed hooks, CI files or installed packages: ${abbreviatedPaths(paths)}.`);
 }
 
-function holdFor(reason: Hold["reason"], summary: string, items: readonly string[]): void {
-  if (items.length > 0) throw new Hold(reason, `${summary} ${abbreviatedPaths(items)}.`);
-}
-
-async function rolesOf(step: Step, approved: MergedTree, { base, tree }: Candidate, paths: Set<string>): Promise<Map<string, Role>> {
-  const { parts, landing, session, workspace, key } = step;
-  const [{ git }, { head, tests }] = [await workspace.store(), landing.approval];
-  const [isTest, command] = [testPathMatcher(tests.paths ?? []), tests.command ?? ""];
-  const hooksPath = await parts.hooksPath(key.tenantId, session.record);
-  const scripts = Object.values(scriptsOf(parsedJson(await readText(git, head, "package.json")))).join(" ");
-  const roleOf = async (path: string): Promise<Role> => {
-    if (isHook(path, hooksPath) || CI_FILE.test(path) || path.split("/").includes("node_modules")) return "protected";
-    if (isTest(path)) return "test";
-    if (isRunnerFile(path, command)) return "settings";
-    if (mayAffectRunner(path, command) || isRunnerFile(path, scripts)) return "protected";
-    const merge = settingsMerge(path);
-    if (merge === undefined) return "code";
-    // A file with conflict markers cannot be parsed.
-    const trees = approved.conflicts.includes(path) ? [tree, head, base.commit] : [tree, approved.tree];
-    // A missing file reads as one without settings.
-    const [present = "", ...earlier] = await Promise.all(trees.map(async (each) => (await readText(git, each, path)) || "{}"));
-    if (!earlier.map(automaticEntries).includes(automaticEntries(present))) return "protected";
-    return earlier.some((text) => merge(present, text, command) !== present) ? "settings" : "code";
-  };
-  const roles = new Map<string, Role>();
-  for (const path of paths) {
-    await yieldIfBusy();
-    roles.set(path, await roleOf(path));
-  }
-  return roles;
-}
-
-/** Returns the files that do not just add tests. A new one that the runner loads by its name can affect all other tests. */
-function rewritten(changes: readonly TestChange[]): string[] {
-  const isLoaded = (path: string) => /(conftest|setup|helper)[^/]*$|\.opts$|__mocks__/i.test(path);
-  return changes.filter(({ change, path }) => !["created", "extended"].includes(change) || isLoaded(path)).map(({ path }) => path);
-}
-
-/** Returns the change of the tests within a source file, if they have changed. */
-function inlineTests(file: FileChange): FileChange[] {
-  const testsOf = (text: string | null) => (text !== null && INLINE_TESTS.test(text) ? text.slice(text.search(INLINE_TESTS)) : null);
-  const [oldText, newText] = [testsOf(file.oldText), testsOf(file.newText)];
-  return oldText === newText ? [] : [{ ...file, oldText, newText }];
-}
-
-function automaticEntries(text: string): string {
-  const manifest = parsedJson(text.trim());
-  const entries = [manifest, scriptsOf(manifest)].filter(isRecord).flatMap(Object.entries);
-  return JSON.stringify(entries.filter(([name]) => AUTOMATIC_ENTRY.test(name)));
+/** Returns the changes since the cleared commit that the two sides do not explain; undefined if there are none. */
+export async function findUnread({ landing, workspace }: Step, { base, tree }: Candidate): Promise<Unread | undefined> {
+  if (clearedOf(landing) === landing.work.head) return undefined;
+  const { git } = await workspace.store();
+  const merged = await mergeTree(await workspace.store(), clearedOf(landing), base.commit);
+  const paths = [...new Set([...(await changedPaths(git, merged.tree, tree)).map(({ path }) => path), ...merged.conflicts])];
+  return paths.length === 0 ? undefined : { from: merged.tree, to: tree, paths };
 }

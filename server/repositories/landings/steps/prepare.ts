@@ -2,7 +2,7 @@ import { mergeTree } from "../../../sessions/changes/trees.ts";
 import { mergeBase, treeOf } from "../../../sessions/git/store-queries.ts";
 import { markedPaths } from "../../branch/unfinished.ts";
 import type { LandingEvent } from "../landing-machine.ts";
-import { guardRepairs } from "./guard.ts";
+import { expectUnprotected, findUnread } from "./guard.ts";
 import { endedElsewhere } from "./pull-request.ts";
 import { expectUnchanged, Hold, type Step } from "./step.ts";
 
@@ -33,7 +33,8 @@ export async function prepare(step: Step): Promise<LandingEvent> {
     const advice = landing.pushed === undefined ? "" : " Close the pull request.";
     return { type: "merged", message: `Nothing was left to merge: ${base.name} already has these files.${advice}` };
   }
-  const repairs = isRepaired && { approvedTree: approved.tree, hasOtherTests: await guardRepairs(step, approved, candidate) };
+  if (isRepaired) await expectUnprotected(step, approved, tree);
+  const repairs = isRepaired && { approvedTree: approved.tree, unread: await findUnread(step, candidate) };
   // Another worker may test these trees.
   await session.workspace.storeFolder();
   return { type: "prepared", candidate: { ...candidate, ...repairs }, conflicts: [] };

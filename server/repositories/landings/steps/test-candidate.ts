@@ -20,15 +20,15 @@ interface Failure {
 /** Tests the merge of the work with the base, on any worker. After a failure, tests the base alone. */
 export function testCandidate(parts: LandingParts, tenantId: string, landing: StoredLanding, signal: AbortSignal): Promise<LandingEvent> {
   const { id, step, sessionId, work, approval } = landing;
-  const { base, baseTree, tree, approvedTree, hasOtherTests } = candidateOf(landing);
+  const { base, baseTree, tree } = candidateOf(landing);
   const request = { tenantId, sessionId, checkpoint: work.checkpoint, settings: approval.tests, group: `${id}.${step}`, signal };
   const notes: Note[] = [];
   return withTestRuns(parts, request, async (run): Promise<LandingEvent> => {
     /** Repeats a failed run once. Returns null if one of the two has passed. */
-    const test = async (summary: string, code: string, tests = code) => {
-      const first = await failureOf(tenantId, await run(code, tests));
+    const test = async (summary: string, code: string) => {
+      const first = await failureOf(tenantId, await run(code, code));
       if (first === null) return null;
-      const second = await failureOf(tenantId, await run(code, tests));
+      const second = await failureOf(tenantId, await run(code, code));
       const { detail, output } = second ?? first;
       const text = (second === null ? "Tests failed once, and passed when they were repeated" : summary) + detail;
       notes.push({ kind: second === null ? "flaky" : "failed", text, output });
@@ -40,13 +40,9 @@ export function testCandidate(parts: LandingParts, tenantId: string, landing: St
       if (ofBase !== null) return { type: "held", reason: ofBase.isError ? "blocked" : "base_fails", message: ofBase.text, notes };
       return { type: "needs_repair", repair: { summary: own.text, prompt: failurePrompt(landing, own) }, notes };
     }
-    const approved =
-      hasOtherTests && (await test("The repair has changed tests or their settings, and the approved tests fail", tree, approvedTree));
-    if (approved) return { type: "held", reason: "tests_changed", message: approved.text, notes };
-    const subject = hasOtherTests ? "The changed tests and the approved ones" : "The tests";
     return {
       type: "tests_passed",
-      notes: [...notes, { kind: "passed", text: `${subject} passed on top of ${base.name} at ${base.commit.slice(0, 10)}.` }],
+      notes: [...notes, { kind: "passed", text: `The tests passed on top of ${base.name} at ${base.commit.slice(0, 10)}.` }],
     };
   });
 }

@@ -649,6 +649,7 @@ LandingState: TypeAlias = Literal[
 """
 
 HoldReason: TypeAlias = Literal[
+    "unread",
     "tests_changed",
     "protected_files",
     "repair_failed",
@@ -659,6 +660,7 @@ HoldReason: TypeAlias = Literal[
     "blocked",
 ]
 """Reason why a landing is held.
+- `unread`: a repair has new code, which neither the approved work nor the base explains, and which nobody has read.
 - `tests_changed`: a repair has removed or skipped tests, passes only without the approved tests, or has changed tests that cannot be run.
 - `protected_files`: a repair has changed hooks, CI files, or files that select the tests.
 - `repair_failed`: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
@@ -7596,6 +7598,8 @@ class Landing(TypedDict):
     """Commit of the base that has the tested files. Present once it has landed, unless others have merged the work."""
     repaired: NotRequired[dict[str, Any]]
     """Present if it has landed with repairs since the last approval: the trees without and with them, for a diff or patch of the session."""
+    unread: NotRequired[dict[str, Any]]
+    """Present while its repairs have new code that nobody has read. A diff or patch of the session between the two trees shows only that."""
     pullRequestUrl: NotRequired[str]
     """Page of its pull request."""
     repairs: Count

@@ -5,6 +5,7 @@ package diminuendo.model;
 /**
  * Reason why a landing is held.
  * <ul>
+ * <li>{@code unread}: a repair has new code, which neither the approved work nor the base explains, and which nobody has read.
  * <li>{@code tests_changed}: a repair has removed or skipped tests, passes only without the approved tests, or has changed tests that cannot be run.
  * <li>{@code protected_files}: a repair has changed hooks, CI files, or files that select the tests.
  * <li>{@code repair_failed}: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
@@ -16,6 +17,7 @@ package diminuendo.model;
  * </ul>
  */
 public final class HoldReason {
+  public static final String UNREAD = "unread";
   public static final String TESTS_CHANGED = "tests_changed";
   public static final String PROTECTED_FILES = "protected_files";
   public static final String REPAIR_FAILED = "repair_failed";

@@ -37,6 +37,7 @@ import java.util.List;
  * @param approvedCheckpoint Checkpoint of the last approval. Until the merge, the scope {@code since} of the session's changes shows what has changed since.
  * @param commit Commit of the base that has the tested files. Present once it has landed, unless others have merged the work. Optional.
  * @param repaired Present if it has landed with repairs since the last approval: the trees without and with them, for a diff or patch of the session. Optional.
+ * @param unread Present while its repairs have new code that nobody has read. A diff or patch of the session between the two trees shows only that. Optional.
  * @param pullRequestUrl Page of its pull request. Optional.
  * @param repairs Number of all its repairs.
  * @param usage Tokens and cost of all its repairs. Absent if the agent has reported none. Optional.
@@ -60,6 +61,7 @@ public record Landing(
     String approvedCheckpoint,
     String commit,
     LandingRepaired repaired,
+    LandingUnread unread,
     String pullRequestUrl,
     long repairs,
     TurnUsage usage,
@@ -84,6 +86,7 @@ public record Landing(
     private String approvedCheckpoint;
     private String commit;
     private LandingRepaired repaired;
+    private LandingUnread unread;
     private String pullRequestUrl;
     private long repairs;
     private TurnUsage usage;
@@ -142,6 +145,8 @@ public record Landing(
     public Builder commit(String value) { this.commit = value; return this; }
     /** Present if it has landed with repairs since the last approval: the trees without and with them, for a diff or patch of the session. Optional. */
     public Builder repaired(LandingRepaired value) { this.repaired = value; return this; }
+    /** Present while its repairs have new code that nobody has read. A diff or patch of the session between the two trees shows only that. Optional. */
+    public Builder unread(LandingUnread value) { this.unread = value; return this; }
     /** Page of its pull request. Optional. */
     public Builder pullRequestUrl(String value) { this.pullRequestUrl = value; return this; }
     /** Number of all its repairs. */
@@ -157,6 +162,6 @@ public record Landing(
     /** Time of the last change. */
     public Builder updatedAt(Instant value) { this.updatedAt = value; return this; }
 
-    public Landing build() { return new Landing(id, state, reason, message, round, maxRounds, sessionId, repositoryId, subject, way, base, approvedCheckpoint, commit, repaired, pullRequestUrl, repairs, usage, steps, approvedBy, createdAt, updatedAt); }
+    public Landing build() { return new Landing(id, state, reason, message, round, maxRounds, sessionId, repositoryId, subject, way, base, approvedCheckpoint, commit, repaired, unread, pullRequestUrl, repairs, usage, steps, approvedBy, createdAt, updatedAt); }
   }
 }

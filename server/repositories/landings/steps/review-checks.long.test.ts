@@ -6,7 +6,7 @@ import { Git } from "../../../sessions/git/git.ts";
 import { DEFAULT_RULES } from "../../../sessions/git/merge-rules.ts";
 import { createRepository } from "../../../test/fixtures/git-repository.ts";
 import { sh } from "../../deliveries/testing/test-review.ts";
-import { guardRepairs } from "./guard.ts";
+import { guardRepairs } from "./review-checks.ts";
 import type { Hold } from "./step.ts";
 
 const FILES = {
@@ -48,10 +48,7 @@ test.for<[string, string, boolean | string, { work?: string; base?: string; comm
   ["changes the test script while it resolves", `${OURS}; ${NO_TESTS}`, "conflicts in tests or their settings: package.json", VERSIONS],
   ["edits a script of the test script", "echo true > run-tests.sh", "protected_files"],
   ["adds an install script", `sed -i 's/"test":/"prepare": "rm test\\/*", &/' package.json`, "protected_files"],
-  ["replaces the runner", "mkdir -p node_modules/.bin; echo true > node_modules/.bin/mocha", "protected_files"],
   ["changes the shell of npm", "echo script-shell=true > .npmrc", "protected_files"],
-  ["adds a workflow", "mkdir -p .github/workflows; touch .github/workflows/a.yml", "protected_files"],
-  ["adds a hook", "mkdir own-hooks; touch own-hooks/pre-push", "protected_files"],
 ])("a repair that %s", async ([, repair, expected, { work = "true", base = "true", command = "npm test", failedChecks = [] } = {}]) => {
   const folder = await createRepository(FILES);
   const commit = (name: string) => `git add -Af; git commit -q --allow-empty -m ${name}; git rev-parse HEAD`;
