@@ -439,6 +439,11 @@ const (
 //   - `repair_failed`: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
 //   - `changed`: code has changed for a comment, or somebody else has pushed or edited files.
 //   - `base_fails`: the base fails without the work.
+//   - `disk_full`: the gateway's disk was full during a step.
+//   - `setup_failed`: the set-up command has failed twice, so the tests have not run.
+//   - `not_run`: the test command could not start, lacks a program, or was killed.
+//   - `no_tests`: after a repair, the test command succeeds without running a test, although it ran some before.
+//   - `flaky`: a test that the work adds has failed, and then passed. Approving the same files accepts that.
 //   - `limit`: the rounds or credits are used up.
 //   - `checks`: checks are missing or cancelled for 10 minutes, or make no progress for 6 hours.
 //   - `blocked`: something else prevents the next step, such as a permission or a rule of the server. It is also the reason if the server is unreachable for 6 hours, or if a required review is missing for 7 days.
@@ -452,6 +457,11 @@ const (
 	HoldReasonRepairFailed   = "repair_failed"
 	HoldReasonChanged        = "changed"
 	HoldReasonBaseFails      = "base_fails"
+	HoldReasonDiskFull       = "disk_full"
+	HoldReasonSetupFailed    = "setup_failed"
+	HoldReasonNotRun         = "not_run"
+	HoldReasonNoTests        = "no_tests"
+	HoldReasonFlaky          = "flaky"
 	HoldReasonLimit          = "limit"
 	HoldReasonChecks         = "checks"
 	HoldReasonBlocked        = "blocked"
@@ -627,6 +637,20 @@ const (
 	LandingWayFolder      = "folder"
 	LandingWayRemote      = "remote"
 	LandingWayPullRequest = "pull_request"
+)
+
+// TestRunCause: Reason why a test run has neither passed nor failed.
+//
+//   - `disk_full`: the gateway's disk was full.
+//   - `setup_failed`: the set-up command has failed.
+//   - `not_run`: the test command could not start, lacks a program, or was killed.
+type TestRunCause = string
+
+// Known values of [TestRunCause].
+const (
+	TestRunCauseDiskFull    = "disk_full"
+	TestRunCauseSetupFailed = "setup_failed"
+	TestRunCauseNotRun      = "not_run"
 )
 
 // AgentKind: Runtime of an agent: `demo` for demonstrations, `acp` for programs that speak the Agent Client Protocol, `ensemble` for
@@ -6847,6 +6871,8 @@ type TestRun struct {
 	ExitCode *int64 `json:"exitCode,omitzero"`
 	// Duration of the command in milliseconds.
 	DurationMs *int64 `json:"durationMs,omitzero"`
+	// Present if the status is `error` because the machine or the set-up has kept the tests from giving a result.
+	Cause *TestRunCause `json:"cause,omitzero"`
 	// Reason why the run has no result.
 	Message *string `json:"message,omitzero"`
 	// Output of the command. Within a comparison, at most its last 2,000 characters; in a list of comparisons, empty.
@@ -7230,6 +7256,8 @@ type SessionTestRun struct {
 	ExitCode *int64 `json:"exitCode,omitzero"`
 	// Duration of the command in milliseconds.
 	DurationMs *int64 `json:"durationMs,omitzero"`
+	// Present if the status is `error` because the machine or the set-up has kept the tests from giving a result.
+	Cause *TestRunCause `json:"cause,omitzero"`
 	// Reason why the run has no result.
 	Message *string `json:"message,omitzero"`
 	// True if the command wrote more than `output` contains. Absent otherwise.

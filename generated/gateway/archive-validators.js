@@ -123,6 +123,8 @@ const schema_374a78063643 = {"type":"object","required":["type"],"properties":{"
 
 const schema_3b104feb6af1 = {"type":"object","required":["type"],"properties":{"type":{"enum":["agent","approval"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/AgentStep"},{"$ref":"spec://protocol/#/$defs/ApprovalStep"}]};
 
+const schema_3f82bd4ebeb2 = {"type":"string","enum":["unread","tests_changed","protected_files","repair_failed","changed","base_fails","disk_full","setup_failed","not_run","no_tests","flaky","limit","checks","blocked"]};
+
 const schema_40217a52c100 = {"type":"object","properties":{"content":{"type":"string"},"priority":{"type":"string","enum":["high","medium","low"]},"status":{"type":"string","enum":["pending","in_progress","completed"]}},"required":["content","priority","status"]};
 
 const schema_40b6aabbf69e = {"type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"isTrusted":{"type":"boolean"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"runCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"branchPattern":{"$ref":"spec://protocol/#/$defs/BranchPattern"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"},"unneededFilters":{"$ref":"spec://protocol/#/$defs/UnneededFilters"},"autoReview":{"$ref":"spec://protocol/#/$defs/AutoReview"},"createdBy":{"$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","kind","location","createdBy","createdAt"]};
@@ -160,8 +162,6 @@ const schema_85ccdc1ba01c = {"type":"object","properties":{"repositoryId":{"$ref
 const schema_86a79b5f97dc = {"type":"object","properties":{"methods":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/MergeMethod"}},"usesQueue":{"type":"boolean"},"blocker":{"$ref":"spec://protocol/#/$defs/MergeBlocker"},"message":{"type":"string"},"needsResolvedThreads":{"type":"boolean"},"requestedReviewers":{"type":"array","items":{"type":"string"}},"autoMerge":{"type":"string","enum":["available","enabled"]},"removedFromQueue":{"type":"string"}},"required":["methods"]};
 
 const schema_8aa546904c18 = {"type":"string","enum":["none","github","slack","stripe","standard"]};
-
-const schema_9483c4d8bcc4 = {"type":"string","enum":["unread","tests_changed","protected_files","repair_failed","changed","base_fails","limit","checks","blocked"]};
 
 const schema_9878f4c5e6fc = {"type":"string","enum":["running","testing","ready","stopped","kept"]};
 
@@ -11070,8 +11070,8 @@ if(typeof data2 !== "string"){
 validate_type_LandingStatus.errors = [{instancePath:instancePath+"/reason",schemaPath:"spec://protocol/#/$defs/HoldReason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((((((data2 === "unread") || (data2 === "tests_changed")) || (data2 === "protected_files")) || (data2 === "repair_failed")) || (data2 === "changed")) || (data2 === "base_fails")) || (data2 === "limit")) || (data2 === "checks")) || (data2 === "blocked"))){
-validate_type_LandingStatus.errors = [{instancePath:instancePath+"/reason",schemaPath:"spec://protocol/#/$defs/HoldReason/enum",keyword:"enum",params:{allowedValues: schema_9483c4d8bcc4.enum},message:"must be equal to one of the allowed values"}];
+if(!((((((((((((((data2 === "unread") || (data2 === "tests_changed")) || (data2 === "protected_files")) || (data2 === "repair_failed")) || (data2 === "changed")) || (data2 === "base_fails")) || (data2 === "disk_full")) || (data2 === "setup_failed")) || (data2 === "not_run")) || (data2 === "no_tests")) || (data2 === "flaky")) || (data2 === "limit")) || (data2 === "checks")) || (data2 === "blocked"))){
+validate_type_LandingStatus.errors = [{instancePath:instancePath+"/reason",schemaPath:"spec://protocol/#/$defs/HoldReason/enum",keyword:"enum",params:{allowedValues: schema_3f82bd4ebeb2.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs7 === errors;

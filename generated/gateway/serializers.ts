@@ -1087,6 +1087,7 @@ export function serializeTestRun(value: TestRun): string {
   if (value.missingNames !== undefined) json += ",\"missingNames\":" + (JSON.stringify(value.missingNames) ?? "null");
   if (value.exitCode !== undefined) json += ",\"exitCode\":" + jsonNumber(value.exitCode);
   if (value.durationMs !== undefined) json += ",\"durationMs\":" + jsonNumber(value.durationMs);
+  if (value.cause !== undefined) json += ",\"cause\":\"" + value.cause + "\"";
   if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
   if (value.outputTruncated !== undefined) json += ",\"outputTruncated\":" + value.outputTruncated;
   return json + "}";
@@ -1121,6 +1122,7 @@ export function serializeSessionTestRun(value: SessionTestRun): string {
   let json = "{\"id\":" + JSON.stringify(value.id) + ",\"status\":\"" + value.status + "\",\"command\":" + JSON.stringify(value.command) + ",\"output\":" + JSON.stringify(value.output) + ",\"tree\":" + JSON.stringify(value.tree) + ",\"isOutdated\":" + value.isOutdated + ",\"createdAt\":\"" + value.createdAt + "\"";
   if (value.exitCode !== undefined) json += ",\"exitCode\":" + jsonNumber(value.exitCode);
   if (value.durationMs !== undefined) json += ",\"durationMs\":" + jsonNumber(value.durationMs);
+  if (value.cause !== undefined) json += ",\"cause\":\"" + value.cause + "\"";
   if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
   if (value.outputTruncated !== undefined) json += ",\"outputTruncated\":" + value.outputTruncated;
   return json + "}";

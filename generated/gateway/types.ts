@@ -5088,12 +5088,17 @@ export interface HistoryToolCall {
  * - `repair_failed`: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
  * - `changed`: code has changed for a comment, or somebody else has pushed or edited files.
  * - `base_fails`: the base fails without the work.
+ * - `disk_full`: the gateway's disk was full during a step.
+ * - `setup_failed`: the set-up command has failed twice, so the tests have not run.
+ * - `not_run`: the test command could not start, lacks a program, or was killed.
+ * - `no_tests`: after a repair, the test command succeeds without running a test, although it ran some before.
+ * - `flaky`: a test that the work adds has failed, and then passed. Approving the same files accepts that.
  * - `limit`: the rounds or credits are used up.
  * - `checks`: checks are missing or cancelled for 10 minutes, or make no progress for 6 hours.
  * - `blocked`: something else prevents the next step, such as a permission or a rule of the server. It is also the reason if the server
  * is unreachable for 6 hours, or if a required review is missing for 7 days.
  */
-export type HoldReason = "unread" | "tests_changed" | "protected_files" | "repair_failed" | "changed" | "base_fails" | "limit" | "checks" | "blocked";
+export type HoldReason = "unread" | "tests_changed" | "protected_files" | "repair_failed" | "changed" | "base_fails" | "disk_full" | "setup_failed" | "not_run" | "no_tests" | "flaky" | "limit" | "checks" | "blocked";
 
 /** Something that acts in a member's name. */
 export interface Holding {
@@ -11042,6 +11047,8 @@ export interface SessionTestRun {
   exitCode?: number;
   /** Duration of the command in milliseconds. */
   durationMs?: Count;
+  /** Present if the status is `error` because the machine or the set-up has kept the tests from giving a result. */
+  cause?: TestRunCause;
   /** Reason why the run has no result. */
   message?: ErrorMessage;
   /** True if the command wrote more than `output` contains. Absent otherwise. */
@@ -12097,6 +12104,8 @@ export interface TestRun {
   exitCode?: number;
   /** Duration of the command in milliseconds. */
   durationMs?: Count;
+  /** Present if the status is `error` because the machine or the set-up has kept the tests from giving a result. */
+  cause?: TestRunCause;
   /** Reason why the run has no result. */
   message?: ErrorMessage;
   /** Output of the command. Within a comparison, at most its last 2,000 characters; in a list of comparisons, empty. */
@@ -12104,6 +12113,14 @@ export interface TestRun {
   /** True if the command wrote more than `output` contains. Absent otherwise. */
   outputTruncated?: boolean;
 }
+
+/**
+ * Reason why a test run has neither passed nor failed.
+ * - `disk_full`: the gateway's disk was full.
+ * - `setup_failed`: the set-up command has failed.
+ * - `not_run`: the test command could not start, lacks a program, or was killed.
+ */
+export type TestRunCause = "disk_full" | "setup_failed" | "not_run";
 
 /** ID of a test run, unique within its comparison. */
 export type TestRunId = string;

@@ -54,6 +54,18 @@ union TestRunStatus {
 }
 
 /**
+ * Reason why a test run has neither passed nor failed.
+ * - `disk_full`: the gateway's disk was full.
+ * - `setup_failed`: the set-up command has failed.
+ * - `not_run`: the test command could not start, lacks a program, or was killed.
+ */
+union TestRunCause {
+  "disk_full",
+  "setup_failed",
+  "not_run",
+}
+
+/**
  * One run of the test command, on one combination of code and tests.
  *
  * Runs share the result of the set-up command, unless they differ in a file that it has read. They also share the tenant's downloads of
@@ -83,6 +95,9 @@ model TestRun {
 
   /** Duration of the command in milliseconds. */
   durationMs?: Count;
+
+  /** Present if the status is `error` because the machine or the set-up has kept the tests from giving a result. */
+  cause?: TestRunCause;
 
   /** Reason why the run has no result. */
   message?: ErrorMessage;

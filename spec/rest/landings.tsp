@@ -52,6 +52,11 @@ union LandingState {
  * - `repair_failed`: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
  * - `changed`: code has changed for a comment, or somebody else has pushed or edited files.
  * - `base_fails`: the base fails without the work.
+ * - `disk_full`: the gateway's disk was full during a step.
+ * - `setup_failed`: the set-up command has failed twice, so the tests have not run.
+ * - `not_run`: the test command could not start, lacks a program, or was killed.
+ * - `no_tests`: after a repair, the test command succeeds without running a test, although it ran some before.
+ * - `flaky`: a test that the work adds has failed, and then passed. Approving the same files accepts that.
  * - `limit`: the rounds or credits are used up.
  * - `checks`: checks are missing or cancelled for 10 minutes, or make no progress for 6 hours.
  * - `blocked`: something else prevents the next step, such as a permission or a rule of the server. It is also the reason if the server
@@ -64,6 +69,11 @@ union HoldReason {
   "repair_failed",
   "changed",
   "base_fails",
+  "disk_full",
+  "setup_failed",
+  "not_run",
+  "no_tests",
+  "flaky",
   "limit",
   "checks",
   "blocked",

@@ -6,7 +6,7 @@ namespace Diminuendo;
 
 /** A run of the repository's test command on a fresh copy of a session's files. */
 model SessionTestRun {
-  ...PickProperties<TestRun, "id" | "status" | "exitCode" | "durationMs" | "message" | "outputTruncated">;
+  ...PickProperties<TestRun, "id" | "status" | "exitCode" | "durationMs" | "cause" | "message" | "outputTruncated">;
 
   /** The test command. */
   command: string;

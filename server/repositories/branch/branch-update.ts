@@ -132,6 +132,7 @@ export class BranchUpdate {
     const exposed = isMerging ? files.conflicts.filter((path) => personal.has(path)) : [];
     const obstacles = [...exposed, ...(await workspace.obstacles(changes))];
     if (obstacles.length > 0) return { kind: "blocked", conflicts: obstacles };
+    await workspace.expectRoom(store, changes);
     const message = this.#situation.message ?? `Merge ${name} into ${before.branch ?? "HEAD"}\n`;
     const { head, rewritten } = isMerging ? { head: before.head, rewritten: "" } : await this.#commit(plan, message);
     const after = await storeState(store, await stateAfter(store, before, plan, files, head));

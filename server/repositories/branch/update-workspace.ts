@@ -3,11 +3,14 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { NewBranchUpdate } from "../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { safeMessage } from "../../core/security/error-message.ts";
+import { freeBytes, SPARE_BYTES } from "../../core/util/full-disk.ts";
 import { noRepository } from "../../sessions/changes/diffs.ts";
 import type { TreeChange } from "../../sessions/changes/tree-diff.ts";
 import { absentPaths, type Checkpoint } from "../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
 import { NO_HOOKS } from "../../sessions/git/git.ts";
+import { objectHeaders } from "../../sessions/git/read-objects.ts";
 import { openWorkTree } from "../../sessions/git/work-tree.ts";
 import { RepositoryRewinder } from "../../sessions/restoring/repository-rewinder.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
@@ -69,6 +72,18 @@ export class UpdateWorkspace {
     return new FolderFiles(this.#path, changes).obstacles(changes);
   }
 
+  /** Rejects changes that do not fit on the disk. Writing them would fail halfway, and so could restoring the files that they replace. */
+  async expectRoom({ git }: CheckpointStore, changes: readonly TreeChange[]): Promise<void> {
+    const free = await freeBytes(this.#path);
+    if (free > LIMITS.cloneBytes) return;
+    const written = await objectHeaders(
+      git,
+      changes.flatMap(({ after }) => after?.id ?? []),
+    );
+    if (free >= written.reduce((sum, { size }) => sum + size, SPARE_BYTES)) return;
+    throw new GatewayError("INVALID_STATE", "No space left on device for the files of the update, so it has changed nothing.");
+  }
+
   /** Gives the clone a branch as its own `git fetch` would, so that the agent needs no network for it. */
   async fetch(store: CheckpointStore, { name, remote, commit }: Tip, head: string): Promise<void> {
     const { session, membership } = this.#call;
@@ -93,8 +108,9 @@ export class UpdateWorkspace {
     const rewinder = new RepositoryRewinder({ storage, logger, checkpoints: git.checkpoints });
     const failure = await rewinder.replace(membership.tenantId, session, after, unrecorded);
     if (failure === null) return;
-    await rewinder.replace(membership.tenantId, session, before.id, unrecorded);
-    throw new GatewayError("INVALID_STATE", failure);
+    const isRestored = (await rewinder.replace(membership.tenantId, session, before.id, unrecorded).catch(String)) === null;
+    const warning = isRestored ? "" : "Files of the session may be missing or incomplete, so check its changes before you commit them. ";
+    throw new GatewayError("INVALID_STATE", safeMessage(warning + failure));
   }
 
   /**

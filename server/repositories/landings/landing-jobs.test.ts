@@ -10,7 +10,13 @@ function attempts(read: () => Promise<null>): () => Promise<unknown> {
   const define = (_name: string, run: (...args: unknown[]) => unknown) => run.bind(null, { runningRequests: 0, state: {} });
   const store = { read, isAt: async () => true, apply: async () => ({ phase: "stopped", step: 1, updatedAt: 0 }) };
   const job = stepJob(
-    stub({ store, logger: { info: vi.fn() }, sessions: { owners: { define } }, storage: { onEntries: () => vi.fn() }, now: () => 0 }),
+    stub({
+      store,
+      logger: { info: vi.fn() },
+      sessions: { owners: { define } },
+      storage: { onEntries: () => vi.fn(), layout: { files: "." } },
+      now: () => 0,
+    }),
   );
   const context = stub({ tenantId: "acme", job: { attempt: 1 }, signal: new AbortController().signal });
   return () => job.run({ landingId: "landing", sessionId: "session", step: 1, queue: "main" }, context);

@@ -3,6 +3,7 @@ import { untilAborted } from "../../../packages/async/timeout.ts";
 import { addJob } from "../../core/jobs/add-job.ts";
 import { type JobContext, type JobDefinition, LaterError } from "../../core/jobs/job.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { hasMetFullDisk } from "../../core/util/full-disk.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { lacksFiles } from "../../sessions/errors.ts";
 import { lastingFailure } from "../jobs/job-failure.ts";
@@ -108,7 +109,7 @@ function retryDelay({ phase, waiting, pushed, updatedAt }: StoredLanding, now: n
 }
 
 /** @throws the error, if the job has to run again */
-function eventFor(error: unknown, context: JobContext, parts: LandingParts): LandingEvent {
+async function eventFor(error: unknown, context: JobContext, parts: LandingParts): Promise<LandingEvent> {
   context.signal.throwIfAborted();
   const known = error instanceof GatewayError ? error : null;
   const details = known?.data.details ?? [];
@@ -120,5 +121,8 @@ function eventFor(error: unknown, context: JobContext, parts: LandingParts): Lan
     .filter(({ path }) => path === "/how" || path === "")
     .map(({ path, message }) => (path === "" ? message : `In the way: ${message}`));
   const reason = known?.code === "INSUFFICIENT_CREDITS" || known?.code === "BUDGET_EXCEEDED" ? "limit" : "blocked";
-  return { type: "held", reason, message: [lastingFailure(error, context, parts), ...lines.slice(-5)].join("\n") };
+  const message = [lastingFailure(error, context, parts), ...lines.slice(-5)].join("\n");
+  if (reason === "blocked" && (await hasMetFullDisk(parts.storage.layout.files, `${error}\n${message}`)))
+    return { type: "held", reason: "disk_full", message: `The gateway's disk is full. ${message}` };
+  return { type: "held", reason, message };
 }

@@ -192,6 +192,7 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
 
 function approve(landing: StoredLanding, approval: Approval): void {
   const { head, checkpoint, files } = approval;
+  landing.acceptsFlaky = head === landing.work.head && (landing.reason === "flaky" || landing.acceptsFlaky === true);
   Object.assign(landing, { approval, work: { head, checkpoint, files }, round: 0, earlierCost: costOf(landing.usage), failedChecks: [] });
   landing.cleared = head;
   landing.testedTree = undefined;

@@ -1,4 +1,4 @@
-import { writeFile } from "node:fs/promises";
+import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import type { ChangedFilePage, Session, SessionTestRun } from "../../../generated/gateway/types.ts";
@@ -84,7 +84,7 @@ test("the oldest work lands first, a repair blocks nobody, and stopped work stay
   await expect.poll(status, PATIENT).not.toBe("running");
 });
 
-test("each obstacle holds the landing with its reason, and a flaky test is only reported", async () => {
+test("each obstacle holds the landing with its reason, also a new test that is flaky", async () => {
   const { folder, gateway, ...api } = await startLanding();
   const id = await api.work(ADD_CALLER);
   const continued = async () => {
@@ -107,6 +107,8 @@ test("each obstacle holds the landing with its reason, and a flaky test is only 
     `git checkout -q .; ${USE_NEW_NAME}; echo '[ -e ${mark} ] || { touch ${mark}; false; }' > tests/flaky.sh`,
   );
   await sh(folder, "echo Mine > lib/invoice.sh");
+  expect(await continued()).toMatch(/^flaky: The tests failed, and then passed/);
+  await rm(mark);
   expect(await continued()).toMatch(/^blocked: The merge would overwrite .*lib\/invoice\.sh/s);
   expect(await api.latest(id)).toMatchObject({ repairs: 2, steps: expect.arrayContaining([expect.objectContaining({ kind: "flaky" })]) });
   await sh(folder, "git checkout -qb other");

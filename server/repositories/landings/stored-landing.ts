@@ -119,6 +119,8 @@ export interface StoredLanding extends Pick<Landing, "id" | "sessionId" | "repos
   /** The condition that the phase waits on, and the time since which it has not changed. */
   waiting?: { readonly key: string; readonly since: number } | undefined;
   candidate?: Candidate | undefined;
+  /** Whether a person has approved the work although one of its new tests is flaky. */
+  acceptsFlaky?: boolean;
   /** The tree whose tests have passed last. */
   testedTree?: string | undefined;
   repair?: (Repair & { readonly usageBefore: TurnUsage | undefined; hasRun?: true }) | undefined;

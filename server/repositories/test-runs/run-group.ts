@@ -4,6 +4,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { removeSessionFiles } from "../../core/storage/data-folder/remove-tree.ts";
 import { nullIfAbsent } from "../../core/util/files.ts";
+import { hasMetFullDisk } from "../../core/util/full-disk.ts";
 import { parsedJson } from "../../core/util/json.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { holdScratchFolders, scratchFolders, scratchSessionId } from "../../sessions/agent/scratch-sessions.ts";
@@ -15,6 +16,7 @@ import { existingMirror, sessionBase } from "../../sessions/git/session-base.ts"
 import { SetupOutput } from "../setup/setup-output.ts";
 import { readText } from "./checkpoint-diff.ts";
 import { combine } from "./combine.ts";
+import { DISK_FULL, unlessDiskFull } from "./run-trouble.ts";
 import { type RunServices, RunWorkspace } from "./run-workspace.ts";
 import { scriptsOf } from "./runner-settings.ts";
 import { singleFileCommand } from "./single-file.ts";
@@ -54,15 +56,22 @@ export class RunGroup {
     // Without a sandbox, a set-up can replace what an earlier one has installed outside of its workspace.
     await this.#trim(isIsolated ? MAX_IDLE : 0);
     const workspace = reused?.workspace ?? new RunWorkspace(this.#services, scratchSessionId(this.#name), request, store, checkpoint);
+    const disk = store.path;
     let isKept = false;
     try {
       const limited = AbortSignal.any([signal, AbortSignal.timeout(LIMITS.cloneTimeout)]);
       if (reused === null) await storeCommits();
       await (reused === null ? workspace.checkOut(limited) : workspace.reset(checkpoint, reused.changes, limited));
-      const result = (reused === null ? await setUp(workspace, request) : null) ?? (await runTests(workspace, { ...request, command }));
-      isKept = workspace.isReusable && !signal.aborted;
-      const message = [result.message ?? [], notes, workspace.notes].flat().join(" ");
-      return { ...result, ...(alone !== null && { isAlone: true }), ...(message !== "" && { message }) };
+      const ran = (reused === null ? await setUp(workspace, request, disk) : null) ?? (await runTests(workspace, { ...request, command }));
+      const message = [ran.message ?? [], notes, workspace.notes].flat().join(" ");
+      const result = await unlessDiskFull(disk, { ...ran, ...(alone !== null && { isAlone: true }), ...(message !== "" && { message }) });
+      // A set-up on a full disk may be incomplete.
+      isKept = workspace.isReusable && !signal.aborted && result.cause !== "disk_full";
+      return result;
+    } catch (error) {
+      // Git does not always give the reason why it cannot write a file.
+      if (await hasMetFullDisk(disk)) return { ...DISK_FULL, output: "" };
+      throw error;
     } finally {
       if (isKept) this.#idle.add(workspace);
       else await workspace.remove();
@@ -148,16 +157,25 @@ async function commandForAdded({ git }: CheckpointStore, { tree }: Checkpoint, r
 }
 
 /** Returns the result of the run if the set-up fails, else null. */
-async function setUp(workspace: RunWorkspace, { setupCommand: command, signal }: TestRunRequest): Promise<TestRunResult | null> {
+async function setUp(
+  workspace: RunWorkspace,
+  { setupCommand: command, signal }: TestRunRequest,
+  disk: string,
+): Promise<TestRunResult | null> {
   if (!command) return workspace.save(null, () => false, signal).then(() => null);
   const output = new SetupOutput();
   const { exitCode, message } = await workspace.setUp({ name: "set-up", command, timeLimitMs: LIMITS.setupTimeout, output, signal });
-  if (exitCode === 0) return null;
-  return {
-    status: "error",
-    message: message ?? `The set-up command failed with exit code ${exitCode}.`,
-    ...(await outputFields(workspace, output)),
-  };
+  const fields = await outputFields(workspace, output);
+  if (exitCode !== 0)
+    return {
+      status: "error",
+      cause: "setup_failed",
+      message: message ?? `The set-up command failed with exit code ${exitCode}.`,
+      ...fields,
+    };
+  // npm only warns about files that it could not write.
+  const result = await unlessDiskFull(disk, { status: "passed", ...fields });
+  return result.status === "passed" ? null : result;
 }
 
 async function runTests(workspace: RunWorkspace, { command, timeLimitMs, signal }: TestRunRequest): Promise<TestRunResult> {
@@ -171,12 +189,13 @@ async function runTests(workspace: RunWorkspace, { command, timeLimitMs, signal 
     signal,
   });
   const ran = { ...explained, durationMs: Math.round(performance.now() - startedAt), ...(await outputFields(workspace, output)) };
-  if (exitCode === null) return { ...ran, status: isLate ? "timed_out" : "error" };
+  if (exitCode === null) return isLate ? { ...ran, status: "timed_out" } : { ...ran, status: "error", cause: "not_run" };
   if (!NOT_STARTED.includes(exitCode)) return { ...ran, exitCode, status: exitCode === 0 ? "passed" : "failed" };
   return {
     ...ran,
     exitCode,
     status: "error",
+    cause: "not_run",
     message: "A program of the test command is missing or cannot run. A set-up command can install it.",
   };
 }

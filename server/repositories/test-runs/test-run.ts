@@ -1,3 +1,4 @@
+import type { TestRunCause } from "../../../generated/gateway/types.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 
 /** A checkpoint in the store of a session. */
@@ -38,6 +39,8 @@ export interface TestRunRequest {
 
 export interface TestRunResult {
   readonly status: "passed" | "failed" | "timed_out" | "error" | "cancelled";
+  /** Set if the status is `error`. */
+  readonly cause?: TestRunCause;
   /** Set if the command was narrowed to the added file. */
   readonly isAlone?: true;
   readonly exitCode?: number;

@@ -2,12 +2,14 @@ import { untilAborted } from "../../../packages/async/timeout.ts";
 import { AgentError } from "../../agents/runtime/agent-runtime.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { reportsFullDisk } from "../../core/util/full-disk.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { lacksFiles } from "../../sessions/errors.ts";
 import { GitError } from "../../sessions/git/git.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import { RunGroup } from "./run-group.ts";
+import { DISK_FULL } from "./run-trouble.ts";
 import type { RunServices } from "./run-workspace.ts";
 import type { TestRunRequest, TestRunResult } from "./test-run.ts";
 
@@ -110,7 +112,7 @@ export class TestRunner {
     if (isolation?.sharesNetwork === false) return group.run(request, true);
     const catalogue = await this.#services.catalogues.of(tenantId, agentType);
     if (isolation === undefined && !this.#isDevelopment && !catalogue.runsCommands(agentType)) {
-      return { status: "error", message: NEEDS_SANDBOX, output: "" };
+      return { status: "error", cause: "not_run", message: NEEDS_SANDBOX, output: "" };
     }
     // On the machine's network, the runs of a repository take turns, because its tests may listen on fixed ports.
     const [turn, done] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
@@ -126,10 +128,12 @@ export class TestRunner {
   #failure(error: unknown, signal: AbortSignal): TestRunResult {
     // The caller repeats the run.
     if (lacksFiles(error)) return { status: "cancelled", output: "" };
+    if (reportsFullDisk(String(error))) return { ...DISK_FULL, output: "" };
     const isExplained = error instanceof GitError || error instanceof GatewayError || error instanceof AgentError;
     if (!isExplained && !signal.aborted) this.#services.logger.warn({ error }, "preparing a test run failed");
     return {
       status: "error",
+      cause: "not_run",
       message: isExplained ? error.message : "The run could not be prepared. The gateway's log has the reason.",
       output: "",
     };

@@ -1,5 +1,6 @@
 import { withoutFileMentions } from "../../../agents/runtime/file-mentions.ts";
 import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
+import { hasMetFullDisk } from "../../../core/util/full-disk.ts";
 import { DAILY_LIMIT_REACHED, type JobTurnResult, runJobTurn } from "../../../sessions/api/background/job-turn.ts";
 import { costOf } from "../../../sessions/api/background/turn-outcome.ts";
 import { isAncestor, treeOf } from "../../../sessions/git/store-queries.ts";
@@ -19,6 +20,7 @@ export async function repair(step: Step): Promise<LandingEvent | null> {
   // The turn of a stopped landing has a cost too.
   await parts.store.apply({ tenantId: key.tenantId, landingId: key.landingId }, { type: "spent", usage });
   if (!(await parts.store.isAt(key))) return null;
+  await expectSpace(step, "The repair may have left files missing or incomplete, so check its changes before you approve them.");
   if (state !== "completed") {
     const lacksCredits = end?.type === "turn_error" && ["INSUFFICIENT_CREDITS", "BUDGET_EXCEEDED"].includes(end.code);
     const reason = lacksCredits || error === DAILY_LIMIT_REACHED || costOf(usage) >= costLimit(landing) ? "limit" : "repair_failed";
@@ -53,6 +55,7 @@ async function runTurn(step: Step): Promise<JobTurnResult> {
     requester: landing.approval.requester,
     id: `${landing.id}.${key.step}`,
     prompt: async (isRepeated) => {
+      await expectSpace(step, "Free some space, and approve again.");
       const paragraphs = [await updateBranch(step, isRepeated), withoutFileMentions(landing.repair?.prompt ?? ""), RULES];
       return { text: paragraphs.filter(Boolean).join("\n\n"), writtenBy: "gateway" };
     },
@@ -64,6 +67,11 @@ async function runTurn(step: Step): Promise<JobTurnResult> {
     onWaiting: (isAsking) => parts.store.apply(key, { type: "repair_paused", message: waitReason(isAsking) }),
     signal,
   }).finally(() => session.runningRequests++);
+}
+
+/** An agent that cannot write a file may leave it out, and still report success. */
+async function expectSpace({ parts }: Step, advice: string): Promise<void> {
+  if (await hasMetFullDisk(parts.storage.layout.files)) throw new Hold("disk_full", `The gateway's disk is full. ${advice}`);
 }
 
 /** See `JobTurn.countToday`. It also counts after the landing has been stopped. */

@@ -1,61 +1,71 @@
 import { fenced } from "../../../core/util/escaping.ts";
-import { withoutEscapes } from "../../../core/util/text.ts";
-import { abbreviatedPaths } from "../../git-commands.ts";
-import type { TestRunResult } from "../../test-runs/test-run.ts";
+import { CheckpointDiff } from "../../test-runs/checkpoint-diff.ts";
 import { withTestRuns } from "../../test-runs/test-worker.ts";
-import { MAX_OUTPUT_LENGTH, withoutMiddle } from "../../test-runs/verdicts/feedback-prompt.ts";
-import { failedNames } from "../../test-runs/verdicts/verdict-tasks.ts";
-import type { LandingEvent, Note } from "../landing-machine.ts";
+import { judgeNewTests, showsTests } from "../../test-runs/verdicts/verdict-tasks.ts";
+import type { LandingEvent } from "../landing-machine.ts";
 import type { LandingParts } from "../landing-parts.ts";
 import { candidateOf, type StoredLanding } from "../stored-landing.ts";
+import { CandidateRuns, type Failure, type TestOutcome } from "./candidate-runs.ts";
+import { Hold } from "./step.ts";
 
-interface Failure {
-  /** End of a sentence, with the names of the failed tests or the reason why the run has no result. */
-  readonly detail: string;
-  readonly output: string;
-  /** Whether the test command has not started. */
-  readonly isError: boolean;
+interface TestStep {
+  readonly parts: LandingParts;
+  readonly tenantId: string;
+  readonly landing: StoredLanding;
+  readonly runs: CandidateRuns;
 }
 
 /** Tests the merge of the work with the base, on any worker. After a failure, tests the base alone. */
 export function testCandidate(parts: LandingParts, tenantId: string, landing: StoredLanding, signal: AbortSignal): Promise<LandingEvent> {
   const { id, step, sessionId, work, approval } = landing;
-  const { base, baseTree, tree } = candidateOf(landing);
   const request = { tenantId, sessionId, checkpoint: work.checkpoint, settings: approval.tests, group: `${id}.${step}`, signal };
-  const notes: Note[] = [];
-  return withTestRuns(parts, request, async (run): Promise<LandingEvent> => {
-    /** Repeats a failed run once. Returns null if one of the two has passed. */
-    const test = async (summary: string, code: string) => {
-      const first = await failureOf(tenantId, await run(code, code));
-      if (first === null) return null;
-      const second = await failureOf(tenantId, await run(code, code));
-      const { detail, output } = second ?? first;
-      const text = (second === null ? "Tests failed once, and passed when they were repeated" : summary) + detail;
-      notes.push({ kind: second === null ? "flaky" : "failed", text, output });
-      return second && { ...second, text };
-    };
-    const own = await test(`Tests failed together with ${base.name}`, tree);
-    if (own !== null) {
-      const ofBase = await test(`The tests of ${base.name} fail without this work`, baseTree);
-      if (ofBase !== null) return { type: "held", reason: ofBase.isError ? "blocked" : "base_fails", message: ofBase.text, notes };
-      return { type: "needs_repair", repair: { summary: own.text, prompt: failurePrompt(landing, own) }, notes };
-    }
-    return {
-      type: "tests_passed",
-      notes: [...notes, { kind: "passed", text: `The tests passed on top of ${base.name} at ${base.commit.slice(0, 10)}.` }],
-    };
+  return withTestRuns(parts, request, async (run) => {
+    const runs = new CandidateRuns(tenantId, run);
+    const event = await testMerge({ parts, tenantId, landing, runs }).catch((error: unknown): LandingEvent => {
+      if (!(error instanceof Hold)) throw error;
+      return { type: "held", reason: error.reason, message: error.message };
+    });
+    return { ...event, notes: runs.notes };
   });
 }
 
-async function failureOf(tenantId: string, run: TestRunResult): Promise<Failure | null> {
-  if (run.status === "passed") return null;
-  const names = run.status === "failed" ? await failedNames(tenantId, run) : [];
-  const reason = run.status === "failed" ? "" : (run.message ?? "");
-  return {
-    detail: names.length > 0 ? `: ${abbreviatedPaths(names.map((name) => `"${name}"`))}.` : `. ${reason}`.trimEnd(),
-    output: withoutMiddle(withoutEscapes(run.output), MAX_OUTPUT_LENGTH),
-    isError: run.status === "error",
-  };
+/** @throws Hold */
+async function testMerge(step: TestStep): Promise<LandingEvent> {
+  const { landing, runs } = step;
+  const { base, baseTree, tree } = candidateOf(landing);
+  const own = await runs.test(`Tests failed together with ${base.name}`, tree);
+  if (own.failure !== undefined) {
+    const ofBase = await runs.test(`The tests of ${base.name} fail without this work`, baseTree);
+    if (ofBase.failure !== undefined) throw new Hold("base_fails", ofBase.failure.text);
+    return { type: "needs_repair", repair: { summary: own.failure.text, prompt: failurePrompt(landing, own.failure) } };
+  }
+  await expectSteadyNewTests(step, own);
+  await expectTestsAfterRepair(step, own);
+  runs.notes.push({ kind: "passed", text: `The tests passed on top of ${base.name} at ${base.commit.slice(0, 10)}.` });
+  return { type: "tests_passed" };
+}
+
+/** A flaky test of the base is not the fault of the work. A new one would disturb all later landings. */
+async function expectSteadyNewTests({ parts, tenantId, landing }: TestStep, { flaky }: TestOutcome): Promise<void> {
+  if (flaky === undefined || landing.acceptsFlaky) return;
+  const { baseTree, tree } = candidateOf(landing);
+  const side = (checkpoint: string) => ({ sessionId: landing.sessionId, checkpoint });
+  const files = await CheckpointDiff.read(parts.storage.files.sessions, tenantId, [side(baseTree), side(tree)], async (diff) =>
+    diff.contents(await diff.files()),
+  );
+  const found = await judgeNewTests(tenantId, { output: flaky.run.output, files, testPaths: landing.approval.tests.paths ?? undefined });
+  if (found === "named") throw new Hold("flaky", `A new test of this work is flaky. These tests failed, and then passed${flaky.detail}`);
+  if (found === "possible")
+    throw new Hold("flaky", "The tests failed, and then passed. This work adds tests, and the output does not show which one is flaky.");
+}
+
+/** The output of an unknown runner never shows a test, so only a comparison reveals that the tests no longer run. */
+async function expectTestsAfterRepair({ tenantId, landing, runs }: TestStep, { run }: TestOutcome): Promise<void> {
+  if (landing.round === 0 || (await showsTests(tenantId, run))) return;
+  for (const before of [landing.approval.files, candidateOf(landing).baseTree]) {
+    if (await showsTests(tenantId, await runs.once(before)))
+      throw new Hold("no_tests", "After the repair, the test command succeeds without running a test. Before it, tests ran.");
+  }
 }
 
 function failurePrompt({ base, approval }: StoredLanding, { detail, output }: Failure): string {

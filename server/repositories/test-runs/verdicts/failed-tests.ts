@@ -67,6 +67,18 @@ export function failedTests(output: string): FailedTest[] {
   return tests.filter(({ lines }) => !lines.includes("failureType: 'subtestsFailed'"));
 }
 
+/** Whether the name that a runner reports, with its groups and parameters, contains the name of a declared test. */
+export function hasName(reported: string, declared: string): boolean {
+  const wordsOf = (name: string) => ` ${name.replace(/[\s.:/[\]]+/g, " ")} `;
+  return wordsOf(reported).includes(wordsOf(declared));
+}
+
+/** Whether two paths can mean one file. A runner may print the path of a compiled file, or one that is relative to a package. */
+export function isSameStem(one: string, other: string): boolean {
+  const stemOf = (file: string) => file.slice(file.lastIndexOf("/") + 1, file.lastIndexOf("."));
+  return stemOf(one) === stemOf(other);
+}
+
 /** Returns the files of the project that a report names. */
 export function filesIn(lines: readonly string[]): string[] {
   const words = lines.flatMap((line) => (QUOTED.test(line) ? [] : line.split(/[\s"'():]+/)));

@@ -1,9 +1,10 @@
 /* Finds the result of one test file, by the names of its tests, or else by comparing the suite with and without it. Pure. */
 import type { FindingRun } from "../../../../generated/gateway/types.ts";
 import { excerpt, shortened, withoutEscapes } from "../../../core/util/text.ts";
-import { type FailedTest, failedTests, filesIn, isAssertion, originOf, outputLines, QUOTED } from "./failed-tests.ts";
+import { type FailedTest, failedTests, filesIn, hasName, isAssertion, isSameStem, originOf, outputLines, QUOTED } from "./failed-tests.ts";
 import { codeLines, subtract } from "./file-change.ts";
 import { type MissingReference, messageOf, referencesIn, THROWN } from "./run-failures.ts";
+import { COUNTS, total } from "./test-counts.ts";
 import { testOutline } from "./test-outline.ts";
 import { testPathMatcher } from "./test-paths.ts";
 
@@ -38,13 +39,6 @@ export const OUTPUT_LENGTH = 6000;
 const CONTEXT_LINES = 3;
 const MAX_NAME_LENGTH = 100;
 
-/** Numbers in the summaries of Node.js, TAP, Jest, Vitest, Mocha, AVA, pytest, unittest, Cargo, Maven and RSpec. Go has a line for each. */
-const COUNTS = {
-  passed: /^(?:ℹ )?pass +(\d+)$|\b(\d+) (?:tests? )?pass(?:ed|ing)\b|^Ran (\d+) tests? in|Tests run: (\d+)|^(\d+) examples?,|^ok {2}\t/g,
-  failed: /^(?:ℹ )?fail +(\d+)$|\b(\d+) (?:tests? )?fail(?:ed|ing|ures?)\b|[(,] ?(?:failures=|errors=|Failures: |Errors: )(\d+)|^--- FAIL/g,
-  skipped:
-    /^(?:ℹ )?(?:skipped|todo) (\d+)$|\b(\d+) (?:tests? )?(?:skipped|pending|ignored|xfailed)\b|(?:skipped=|Skipped: )(\d+)|^--- SKIP/g,
-};
 /** Reports of a file that cannot be parsed, compiled, imported or set up. */
 const NOT_LOADED =
   /ERROR (?:collecting|at setup)|Failed to import test module|Test suite failed to run|Failed Suites \d|Exception during run|Uncaught exception in|\[(?:build|setup) failed\]|could not compile|COMPILATION ERROR|\berror TS\d|\d: (?:\S+: )?[Ss]yntax error|error occurred while loading/;
@@ -116,14 +110,11 @@ export function judgeAddedTest(test: AddedTest): AddedTestResult {
 function failuresByOwner({ path, testPaths, isAlone, withTest, withoutTest }: AddedTest, names: readonly string[]) {
   const isTest = testPathMatcher(testPaths);
   const earlier = new Set(failedTests(withoutTest.output).map(({ name }) => name));
-  const stemOf = (file: string) => file.slice(file.lastIndexOf("/") + 1, file.lastIndexOf("."));
-  const wordsOf = (name: string) => ` ${name.replace(/[\s.:/[\]]+/g, " ")} `;
   return Object.groupBy(failedTests(withTest.output), ({ name, lines }: FailedTest) => {
     const files = filesIn(lines).filter((file) => file === path || isTest(file));
     if (files.includes(path)) return "own";
-    // A runner may print the path of a compiled file, or one that is relative to a package.
-    const isElsewhere = files.length > 0 && !files.some((file) => stemOf(file) === stemOf(path));
-    const isDeclared = names.some((declared) => wordsOf(name).includes(wordsOf(declared)));
+    const isElsewhere = files.length > 0 && !files.some((file) => isSameStem(file, path));
+    const isDeclared = names.some((declared) => hasName(name, declared));
     if (!isElsewhere && (isDeclared || (isAlone && name === ""))) return earlier.has(name) ? "unknown" : "own";
     return earlier.has(name) || (isElsewhere && !isDeclared) ? "other" : "unknown";
   });
@@ -161,11 +152,6 @@ function lackOf(lines: readonly string[], source: string): Omit<AddedTestResult,
 /** Times, positions and counts differ between runs. */
 function withoutNumbers(line: string): string {
   return line.replace(/\d[\d.]*/g, "0");
-}
-
-function total(lines: readonly string[], pattern: RegExp): number {
-  const matches = lines.flatMap((line) => (QUOTED.test(line) ? [] : [...line.matchAll(pattern)]));
-  return matches.reduce((sum, match) => sum + Number(match.slice(1).find(Boolean) ?? 1), 0);
 }
 
 /** Returns a missing name that the test itself has. One that only the tested code uses is a fault of that code. */

@@ -4,6 +4,7 @@ import { TaskLimitError } from "../../../core/threads/task-protocol.ts";
 import type { FeedbackFailure } from "./feedback-prompt.ts";
 import type { FileChange } from "./file-change.ts";
 import type { FailedRun } from "./missing-names.ts";
+import type { newTestFailure, RunOfWork } from "./new-test-failures.ts";
 import type { AddedTest, AddedTestResult } from "./test-outcome.ts";
 
 /** Work that runs in threads, because it takes seconds for large files and outputs. */
@@ -11,6 +12,8 @@ export interface VerdictTasks {
   testChanges: { request: readonly FileChange[]; result: TestChange[] };
   missingNames: { request: FailedRun; result: string[] };
   failedNames: { request: string; result: string[] };
+  hasRunTests: { request: string; result: boolean };
+  newTestFailure: { request: RunOfWork; result: ReturnType<typeof newTestFailure> };
   judgeAddedTest: { request: AddedTest; result: AddedTestResult };
   feedbackPrompt: { request: { command: string; failures: readonly FeedbackFailure[] }; result: string };
 }
@@ -39,6 +42,16 @@ export async function judgeFailure(
 /** Returns the names of the failed tests of a run; none if the runner is unknown, or the output is incomplete. */
 export async function failedNames(tenantId: string, run: Pick<FailedRun, "output"> & Pick<TestRun, "outputTruncated">): Promise<string[]> {
   return run.outputTruncated ? [] : POOL.run(tenantId, "failedNames", run.output);
+}
+
+/** Runs `hasRunTests`. */
+export function showsTests(tenantId: string, { output }: Pick<FailedRun, "output">): Promise<boolean> {
+  return POOL.run(tenantId, "hasRunTests", output);
+}
+
+/** Runs `newTestFailure`. */
+export async function judgeNewTests(tenantId: string, run: RunOfWork): Promise<ReturnType<typeof newTestFailure>> {
+  return (await POOL.run(tenantId, "newTestFailure", run).catch(nullIfTooLarge)) ?? "possible";
 }
 
 /** Runs `judgeAddedTest`. */

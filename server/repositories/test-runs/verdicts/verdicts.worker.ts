@@ -2,7 +2,9 @@ import { serveTasks } from "../../../core/threads/serve-tasks.ts";
 import { failedTests } from "./failed-tests.ts";
 import { feedbackPrompt } from "./feedback-prompt.ts";
 import { missingNames } from "./missing-names.ts";
+import { newTestFailure } from "./new-test-failures.ts";
 import { testChanges } from "./test-changes.ts";
+import { hasRunTests } from "./test-counts.ts";
 import { judgeAddedTest } from "./test-outcome.ts";
 import type { VerdictTasks } from "./verdict-tasks.ts";
 
@@ -10,6 +12,8 @@ serveTasks<VerdictTasks>({
   missingNames,
   judgeAddedTest,
   testChanges,
+  newTestFailure,
+  hasRunTests,
   failedNames: (output) => failedTests(output).map(({ name }) => name),
   feedbackPrompt: ({ command, failures }) => feedbackPrompt(command, failures),
 });

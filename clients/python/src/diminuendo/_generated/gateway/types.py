@@ -655,6 +655,11 @@ HoldReason: TypeAlias = Literal[
     "repair_failed",
     "changed",
     "base_fails",
+    "disk_full",
+    "setup_failed",
+    "not_run",
+    "no_tests",
+    "flaky",
     "limit",
     "checks",
     "blocked",
@@ -666,6 +671,11 @@ HoldReason: TypeAlias = Literal[
 - `repair_failed`: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
 - `changed`: code has changed for a comment, or somebody else has pushed or edited files.
 - `base_fails`: the base fails without the work.
+- `disk_full`: the gateway's disk was full during a step.
+- `setup_failed`: the set-up command has failed twice, so the tests have not run.
+- `not_run`: the test command could not start, lacks a program, or was killed.
+- `no_tests`: after a repair, the test command succeeds without running a test, although it ran some before.
+- `flaky`: a test that the work adds has failed, and then passed. Approving the same files accepts that.
 - `limit`: the rounds or credits are used up.
 - `checks`: checks are missing or cancelled for 10 minutes, or make no progress for 6 hours.
 - `blocked`: something else prevents the next step, such as a permission or a rule of the server. It is also the reason if the server
@@ -3924,6 +3934,17 @@ TestRunId: TypeAlias = str
 ComparisonSide: TypeAlias = str
 """Files in a comparison: `base` for those before the task, or the session ID of an attempt."""
 
+TestRunCause: TypeAlias = Literal[
+    "disk_full",
+    "setup_failed",
+    "not_run",
+]
+"""Reason why a test run has neither passed nor failed.
+- `disk_full`: the gateway's disk was full.
+- `setup_failed`: the set-up command has failed.
+- `not_run`: the test command could not start, lacks a program, or was killed.
+"""
+
 
 class TestRun(TypedDict):
     """One run of the test command, on one combination of code and tests.
@@ -3949,6 +3970,8 @@ class TestRun(TypedDict):
     """Exit code of the command. Absent if it did not exit by itself."""
     durationMs: NotRequired[Count]
     """Duration of the command in milliseconds."""
+    cause: NotRequired[TestRunCause]
+    """Present if the status is `error` because the machine or the set-up has kept the tests from giving a result."""
     message: NotRequired[ErrorMessage]
     """Reason why the run has no result."""
     output: str
@@ -10793,6 +10816,8 @@ class SessionTestRun(TypedDict):
     """Exit code of the command. Absent if it did not exit by itself."""
     durationMs: NotRequired[Count]
     """Duration of the command in milliseconds."""
+    cause: NotRequired[TestRunCause]
+    """Present if the status is `error` because the machine or the set-up has kept the tests from giving a result."""
     message: NotRequired[ErrorMessage]
     """Reason why the run has no result."""
     outputTruncated: NotRequired[bool]

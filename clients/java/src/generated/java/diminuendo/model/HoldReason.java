@@ -11,6 +11,11 @@ package diminuendo.model;
  * <li>{@code repair_failed}: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
  * <li>{@code changed}: code has changed for a comment, or somebody else has pushed or edited files.
  * <li>{@code base_fails}: the base fails without the work.
+ * <li>{@code disk_full}: the gateway's disk was full during a step.
+ * <li>{@code setup_failed}: the set-up command has failed twice, so the tests have not run.
+ * <li>{@code not_run}: the test command could not start, lacks a program, or was killed.
+ * <li>{@code no_tests}: after a repair, the test command succeeds without running a test, although it ran some before.
+ * <li>{@code flaky}: a test that the work adds has failed, and then passed. Approving the same files accepts that.
  * <li>{@code limit}: the rounds or credits are used up.
  * <li>{@code checks}: checks are missing or cancelled for 10 minutes, or make no progress for 6 hours.
  * <li>{@code blocked}: something else prevents the next step, such as a permission or a rule of the server. It is also the reason if the server is unreachable for 6 hours, or if a required review is missing for 7 days.
@@ -23,6 +28,11 @@ public final class HoldReason {
   public static final String REPAIR_FAILED = "repair_failed";
   public static final String CHANGED = "changed";
   public static final String BASE_FAILS = "base_fails";
+  public static final String DISK_FULL = "disk_full";
+  public static final String SETUP_FAILED = "setup_failed";
+  public static final String NOT_RUN = "not_run";
+  public static final String NO_TESTS = "no_tests";
+  public static final String FLAKY = "flaky";
   public static final String LIMIT = "limit";
   public static final String CHECKS = "checks";
   public static final String BLOCKED = "blocked";

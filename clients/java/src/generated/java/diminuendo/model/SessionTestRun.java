@@ -18,6 +18,7 @@ import java.time.Instant;
  * </ul> See {@link TestRunStatus}.
  * @param exitCode Exit code of the command. Absent if it did not exit by itself. Optional.
  * @param durationMs Duration of the command in milliseconds. Optional.
+ * @param cause Present if the status is {@code error} because the machine or the set-up has kept the tests from giving a result. See {@link TestRunCause}. Optional.
  * @param message Reason why the run has no result. Optional.
  * @param outputTruncated True if the command wrote more than {@code output} contains. Absent otherwise. Optional.
  * @param command The test command.
@@ -31,6 +32,7 @@ public record SessionTestRun(
     String status,
     Long exitCode,
     Long durationMs,
+    String cause,
     String message,
     Boolean outputTruncated,
     String command,
@@ -45,6 +47,7 @@ public record SessionTestRun(
     private String status;
     private Long exitCode;
     private Long durationMs;
+    private String cause;
     private String message;
     private Boolean outputTruncated;
     private String command;
@@ -73,6 +76,8 @@ public record SessionTestRun(
     public Builder exitCode(long value) { this.exitCode = value; return this; }
     /** Duration of the command in milliseconds. Optional. */
     public Builder durationMs(long value) { this.durationMs = value; return this; }
+    /** Present if the status is {@code error} because the machine or the set-up has kept the tests from giving a result. See {@link TestRunCause}. Optional. */
+    public Builder cause(String value) { this.cause = value; return this; }
     /** Reason why the run has no result. Optional. */
     public Builder message(String value) { this.message = value; return this; }
     /** True if the command wrote more than {@code output} contains. Absent otherwise. Optional. */
@@ -88,6 +93,6 @@ public record SessionTestRun(
     /** Time at which the run was requested. */
     public Builder createdAt(Instant value) { this.createdAt = value; return this; }
 
-    public SessionTestRun build() { return new SessionTestRun(id, status, exitCode, durationMs, message, outputTruncated, command, output, tree, isOutdated, createdAt); }
+    public SessionTestRun build() { return new SessionTestRun(id, status, exitCode, durationMs, cause, message, outputTruncated, command, output, tree, isOutdated, createdAt); }
   }
 }

@@ -28,6 +28,7 @@ import java.util.List;
  * @param missingNames Names that the tests use and the code does not have. Optional.
  * @param exitCode Exit code of the command. Absent if it did not exit by itself. Optional.
  * @param durationMs Duration of the command in milliseconds. Optional.
+ * @param cause Present if the status is {@code error} because the machine or the set-up has kept the tests from giving a result. See {@link TestRunCause}. Optional.
  * @param message Reason why the run has no result. Optional.
  * @param output Output of the command. Within a comparison, at most its last 2,000 characters; in a list of comparisons, empty.
  * @param outputTruncated True if the command wrote more than {@code output} contains. Absent otherwise. Optional.
@@ -40,6 +41,7 @@ public record TestRun(
     List<String> missingNames,
     Long exitCode,
     Long durationMs,
+    String cause,
     String message,
     String output,
     Boolean outputTruncated) {
@@ -53,6 +55,7 @@ public record TestRun(
     private List<String> missingNames;
     private Long exitCode;
     private Long durationMs;
+    private String cause;
     private String message;
     private String output;
     private Boolean outputTruncated;
@@ -83,6 +86,8 @@ public record TestRun(
     public Builder exitCode(long value) { this.exitCode = value; return this; }
     /** Duration of the command in milliseconds. Optional. */
     public Builder durationMs(long value) { this.durationMs = value; return this; }
+    /** Present if the status is {@code error} because the machine or the set-up has kept the tests from giving a result. See {@link TestRunCause}. Optional. */
+    public Builder cause(String value) { this.cause = value; return this; }
     /** Reason why the run has no result. Optional. */
     public Builder message(String value) { this.message = value; return this; }
     /** Output of the command. Within a comparison, at most its last 2,000 characters; in a list of comparisons, empty. */
@@ -90,6 +95,6 @@ public record TestRun(
     /** True if the command wrote more than {@code output} contains. Absent otherwise. Optional. */
     public Builder outputTruncated(boolean value) { this.outputTruncated = value; return this; }
 
-    public TestRun build() { return new TestRun(id, of, status, passed, missingNames, exitCode, durationMs, message, output, outputTruncated); }
+    public TestRun build() { return new TestRun(id, of, status, passed, missingNames, exitCode, durationMs, cause, message, output, outputTruncated); }
   }
 }
