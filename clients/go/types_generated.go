@@ -409,6 +409,7 @@ const (
 //
 //   - `queued`: it waits for older landings of the same repository and base.
 //   - `testing`: the gateway merges the work with the base, and tests the result.
+//   - `reviewing`: it waits for a review of its session. It does not block other landings meanwhile.
 //   - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
 //   - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
 //   - `merging`: the gateway writes the base, or the server's merge queue has the pull request.
@@ -422,6 +423,7 @@ type LandingState = string
 const (
 	LandingStateQueued    = "queued"
 	LandingStateTesting   = "testing"
+	LandingStateReviewing = "reviewing"
 	LandingStateRepairing = "repairing"
 	LandingStateChecking  = "checking"
 	LandingStateMerging   = "merging"
@@ -436,6 +438,7 @@ const (
 //   - `unread`: a repair has new code, which neither the approved work nor the base explains, and which nobody has read.
 //   - `tests_changed`: a repair has removed or skipped tests, passes only without the approved tests, or has changed tests that cannot be run.
 //   - `protected_files`: a repair has changed hooks, CI files, or files that select the tests.
+//   - `findings`: a review has findings that the agent cannot be asked to repair. `findings` of the landing lists them.
 //   - `repair_failed`: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
 //   - `changed`: code has changed for a comment, or somebody else has pushed or edited files.
 //   - `base_fails`: the base fails without the work.
@@ -454,6 +457,7 @@ const (
 	HoldReasonUnread         = "unread"
 	HoldReasonTestsChanged   = "tests_changed"
 	HoldReasonProtectedFiles = "protected_files"
+	HoldReasonFindings       = "findings"
 	HoldReasonRepairFailed   = "repair_failed"
 	HoldReasonChanged        = "changed"
 	HoldReasonBaseFails      = "base_fails"
@@ -2145,6 +2149,7 @@ type LandingStatus struct {
 	//
 	//   - `queued`: it waits for older landings of the same repository and base.
 	//   - `testing`: the gateway merges the work with the base, and tests the result.
+	//   - `reviewing`: it waits for a review of its session. It does not block other landings meanwhile.
 	//   - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
 	//   - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
 	//   - `merging`: the gateway writes the base, or the server's merge queue has the pull request.
@@ -7318,6 +7323,7 @@ type Landing struct {
 	//
 	//   - `queued`: it waits for older landings of the same repository and base.
 	//   - `testing`: the gateway merges the work with the base, and tests the result.
+	//   - `reviewing`: it waits for a review of its session. It does not block other landings meanwhile.
 	//   - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
 	//   - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
 	//   - `merging`: the gateway writes the base, or the server's merge queue has the pull request.
@@ -7356,6 +7362,8 @@ type Landing struct {
 	Repaired *LandingRepaired `json:"repaired,omitzero"`
 	// Present while its repairs have new code that nobody has read. A diff or patch of the session between the two trees shows only that.
 	Unread *LandingUnread `json:"unread,omitzero"`
+	// The findings of the session's reviews that concern it, without dismissed ones. Absent if there are none.
+	Findings []LandingFinding `json:"findings,omitzero"`
 	// Page of its pull request.
 	PullRequestURL *string `json:"pullRequestUrl,omitzero"`
 	// Number of all its repairs.
@@ -7388,6 +7396,27 @@ type LandingUnread struct {
 	To string `json:"to"`
 	// Tree of the working files that have this code, for the approval. If the session has other files, somebody has edited them since.
 	Tree string `json:"tree"`
+}
+
+// LandingFinding: A finding of a review, and its effect on a landing.
+type LandingFinding struct {
+	// ID of a review, assigned by the gateway.
+	ReviewID string `json:"reviewId"`
+	// Number of a finding within its review.
+	Number int64 `json:"number"`
+	// File that the claim is about, relative to the repository.
+	Path string `json:"path"`
+	// Line in the reviewed version of the file. Absent for the whole file.
+	Line *int64 `json:"line,omitzero"`
+	// `high`: wrong results, lost data or a vulnerability in ordinary use. `medium`: a fault in rare cases. `low`: style and clarity.
+	Severity string `json:"severity"`
+	// The fault and the case in which it occurs, in one to three sentences.
+	Claim string `json:"claim"`
+	//   - `listed`: it is unchecked and about approved work, so it blocks nothing.
+	//   - `pending`: it is reproduced, and its test still has to run on the merge.
+	//   - `fixed`: its test no longer fails on the merge.
+	//   - `blocking`: it keeps the work from landing. Approving the held landing dismisses it.
+	Effect string `json:"effect"`
 }
 
 // LandingStep: An entry in the history of a landing.

@@ -1,4 +1,4 @@
-import type { Landing, LandingState, LandingStatus } from "#sdk";
+import type { Landing, LandingFinding, LandingState, LandingStatus } from "#sdk";
 import { addDecimals } from "#sdk/view/decimals";
 import { usageCost } from "./cost-text.ts";
 import { counted } from "./counted.ts";
@@ -14,12 +14,21 @@ export function landingStep({ state, round, maxRounds }: LandingStatus): string 
 }
 
 /** Returns the sentences beside the step: its reason or warning, the repairs, and a flaky test. May be empty. Pure. */
-export function landingDetail({ state, message, repairs, steps }: Landing): string {
+export function landingDetail({ state, message, repairs, steps, findings = [] }: Landing): string {
   const last = (wanted: string) => steps.findLast(({ kind }) => kind === wanted)?.text;
   const cause = message === undefined ? last("repair") : undefined;
   const repaired = repairs > 0 && state !== "repairing" && `${counted(repairs, "repair")}${cause === undefined ? "." : `: ${cause}`}`;
   const detail = [message, repaired, last("flaky")].filter(Boolean).join(" ");
-  return (detail || (state === "landed" || state === "ready" ? (last("passed") ?? "") : "")).replace(/\s+/g, " ");
+  const result = detail || (state === "landed" || state === "ready" ? (last("passed") ?? "") : "");
+  const unchecked = findings.filter(({ effect }) => effect === "listed").length;
+  return `${result} ${unchecked === 0 ? "" : `${counted(unchecked, "finding is", "findings are")} unchecked.`}`.replace(/\s+/g, " ").trim();
+}
+
+const EFFECTS = { listed: "unchecked", pending: "reproduced", fixed: "fixed", blocking: "blocks the landing" };
+
+/** Words a finding that concerns a landing. Pure. */
+export function landingFinding({ path, line, effect, claim }: LandingFinding): string {
+  return `${path}${line === undefined ? "" : `:${line}`} (${EFFECTS[effect] ?? effect}): ${claim}`;
 }
 
 /** Says how many landings have landed, were repaired and wait, and what their repairs have cost. Pure. */
@@ -32,7 +41,7 @@ export function landingSummary(landings: readonly Landing[]): string {
     `${having("landed").length} of ${landings.length} landed${repaired > 0 ? `, ${repaired} after repairs` : ""}.`,
     sentence(having("ready"), "is ready to merge", "are ready to merge"),
     sentence(having("held"), "is held", "are held"),
-    sentence(having("queued", "testing", "repairing", "checking", "merging"), "is in progress", "are in progress"),
+    sentence(having("queued", "testing", "reviewing", "repairing", "checking", "merging"), "is in progress", "are in progress"),
     sentence(having("stopped"), "was stopped", "were stopped"),
     cost && `Repairs cost ${cost}.`,
   ]

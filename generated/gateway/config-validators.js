@@ -81,8 +81,6 @@ const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
 
 const schema_3ee2a09774ee = {"type":"string","enum":["stdio","http","sse"]};
 
-const schema_3f82bd4ebeb2 = {"type":"string","enum":["unread","tests_changed","protected_files","repair_failed","changed","base_fails","disk_full","setup_failed","not_run","no_tests","flaky","limit","checks","blocked"]};
-
 const schema_5696378187a1 = {"type":"string","enum":["INVALID_JSON","INVALID_MESSAGE","INVALID_REQUEST","METHOD_NOT_FOUND","REQUEST_CANCELLED","MESSAGE_TOO_LARGE","UNAUTHENTICATED","AUTH_FAILED","AUTH_TIMEOUT","AUTH_RATE_LIMITED","FORBIDDEN","STEP_UP_REQUIRED","RATE_LIMITED","PROTOCOL_VERSION_MISMATCH","SESSION_NOT_FOUND","SESSION_ARCHIVED","INVALID_STATE","TURN_IN_PROGRESS","NO_ACTIVE_TURN","QUESTION_NOT_FOUND","FILE_NOT_FOUND","ITERATION_NOT_FOUND","PATH_OUTSIDE_WORKSPACE","FILE_TOO_LARGE","RANGE_NOT_SATISFIABLE","QUOTA_EXCEEDED","UNSUPPORTED_MEDIA_TYPE","OBJECTS_UNAVAILABLE","QUEUE_FULL","TURN_NOT_QUEUED","TURN_STOPPED","TURN_TIMED_OUT","OUTPUT_INVALID","AGENT_NOT_FOUND","AGENT_UNAVAILABLE","AGENT_FAILED","UPSTREAM_TIMEOUT","GATEWAY_RESTARTED","INSUFFICIENT_CREDITS","BUDGET_EXCEEDED","ROOM_NOT_FOUND","ROOM_EXISTS","ROOM_FULL","JOIN_DENIED","EVENT_NOT_ALLOWED","VALIDATION_FAILED","MEMBER_NOT_FOUND","LAST_OWNER","TENANT_SUSPENDED","TENANT_ARCHIVED","NOT_FOUND","CONFLICT","VERSION_CONFLICT","PRECONDITION_FAILED","INTEGRATION_NOT_CONNECTED","INTEGRATION_REFUSED","INTEGRATION_UNAVAILABLE","CONFIG_UNAVAILABLE","COMPACTED","SLOW_CONSUMER","SHUTTING_DOWN","OWNER_UNAVAILABLE","OUTCOME_UNKNOWN","INTERNAL"]};
 
 const schema_7fd352cde3b9 = {"type":"object","properties":{"findings":{"type":"array","items":{"type":"object","properties":{"path":{"type":"string","minLength":1,"maxLength":1000},"line":{"type":"integer","minimum":1,"maximum":2147483647},"severity":{"type":"string","enum":["high","medium","low"]},"claim":{"type":"string","minLength":1,"maxLength":2000},"testPath":{"type":"string","minLength":1,"maxLength":1000}},"required":["path","severity","claim"]},"maxItems":20}},"required":["findings"]};
@@ -104,6 +102,8 @@ const schema_b56c8e2457bd = {"type":"object","properties":{"runtime":{"type":"st
 const schema_c8a92a794c5b = {"type":"object","required":["runtime"],"properties":{"runtime":{"enum":["demo","acp","ensemble","podium"]}},"discriminator":{"propertyName":"runtime"},"oneOf":[{"$ref":"spec://protocol/#/$defs/DemoAgent"},{"$ref":"spec://protocol/#/$defs/AcpAgent"},{"$ref":"spec://protocol/#/$defs/EnsembleAgent"},{"$ref":"spec://protocol/#/$defs/PodiumAgent"}]};
 
 const schema_cf79766e88d7 = {"type":"object","properties":{"kind":{"type":"string","enum":["agent","gateway","other"]},"code":{"type":"string"},"message":{"type":"string"},"isSafe":{"type":"boolean"},"data":{"type":"object","additionalProperties":true}},"required":["kind","code","message"]};
+
+const schema_d17797f88a15 = {"type":"string","enum":["unread","tests_changed","protected_files","findings","repair_failed","changed","base_fails","disk_full","setup_failed","not_run","no_tests","flaky","limit","checks","blocked"]};
 
 const schema_d557c4e0fc15 = {"type":"string","enum":["pause","dailyLimit","overload"]};
 
@@ -5340,8 +5340,8 @@ if(typeof data2 !== "string"){
 validate_type_LandingEntry.errors = [{instancePath:instancePath+"/reason",schemaPath:"spec://protocol/#/$defs/HoldReason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((((((data2 === "unread") || (data2 === "tests_changed")) || (data2 === "protected_files")) || (data2 === "repair_failed")) || (data2 === "changed")) || (data2 === "base_fails")) || (data2 === "disk_full")) || (data2 === "setup_failed")) || (data2 === "not_run")) || (data2 === "no_tests")) || (data2 === "flaky")) || (data2 === "limit")) || (data2 === "checks")) || (data2 === "blocked"))){
-validate_type_LandingEntry.errors = [{instancePath:instancePath+"/reason",schemaPath:"spec://protocol/#/$defs/HoldReason/enum",keyword:"enum",params:{allowedValues: schema_3f82bd4ebeb2.enum},message:"must be equal to one of the allowed values"}];
+if(!(((((((((((((((data2 === "unread") || (data2 === "tests_changed")) || (data2 === "protected_files")) || (data2 === "findings")) || (data2 === "repair_failed")) || (data2 === "changed")) || (data2 === "base_fails")) || (data2 === "disk_full")) || (data2 === "setup_failed")) || (data2 === "not_run")) || (data2 === "no_tests")) || (data2 === "flaky")) || (data2 === "limit")) || (data2 === "checks")) || (data2 === "blocked"))){
+validate_type_LandingEntry.errors = [{instancePath:instancePath+"/reason",schemaPath:"spec://protocol/#/$defs/HoldReason/enum",keyword:"enum",params:{allowedValues: schema_d17797f88a15.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs7 === errors;

@@ -205,6 +205,7 @@ import type {
   JournalPage,
   KeyRotation,
   Landing,
+  LandingFinding,
   LandingPage,
   LandingStatus,
   LandingStep,
@@ -1135,6 +1136,7 @@ export function serializeLanding(value: Landing): string {
   if (value.commit !== undefined) json += ",\"commit\":" + JSON.stringify(value.commit);
   if (value.repaired !== undefined) json += ",\"repaired\":" + writeLandingRepaired(value.repaired);
   if (value.unread !== undefined) json += ",\"unread\":" + writeLandingUnread(value.unread);
+  if (value.findings !== undefined) json += ",\"findings\":" + `[${value.findings.map(serializeLandingFinding).join(",")}]`;
   if (value.pullRequestUrl !== undefined) json += ",\"pullRequestUrl\":" + JSON.stringify(value.pullRequestUrl);
   if (value.usage !== undefined) json += ",\"usage\":" + serializeTurnUsage(value.usage);
   return json + "}";
@@ -2335,6 +2337,12 @@ export function serializeFinding(value: Finding): string {
 export function serializeLandingStep(value: LandingStep): string {
   let json = "{\"at\":\"" + value.at + "\",\"kind\":\"" + value.kind + "\",\"text\":" + JSON.stringify(value.text);
   if (value.output !== undefined) json += ",\"output\":" + JSON.stringify(value.output);
+  return json + "}";
+}
+
+export function serializeLandingFinding(value: LandingFinding): string {
+  let json = "{\"reviewId\":\"" + value.reviewId + "\",\"number\":" + jsonNumber(value.number) + ",\"path\":" + JSON.stringify(value.path) + ",\"severity\":\"" + value.severity + "\",\"claim\":" + JSON.stringify(value.claim) + ",\"effect\":\"" + value.effect + "\"";
+  if (value.line !== undefined) json += ",\"line\":" + jsonNumber(value.line);
   return json + "}";
 }
 

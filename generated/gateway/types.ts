@@ -5085,6 +5085,7 @@ export interface HistoryToolCall {
  * - `unread`: a repair has new code, which neither the approved work nor the base explains, and which nobody has read.
  * - `tests_changed`: a repair has removed or skipped tests, passes only without the approved tests, or has changed tests that cannot be run.
  * - `protected_files`: a repair has changed hooks, CI files, or files that select the tests.
+ * - `findings`: a review has findings that the agent cannot be asked to repair. `findings` of the landing lists them.
  * - `repair_failed`: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
  * - `changed`: code has changed for a comment, or somebody else has pushed or edited files.
  * - `base_fails`: the base fails without the work.
@@ -5098,7 +5099,7 @@ export interface HistoryToolCall {
  * - `blocked`: something else prevents the next step, such as a permission or a rule of the server. It is also the reason if the server
  * is unreachable for 6 hours, or if a required review is missing for 7 days.
  */
-export type HoldReason = "unread" | "tests_changed" | "protected_files" | "repair_failed" | "changed" | "base_fails" | "disk_full" | "setup_failed" | "not_run" | "no_tests" | "flaky" | "limit" | "checks" | "blocked";
+export type HoldReason = "unread" | "tests_changed" | "protected_files" | "findings" | "repair_failed" | "changed" | "base_fails" | "disk_full" | "setup_failed" | "not_run" | "no_tests" | "flaky" | "limit" | "checks" | "blocked";
 
 /** Something that acts in a member's name. */
 export interface Holding {
@@ -6642,6 +6643,8 @@ export interface Landing {
     /** Tree of the working files that have this code, for the approval. If the session has other files, somebody has edited them since. */
     tree: GitObjectId;
   };
+  /** The findings of the session's reviews that concern it, without dismissed ones. Absent if there are none. */
+  findings?: LandingFinding[];
   /** Page of its pull request. */
   pullRequestUrl?: string;
   /** Number of all its repairs. */
@@ -6673,6 +6676,27 @@ export interface LandingEntry {
   reason?: HoldReason;
 }
 
+/** A finding of a review, and its effect on a landing. */
+export interface LandingFinding {
+  reviewId: ReviewId;
+  number: FindingNumber;
+  /** File that the claim is about, relative to the repository. */
+  path: string;
+  /** Line in the reviewed version of the file. Absent for the whole file. */
+  line?: number;
+  /** `high`: wrong results, lost data or a vulnerability in ordinary use. `medium`: a fault in rare cases. `low`: style and clarity. */
+  severity: "high" | "medium" | "low";
+  /** The fault and the case in which it occurs, in one to three sentences. */
+  claim: string;
+  /**
+   * - `listed`: it is unchecked and about approved work, so it blocks nothing.
+   * - `pending`: it is reproduced, and its test still has to run on the merge.
+   * - `fixed`: its test no longer fails on the merge.
+   * - `blocking`: it keeps the work from landing. Approving the held landing dismisses it.
+   */
+  effect: "listed" | "pending" | "fixed" | "blocking";
+}
+
 /** ID of a landing, assigned by the gateway. */
 export type LandingId = string;
 
@@ -6688,6 +6712,7 @@ export interface LandingPage {
  * State of a landing. The last three are final.
  * - `queued`: it waits for older landings of the same repository and base.
  * - `testing`: the gateway merges the work with the base, and tests the result.
+ * - `reviewing`: it waits for a review of its session. It does not block other landings meanwhile.
  * - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
  * - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
  * - `merging`: the gateway writes the base, or the server's merge queue has the pull request.
@@ -6696,7 +6721,7 @@ export interface LandingPage {
  * - `ready`: the checks of the pull request have passed, and `stopBeforeMerge` leaves it open.
  * - `stopped`: it has ended without a merge.
  */
-export type LandingState = "queued" | "testing" | "repairing" | "checking" | "merging" | "held" | "landed" | "ready" | "stopped";
+export type LandingState = "queued" | "testing" | "reviewing" | "repairing" | "checking" | "merging" | "held" | "landed" | "ready" | "stopped";
 
 /** The progress of a landing. */
 export interface LandingStatus {

@@ -172,7 +172,7 @@ export async function createModules(core: Core, port: number, connections: () =>
   const turnCalls = turnCallsModule(contextOf("turnCalls"), { sessions, people });
   const automationCosts = dailyCosts(core);
   const reviews = reviewsModule(contextOf("reviews"), { sessions, people, repositories, testRuns, turnCalls, automationCosts });
-  const landings = landingsModule(contextOf("landings"), { sessions, people, repositories, testRuns, automationCosts });
+  const landings = landingsModule(contextOf("landings"), { sessions, people, repositories, testRuns, reviews, automationCosts });
   const automations = automationsModule(contextOf("automations"), { sessions, people, settings, repositories, reviews, landings });
   const rooms = roomsModule(contextOf("rooms"), {
     sessions,

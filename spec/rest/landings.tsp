@@ -24,6 +24,7 @@ union LandingWay {
  * State of a landing. The last three are final.
  * - `queued`: it waits for older landings of the same repository and base.
  * - `testing`: the gateway merges the work with the base, and tests the result.
+ * - `reviewing`: it waits for a review of its session. It does not block other landings meanwhile.
  * - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
  * - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
  * - `merging`: the gateway writes the base, or the server's merge queue has the pull request.
@@ -35,6 +36,7 @@ union LandingWay {
 union LandingState {
   "queued",
   "testing",
+  "reviewing",
   "repairing",
   "checking",
   "merging",
@@ -49,6 +51,7 @@ union LandingState {
  * - `unread`: a repair has new code, which neither the approved work nor the base explains, and which nobody has read.
  * - `tests_changed`: a repair has removed or skipped tests, passes only without the approved tests, or has changed tests that cannot be run.
  * - `protected_files`: a repair has changed hooks, CI files, or files that select the tests.
+ * - `findings`: a review has findings that the agent cannot be asked to repair. `findings` of the landing lists them.
  * - `repair_failed`: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
  * - `changed`: code has changed for a comment, or somebody else has pushed or edited files.
  * - `base_fails`: the base fails without the work.
@@ -66,6 +69,7 @@ union HoldReason {
   "unread",
   "tests_changed",
   "protected_files",
+  "findings",
   "repair_failed",
   "changed",
   "base_fails",
@@ -172,6 +176,21 @@ model LandingStep {
   output?: string;
 }
 
+/** A finding of a review, and its effect on a landing. */
+model LandingFinding {
+  reviewId: ReviewId;
+  number: FindingNumber;
+  ...Claim;
+
+  /**
+   * - `listed`: it is unchecked and about approved work, so it blocks nothing.
+   * - `pending`: it is reproduced, and its test still has to run on the merge.
+   * - `fixed`: its test no longer fails on the merge.
+   * - `blocking`: it keeps the work from landing. Approving the held landing dismisses it.
+   */
+  effect: "listed" | "pending" | "fixed" | "blocking";
+}
+
 /** Approved work on its way into the base. */
 model Landing {
   ...LandingStatus;
@@ -212,6 +231,9 @@ model Landing {
     /** Tree of the working files that have this code, for the approval. If the session has other files, somebody has edited them since. */
     tree: GitObjectId;
   };
+
+  /** The findings of the session's reviews that concern it, without dismissed ones. Absent if there are none. */
+  findings?: LandingFinding[];
 
   /** Page of its pull request. */
   pullRequestUrl?: string;
@@ -300,6 +322,8 @@ interface Landings {
    * Guidance during a repair and archiving stop it too. It waits through a usage limit. If the work builds on commits of a folder that are
    * not pushed, push those before you land at the server. Outside of development mode, the base has to be checked out in the folder.
    *
+   * It waits for a running review of the session. The test of each reproduced finding has to pass on the merge, unless it is dismissed.
+   *
    * If the base of a pull request has moved, the test command tests the new merge. Without a test command, or if the server demands it, the
    * branch is updated and the checks run again. If the server has a merge queue, that queue tests and merges the work.
    */
@@ -337,7 +361,8 @@ interface Landings {
 
   /**
    * Continues a held landing. The present files and their tests become the approved ones, and the limits of rounds and cost begin again.
-   * It requires the same permissions as a new landing. Fails with `INVALID_STATE` unless the landing is held.
+   * Its `blocking` findings are dismissed. It requires the same permissions as a new landing.
+   * Fails with `INVALID_STATE` unless the landing is held.
    */
   @post
   @route("/sessions/{sessionId}/landings/{landingId}/approve")

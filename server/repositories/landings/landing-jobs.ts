@@ -26,6 +26,8 @@ const TEMPORARY: readonly ErrorCode[] = ["INTEGRATION_UNAVAILABLE", "TURN_IN_PRO
 /** Bounds of the time between two attempts of a step that waits, in ms. */
 const MIN_DELAY_MS = 2000;
 const MAX_DELAY_MS = 300_000;
+/** A review is read from the gateway's own storage, so asking often is cheap. */
+const MAX_REVIEW_DELAY_MS = 10_000;
 
 export function stepJob(parts: LandingParts): JobDefinition<StepInput> {
   // An attempt can outlive the gateway that has asked for it. The next one has to see its result.
@@ -44,7 +46,10 @@ export function stepJob(parts: LandingParts): JobDefinition<StepInput> {
 export function testJob(parts: LandingParts): JobDefinition<StepInput> {
   const test = onTestWorker(parts, TEST_JOB, async (key: StepKey, signal) => {
     const landing = await parts.store.read(key);
-    return landing && (await import("./steps/test-candidate.ts")).testCandidate(parts, key.tenantId, landing, signal);
+    if (landing === null) return null;
+    const event = await (await import("./steps/test-candidate.ts")).testCandidate(parts, key.tenantId, landing, signal);
+    if (event.type !== "tests_passed" || !landing.findings?.some(({ effect }) => effect !== "listed")) return event;
+    return (await import("./steps/findings.ts")).testFindings(parts, key.tenantId, landing, event, signal);
   });
   const work: StepWork = (key, context) =>
     runWhile(
@@ -104,8 +109,9 @@ function stepHandlers(parts: LandingParts, work: StepWork): Pick<JobDefinition<S
 
 /** The delay grows with the time for which nothing has changed. */
 function retryDelay({ phase, waiting, pushed, updatedAt }: StoredLanding, now: number): number {
+  const most = phase === "await_review" ? MAX_REVIEW_DELAY_MS : MAX_DELAY_MS;
   const least = phase === "watch" || pushed?.usesQueue ? SETTLE_MS : MIN_DELAY_MS;
-  return Math.round(Math.min(Math.max((now - (waiting?.since ?? updatedAt)) / 5, least), MAX_DELAY_MS));
+  return Math.round(Math.min(Math.max((now - (waiting?.since ?? updatedAt)) / 5, least), most));
 }
 
 /** @throws the error, if the job has to run again */

@@ -1,5 +1,5 @@
 /* Decides the steps of a landing. Pure. */
-import type { HoldReason, LandingStep, TurnUsage } from "../../../generated/gateway/types.ts";
+import type { HoldReason, LandingFinding, LandingStep, TurnUsage } from "../../../generated/gateway/types.ts";
 import { toMicros } from "../../billing/credits.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { isoTime } from "../../core/util/text.ts";
@@ -20,10 +20,13 @@ import {
 export type Note = Omit<LandingStep, "at">;
 
 /** The result of a step, or the request of a person. */
-export type LandingEvent = { readonly notes?: readonly Note[] } & (
+export type LandingEvent = { readonly notes?: readonly Note[]; readonly findings?: readonly LandingFinding[] } & (
   | { readonly type: "approved"; readonly approval: Approval }
   | { readonly type: "admitted" }
   | { readonly type: "prepared"; readonly candidate: Candidate; readonly conflicts: readonly string[]; readonly areCommitted?: true }
+  | { readonly type: "review_running" }
+  | { readonly type: "review_ended" }
+  | { readonly type: "findings_read" }
   | { readonly type: "tests_passed" }
   | { readonly type: "needs_repair"; readonly repair: Repair }
   | { readonly type: "repair_paused"; readonly message: string | undefined }
@@ -49,13 +52,14 @@ export interface WaitLimit {
   readonly reason: HoldReason;
 }
 
-const WORKING: readonly Phase[] = ["prepare", "test", "repair", "push", "watch", "merge"];
+const WORKING: readonly Phase[] = ["await_review", "prepare", "test", "repair", "push", "watch", "merge"];
 
 /** The phases in which an event has an effect. Those that are not listed apply in all of `WORKING`. */
 const PHASES: Partial<Record<LandingEvent["type"], readonly Phase[]>> = {
   approved: ["held"],
   admitted: ["queue"],
   prepared: ["prepare"],
+  review_ended: ["await_review"],
   tests_passed: ["test"],
   needs_repair: ["test", "watch"],
   repair_paused: ["repair"],
@@ -103,6 +107,7 @@ export function advance(before: StoredLanding, event: LandingEvent, now: number)
   if (!(PHASES[event.type] ?? WORKING).includes(before.phase)) return before;
   const landing = { ...structuredClone(before), updatedAt: now };
   for (const each of event.notes ?? []) note(landing, each);
+  if (event.findings !== undefined) landing.findings = event.findings;
   apply(landing, event);
   return landing;
 }
@@ -126,6 +131,15 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
       if (event.conflicts.length > 0) resolveConflicts(landing, event);
       else if (event.candidate.unread === undefined) clearWork(landing);
       else proceed(landing);
+      break;
+    case "review_running":
+      enter(landing, "await_review", "A review of the session is running.");
+      break;
+    case "review_ended":
+      restart(landing);
+      break;
+    case "findings_read":
+      testFindingsFirst(landing);
       break;
     case "tests_passed":
       landing.testedTree = candidateOf(landing).tree;
@@ -197,6 +211,7 @@ function approve(landing: StoredLanding, approval: Approval): void {
   landing.cleared = head;
   landing.testedTree = undefined;
   landing.candidate = undefined;
+  landing.findings = undefined;
   changePushed(landing, { result: "outdated" });
   note(landing, { kind: "approved", text: `Commit ${head.slice(0, 10)} is approved.` });
   restart(landing);
@@ -244,6 +259,13 @@ function proceed(landing: StoredLanding): void {
   // Without a test command, only the checks can test a new merge.
   else if (!isPushed || (testedTree !== tree && pushed.tree !== tree)) enter(landing, "push");
   else enter(landing, pushed.result === "passed" ? "merge" : "watch");
+}
+
+/** A pass does not count while the test of a finding has not run. */
+function testFindingsFirst(landing: StoredLanding): void {
+  if (!landing.findings?.some(({ effect }) => effect === "pending")) return;
+  landing.testedTree = undefined;
+  if (landing.phase !== "prepare") restart(landing);
 }
 
 function resolveConflicts(landing: StoredLanding, { conflicts, areCommitted }: LandingEvent & { type: "prepared" }): void {

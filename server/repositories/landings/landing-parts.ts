@@ -5,6 +5,7 @@ import type { SessionCall } from "../../sessions/session-call.ts";
 import type { AutomationCosts } from "../jobs/automation-costs.ts";
 import type { JobParts } from "../jobs/job-parts.ts";
 import type { repositoriesModule } from "../repositories-module.ts";
+import type { Reviews } from "../reviews/reviews.ts";
 import type { TestRuns } from "../test-runs/test-runs-module.ts";
 import type { LandingStore } from "./landing-store.ts";
 import type { StoredLanding } from "./stored-landing.ts";
@@ -14,6 +15,7 @@ type DeliveryServices = ReturnType<typeof repositoriesModule>["delivery"];
 /** Services that the endpoints and jobs of landings share. */
 export interface LandingParts extends JobParts, TestRuns, DeliveryServices {
   readonly store: LandingStore;
+  readonly reviews: Reviews;
   readonly automationCosts: AutomationCosts;
 }
 

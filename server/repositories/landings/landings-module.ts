@@ -3,6 +3,7 @@ import type { People } from "../../identity/people/people-module.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
 import type { AutomationCosts } from "../jobs/automation-costs.ts";
 import type { repositoriesModule } from "../repositories-module.ts";
+import type { Reviews } from "../reviews/reviews.ts";
 import type { TestRuns } from "../test-runs/test-runs-module.ts";
 import { admitJob, announceJob, stepJob, testJob } from "./landing-jobs.ts";
 import type { LandingParts } from "./landing-parts.ts";
@@ -16,11 +17,12 @@ interface Needs {
   readonly people: People;
   readonly repositories: ReturnType<typeof repositoriesModule>;
   readonly testRuns: TestRuns;
+  readonly reviews: { readonly service: Reviews };
   readonly automationCosts: AutomationCosts;
 }
 
 /** Serves landings, which get approved work into its base, and the test runs by which people decide to approve. */
-export function landingsModule(context: ModuleContext, { sessions, people, repositories, testRuns, automationCosts }: Needs) {
+export function landingsModule(context: ModuleContext, { sessions, people, repositories, testRuns, reviews, automationCosts }: Needs) {
   const [{ members, apiKeys }, store] = [people, new LandingStore(context)];
   const parts: LandingParts = {
     ...context,
@@ -29,6 +31,7 @@ export function landingsModule(context: ModuleContext, { sessions, people, repos
     members,
     apiKeys,
     store,
+    reviews: reviews.service,
     automationCosts,
     runner: testRuns.runner,
   };

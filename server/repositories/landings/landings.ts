@@ -69,6 +69,9 @@ export class Landings {
       const before = await this.find(call, landingId);
       if (before.phase !== "held") throw notHeld();
       const approval = await this.#approvalOf(call, before, tree, before.approval.head);
+      // The next step reads the findings, so they are dismissed first.
+      const shown = before.findings?.filter(({ effect }) => effect === "blocking") ?? [];
+      if (shown.length > 0) await this.#parts.reviews.dismiss(call, shown);
       const key = { tenantId: call.membership.tenantId, landingId, step: before.step };
       const after = await this.#parts.store.apply(key, { type: "approved", approval }, cause);
       if (after === null) throw notHeld();

@@ -2,6 +2,7 @@ import type { LandingsCreateInput } from "../../../generated/gateway/operations.
 import type {
   HoldReason,
   Landing,
+  LandingFinding,
   LandingState,
   LandingStatus,
   LandingStep,
@@ -24,6 +25,7 @@ const FOR_PULL_REQUESTS = ["stopBeforeMerge", "allowNoChecks", "bots", "title", 
 /** The state that clients see in each phase. */
 const STATES = {
   queue: "queued",
+  await_review: "reviewing",
   prepare: "testing",
   test: "testing",
   repair: "repairing",
@@ -124,6 +126,7 @@ export interface StoredLanding extends Pick<Landing, "id" | "sessionId" | "repos
   /** The tree whose tests have passed last. */
   testedTree?: string | undefined;
   repair?: (Repair & { readonly usageBefore: TurnUsage | undefined; hasRun?: true }) | undefined;
+  findings?: readonly LandingFinding[] | undefined;
   pushed?: PushedCommit | undefined;
   pullRequestUrl?: string;
   /** Checks that were sent to the agent since the approval. They must pass, so that it cannot make them disappear. */
@@ -191,6 +194,7 @@ export function presentLanding(landing: StoredLanding): Landing {
     ...omitUndefined({ commit, pullRequestUrl, usage }),
     ...(phase === "landed" && candidate?.approvedTree && { repaired: { from: candidate.approvedTree, to: candidate.tree } }),
     ...(unread && { unread: { from: unread.from, to: unread.to, tree: landing.work.files } }),
+    ...(landing.findings?.length && { findings: [...landing.findings] }),
     approvedCheckpoint: approval.checkpoint,
     approvedBy: approval.requester.userId,
     steps: [...landing.steps],

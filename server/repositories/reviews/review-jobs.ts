@@ -15,7 +15,17 @@ import { onTestWorker } from "../test-runs/test-worker.ts";
 import { ANNOUNCE_JOB, ASK_JOB, FIX_JOB, type StepInput, TEST_JOB } from "./review-store.ts";
 import { fixPrompt } from "./review-texts.ts";
 import type { ReviewParts } from "./reviews.ts";
-import { confirm, interrupt, needsReviewer, presentReview, type ReviewKey, reproduced, type StoredReview, spend } from "./stored-review.ts";
+import {
+  confirm,
+  interrupt,
+  isInfluenced,
+  needsReviewer,
+  presentReview,
+  type ReviewKey,
+  reproduced,
+  type StoredReview,
+  spend,
+} from "./stored-review.ts";
 
 type Step = ReviewKey & StepInput;
 type ArchiveReviewer = (step: Step, signal: AbortSignal) => Promise<void>;
@@ -180,7 +190,7 @@ async function checkAutomaticFix(
   review: StoredReview,
 ): Promise<void> {
   // The findings would become a prompt in the name of the author's creator, whose accounts it may have.
-  if (review.isDirectedByOthers && !review.requester.isAutomatic) {
+  if (isInfluenced(review)) {
     throw new GatewayError("INVALID_STATE", "The findings were not sent, because somebody else has directed the reviewer.");
   }
   if (author.record.landing !== null && !hasEnded(author.record.landing.state)) {

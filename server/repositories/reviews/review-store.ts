@@ -4,10 +4,10 @@ import { addJob } from "../../core/jobs/add-job.ts";
 import type { JobType } from "../../core/jobs/job.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { retryOnConflict } from "../../core/request/resource.ts";
-import { BY_GATEWAY, eventEntry } from "../../core/storage/journal-entry.ts";
+import { type Actor, BY_GATEWAY, eventEntry, journalEntry } from "../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
-import { type Allowance, ENDED_STATES, needsReviewer, type ReviewKey, type StoredReview } from "./stored-review.ts";
+import { type Allowance, ENDED_STATES, needsReviewer, numbersOf, type ReviewKey, type StoredReview } from "./stored-review.ts";
 
 export interface StepInput extends Pick<StoredReview, "sessionId" | "step"> {
   readonly reviewId: string;
@@ -40,6 +40,8 @@ const JOBS: Partial<Record<ReviewState, JobType<StepInput>>> = {
 };
 /** Number of reviews that a prompt or the description of a pull request considers. */
 const RECENT_REVIEWS = 20;
+
+export type ReviewChange = `review.${"sent" | "changed" | "retested" | "stopped"}`;
 
 /** Returns further statements of the transaction that stores a review. */
 export type AlsoStore = (changed: StoredReview) => readonly Statement[];
@@ -78,6 +80,13 @@ export class ReviewStore {
 
   async hasRunning(tenantId: string, sessionId: string): Promise<boolean> {
     return (await this.runningState(tenantId, sessionId)) !== null;
+  }
+
+  /** Whether a review of a session is running, or is about to start by itself. */
+  async isDue(tenantId: string, sessionId: string): Promise<boolean> {
+    // @reads jobs: an automatic review exists only as a job until it has read the work.
+    const sql = "SELECT 1 FROM jobs WHERE lane = ? AND type = ? AND ended_at IS NULL";
+    return (await this.#query(tenantId, sql, [`reviews/${sessionId}`, AUTOMATIC_JOB])).length > 0 || this.hasRunning(tenantId, sessionId);
   }
 
   /** Returns the state of the review that is running for a session; null if none is. */
@@ -129,6 +138,15 @@ export function aboutReview({ id, sessionId }: StoredReview) {
   return { subject: `sessions/${sessionId}`, data: { reviewId: id } };
 }
 
+/** Returns the journal entry of a change that a person has made. */
+export function changeEntry(actor: Actor, type: ReviewChange, before: StoredReview, after: StoredReview): Statement {
+  const audited = ({ state, findings }: StoredReview) => ({
+    state,
+    dismissed: numbersOf(findings.filter(({ isDismissed }) => isDismissed)),
+  });
+  return journalEntry(actor, { type, ...aboutReview(after), before: audited(before), after: audited(after) });
+}
+
 function valuesOf(review: StoredReview): SqlValue[] {
   return [review.reviewerSessionId ?? null, review.state, review.step, review.version, JSON.stringify(review), review.id];
 }
@@ -144,6 +162,6 @@ function consequences(before: StoredReview | null, after: StoredReview): Stateme
     ...(state === "ready" || state === "failed" ? [eventEntry(BY_GATEWAY, { type: `review.${state}`, ...aboutReview(after) })] : []),
     ...announce,
     ...(type === undefined ? [] : addJob({ type, input: { ...input, reviewerId } })),
-    ...(isReviewedAgain ? addJob({ type: AUTOMATIC_JOB, input: { sessionId, userId, allowance } }) : []),
+    ...(isReviewedAgain ? addJob({ type: AUTOMATIC_JOB, input: { sessionId, userId, allowance }, lane: `reviews/${sessionId}` }) : []),
   ];
 }

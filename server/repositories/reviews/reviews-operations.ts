@@ -3,13 +3,12 @@ import { hashVersion } from "../../core/request/etag.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { pageNewestFirst } from "../../core/request/paging.ts";
 import { created, found, versioned } from "../../core/request/resource.ts";
-import { journalEntry } from "../../core/storage/journal-entry.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { requesterOf } from "../../sessions/api/background/member-call.ts";
 import { noRepository, reportingGitErrors } from "../../sessions/changes/diffs.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { checkCredits } from "../jobs/turn-credits.ts";
-import { aboutReview } from "./review-store.ts";
+import { changeEntry, type ReviewChange } from "./review-store.ts";
 import { fixPrompt } from "./review-texts.ts";
 import type { ReviewParts, Reviews } from "./reviews.ts";
 import {
@@ -115,16 +114,11 @@ export class ReviewsOperations implements rest.ReviewsOperations<SessionCall> {
     return found(review?.sessionId === session.record.id ? review : null, "review");
   }
 
-  async #change(
-    call: SessionCall,
-    before: StoredReview,
-    type: `review.${"sent" | "changed" | "retested" | "stopped"}`,
-    edit: (review: StoredReview) => void,
-  ) {
+  async #change(call: SessionCall, before: StoredReview, type: ReviewChange, edit: (review: StoredReview) => void) {
     const present = await this.#reviews.presenter(call.session);
     const respond = (review: StoredReview) => ({ status: 200, body: present(review) }) as const;
     const changed = await this.#parts.store.change({ tenantId: call.membership.tenantId, reviewId: before.id }, edit, (after) => [
-      journalEntry(call.actor, { type, ...aboutReview(after), before: auditedState(before), after: auditedState(after) }),
+      changeEntry(call.actor, type, before, after),
       ...call.storeResponse(respond(after)),
     ]);
     return respond(found(changed, "review"));
@@ -137,8 +131,4 @@ function named({ findings }: StoredReview, numbers: readonly number[]): StoredFi
   if (unknown >= 0)
     throw invalidField(`/numbers/${unknown}`, "must be the number of a finding", `The review has no finding ${numbers[unknown]}.`);
   return findings.filter(({ number }) => numbers.includes(number));
-}
-
-function auditedState({ state, findings }: StoredReview) {
-  return { state, dismissed: numbersOf(findings.filter(({ isDismissed }) => isDismissed)) };
 }

@@ -28,9 +28,9 @@ import { checkCredits } from "../jobs/turn-credits.ts";
 import type { RepositoryStore } from "../remotes/repository-store.ts";
 import type { TestRuns } from "../test-runs/test-runs-module.ts";
 import { readTestSettings } from "../test-runs/test-settings.ts";
-import { type AlsoStore, aboutReview, type ReviewStore } from "./review-store.ts";
+import { type AlsoStore, aboutReview, changeEntry, type ReviewStore } from "./review-store.ts";
 import { descriptionSection, FIX_INTRODUCTION, reviewPrompt } from "./review-texts.ts";
-import { type Allowance, forgetRewound, interrupt, isRewound, presentReview, type StoredReview } from "./stored-review.ts";
+import { type Allowance, forgetRewound, interrupt, isRewound, presentReview, type ReviewKey, type StoredReview } from "./stored-review.ts";
 
 /** Services that the endpoints and jobs of reviews share. */
 export interface ReviewParts extends JobParts, TestRuns, Pick<ModuleContext, "config"> {
@@ -144,13 +144,44 @@ export class Reviews {
     };
   }
 
-  /** Returns the section with the findings of a session for the description of its pull request; empty if there are none. */
-  async describe({ session, membership }: SessionCall): Promise<string> {
+  read(key: ReviewKey): Promise<StoredReview | null> {
+    return this.#parts.store.read(key);
+  }
+
+  /** Whether a review of a session is running, or is starting. */
+  isDue({ log: { tenantId, id } }: SessionRuntime): Promise<boolean> {
+    return this.#starts.run(id, () => this.#parts.store.isDue(tenantId, id));
+  }
+
+  /** Lists all reviews of a session whose work was not rewound, newest first. */
+  async inForce(session: SessionRuntime): Promise<StoredReview[]> {
     const { store, sessions } = this.#parts;
-    const [stored, rewound] = await Promise.all([store.list(membership.tenantId, session.record.id), sessions.history.rewound(session)]);
+    const stored = await store.list(session.log.tenantId, session.record.id, undefined, Number.MAX_SAFE_INTEGER);
+    // Most sessions have no reviews, and finding the rewinds reads the whole log.
+    const rewound = stored.length === 0 ? [] : await sessions.history.rewound(session);
     const reviews = stored.filter(({ work }) => !isRewound(work.seq, rewound));
     for (const review of reviews) forgetRewound(review, rewound);
-    const findings = reviews
+    return reviews;
+  }
+
+  /** Dismisses findings of the caller's session. */
+  async dismiss(
+    { actor, membership: { tenantId } }: SessionCall,
+    findings: readonly { reviewId: string; number: number }[],
+  ): Promise<void> {
+    for (const [reviewId, named] of Map.groupBy(findings, (finding) => finding.reviewId)) {
+      let before: StoredReview;
+      const edit = (review: StoredReview) => {
+        before = structuredClone(review);
+        for (const finding of review.findings) if (named.some(({ number }) => number === finding.number)) finding.isDismissed = true;
+      };
+      await this.#parts.store.change({ tenantId, reviewId }, edit, (after) => [changeEntry(actor, "review.changed", before, after)]);
+    }
+  }
+
+  /** Returns the section with the findings of a session for the description of its pull request; empty if there are none. */
+  async describe({ session }: SessionCall): Promise<string> {
+    const findings = (await this.inForce(session))
       .reverse()
       .flatMap((review) => presentReview(review, false).findings.filter(({ proof }) => proof === "reproduced"));
     // Of a repeated finding, the newest state counts.

@@ -163,6 +163,11 @@ export function finishRepair(review: StoredReview, tests: ReadonlyMap<number, Te
   else finishTests(review);
 }
 
+/** Whether a person has started the review, and somebody else has directed its reviewer. */
+export function isInfluenced({ isDirectedByOthers, requester }: StoredReview): boolean {
+  return isDirectedByOthers === true && !requester.isAutomatic;
+}
+
 export function isRewound(seq: number | undefined, rewound: readonly LogRange[]): boolean {
   return seq !== undefined && rewound.some(({ afterSeq, untilSeq }) => seq > afterSeq && seq < untilSeq);
 }
@@ -191,7 +196,7 @@ export function presentReview(review: StoredReview, isOutdated: boolean): Review
   };
 }
 
-function presentFinding(review: StoredReview, finding: StoredFinding): Finding {
+export function presentFinding(review: StoredReview, finding: StoredFinding): Finding {
   const { number, path, line, severity, claim, test, onWork, onBase } = finding;
   const isPending = review.state === "testing" && review.due.includes(number);
   const proof = onWork ? PROOF_BY_OUTCOME[onWork.outcome] : isPending ? "pending" : "unchecked";

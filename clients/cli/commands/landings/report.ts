@@ -1,7 +1,7 @@
 import type { Landing, RestClient } from "#sdk";
 import { columns } from "../../../../packages/text-files/columns.ts";
 import { wrap } from "../../../../packages/text-files/wrap-text.ts";
-import { landingDetail, landingStep, landingSummary } from "../../../shared/landing.ts";
+import { landingDetail, landingFinding, landingStep, landingSummary } from "../../../shared/landing.ts";
 import type { Result } from "../../output.ts";
 import { shortId } from "../../session-reference.ts";
 import { harmless, marked, oneLine, utcSecond } from "../../style.ts";
@@ -33,13 +33,20 @@ export function landingsResult(landings: readonly Landing[]): Result {
   return { json: landings, text: `${table}\n\n${harmless(landingSummary(latest))}`, ...(footer !== "" && { footer }) };
 }
 
+function findingLines({ findings, state }: Landing): string[] {
+  if (findings === undefined) return [];
+  const lines = findings.map((finding) => `  ${harmless(landingFinding(finding)).replace(/\s+/g, " ")}`);
+  const isBlocked = state === "held" && findings.some(({ effect }) => effect === "blocking");
+  return ["", isBlocked ? "Findings (an approval dismisses those that block):" : "Findings:", ...lines];
+}
+
 /** Returns the steps of a landing, and the changes since its approval as a patch. */
 export async function landingResult(rest: RestClient, landing: Landing): Promise<Result> {
   const { sessionId, approvedCheckpoint: checkpoint, state } = landing;
   const steps = landing.steps.map(({ at, kind, text, output = "" }) =>
     `${utcSecond(at)}  ${kind.padEnd(8)}  ${text}\n${output}`.trimEnd().replaceAll("\n", "\n    "),
   );
-  const history = [...landingRows([landing]), "", ...steps.map(harmless)].join("\n");
+  const history = [...landingRows([landing]), "", ...steps.map(harmless), ...findingLines(landing)].join("\n");
   try {
     // After the merge, the scope `since` would count the repairs as changes of the base.
     if (state === "landed" && landing.repaired === undefined) return { json: landing, text: history };

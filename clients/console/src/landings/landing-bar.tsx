@@ -13,13 +13,14 @@ import { open, route } from "../page/router.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
+import { LandingFindings } from "./landing-findings.tsx";
 import { dismissed, shownFiles, useLanding } from "./landing-state.ts";
 
 /** The row of a session's header with the step of its landing, the reason, and the decisions. */
 export function LandingBar({ session, landing }: { session: Session; landing: LandingStatus }): JSX.Element | null {
   const { run, isBusy, problem } = useAction();
   const [showsSteps, setShowsSteps] = useState(false);
-  const { value: details } = useLanding(session, landing.state === "testing" || landing.state === "landed");
+  const { value: details } = useLanding(session, ["testing", "held", "ready", "landed"].includes(landing.state));
   if (dismissed.all.value.has(landing.id)) return null;
   const { state, message } = landing;
   const key = { sessionId: session.id, landingId: landing.id };
@@ -48,6 +49,7 @@ export function LandingBar({ session, landing }: { session: Session; landing: La
       <Button onClick={() => setShowsSteps(true)}>Steps</Button>
       {isOpenLanding(landing) && may("session:write") && <Button onClick={() => run(() => rest.landings.stop(key))}>Stop</Button>}
       {!isOpenLanding(landing) && <Button onClick={() => dismissed.set(landing.id, true)}>Dismiss</Button>}
+      {details?.findings && <LandingFindings landing={details} />}
       <Problem message={problem} />
       {showsSteps && <StepsDialog session={session} onClose={() => setShowsSteps(false)} />}
     </div>

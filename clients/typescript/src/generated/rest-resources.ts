@@ -4839,6 +4839,8 @@ export class LandingsRest {
    * Guidance during a repair and archiving stop it too. It waits through a usage limit. If the work builds on commits of a folder that are
    * not pushed, push those before you land at the server. Outside of development mode, the base has to be checked out in the folder.
    *
+   * It waits for a running review of the session. The test of each reproduced finding has to pass on the merge, unless it is dismissed.
+   *
    * If the base of a pull request has moved, the test command tests the new merge. Without a test command, or if the server demands it, the
    * branch is updated and the checks run again. If the server has a merge queue, that queue tests and merges the work.
    *
@@ -4868,7 +4870,8 @@ export class LandingsRest {
 
   /**
    * Continues a held landing. The present files and their tests become the approved ones, and the limits of rounds and cost begin again.
-   * It requires the same permissions as a new landing. Fails with `INVALID_STATE` unless the landing is held.
+   * Its `blocking` findings are dismissed. It requires the same permissions as a new landing.
+   * Fails with `INVALID_STATE` unless the landing is held.
    *
    * Requires `session:write` and `session:read`. `POST /api/v1/sessions/{sessionId}/landings/{landingId}/approve`.
    */

@@ -11,6 +11,7 @@ import type { LandingEvent } from "../landing-machine.ts";
 import type { LandingParts } from "../landing-parts.ts";
 import { LandingWorkspace } from "../landing-workspace.ts";
 import type { Phase } from "../stored-landing.ts";
+import { afterReviews, awaitReview } from "./findings.ts";
 import { mergeDirectly } from "./merge.ts";
 import { mergePullRequest } from "./merge-pull-request.ts";
 import { prepare } from "./prepare.ts";
@@ -19,11 +20,12 @@ import { repair } from "./repair.ts";
 import { expectUnchanged, Hold, type Step } from "./step.ts";
 
 const PHASES: Partial<Record<Phase, (step: Step) => Promise<LandingEvent | null>>> = {
-  prepare,
+  await_review: awaitReview,
+  prepare: afterReviews(prepare),
   repair,
   push,
   watch,
-  merge: (step) => (step.landing.way === "pull_request" ? mergePullRequest(step) : mergeDirectly(step)),
+  merge: afterReviews((step) => (step.landing.way === "pull_request" ? mergePullRequest(step) : mergeDirectly(step))),
   landed: (step) => archive(step).catch(orElse(null, "TURN_IN_PROGRESS")),
   stopped: stopRepair,
 };

@@ -14,10 +14,15 @@ export const RENAME = "sed -i s/fee/price/ lib/fee.sh tests/fee.sh";
 export const ADD_CALLER = `echo 'invoice() { fee; }' > lib/invoice.sh; echo '[ "$(invoice)" = 5 ]' > tests/invoice.sh`;
 export const USE_NEW_NAME = "sed -i s/fee/price/ lib/invoice.sh";
 
-/** `author` runs its prompt in a shell. For a repair, it runs the script that `work` has given it, which gets `$PROMPT`. */
+/**
+ * `author` runs its prompt in a shell. For a repair, it runs the script that `work` has given it, which gets `$PROMPT`.
+ *
+ * `reviewer` runs the repository's `review.sh`.
+ */
 export function landingAgents(fields: Partial<AcpAgent> = {}): Record<string, AcpAgent> {
   const SCRIPT = 'case $PROMPT in *"the gateway is landing it"*) sh .git/repair.sh;; *) eval "$PROMPT";; esac';
-  return { author: { ...SHELL_AGENT, ...fields, env: { SCRIPT, LOADS_SESSION: "1" } } };
+  const agent = (script: string) => ({ ...SHELL_AGENT, ...fields, env: { SCRIPT: script, LOADS_SESSION: "1" } });
+  return { author: agent(SCRIPT), reviewer: agent("sh review.sh") };
 }
 
 export function landingClient(gateway: { readonly url: string }, token?: string) {
@@ -55,8 +60,8 @@ export function landingClient(gateway: { readonly url: string }, token?: string)
 }
 
 /** Returns a client of a new gateway, which has a folder as its repository. @param settings of the repository */
-export async function startLanding(files: Record<string, string> = SHOP, settings: object = {}) {
-  const catalogue = new AgentCatalogue(landingAgents({ outlivesGateway: false }));
+export async function startLanding(files: Record<string, string> = SHOP, settings: object = {}, agents: Partial<AcpAgent> = {}) {
+  const catalogue = new AgentCatalogue(landingAgents({ outlivesGateway: false, ...agents }));
   const gateway = await startTestGateway({ catalogue, config: { repositoryRoots: [{ tenantId: null, path: tmpdir() }] } });
   const [api, folder] = [landingClient(gateway), await createRepository(files)];
   const { id: repositoryId } = await api.post("/repositories", {

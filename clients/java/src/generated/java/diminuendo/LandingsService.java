@@ -18,6 +18,7 @@ public final class LandingsService {
    * a test command that the repository lacks.
    * <p>Guidance during a repair and archiving stop it too. It waits through a usage limit. If the work builds on commits of a folder that are
    * not pushed, push those before you land at the server. Outside of development mode, the base has to be checked out in the folder.
+   * <p>It waits for a running review of the session. The test of each reproduced finding has to pass on the merge, unless it is dismissed.
    * <p>If the base of a pull request has moved, the test command tests the new merge. Without a test command, or if the server demands it, the
    * branch is updated and the checks run again. If the server has a merge queue, that queue tests and merges the work.
    * <p><code>POST /api/v1/sessions/{sessionId}/landings</code>. Requires {@code session:write} and {@code session:read}.
@@ -62,7 +63,8 @@ public final class LandingsService {
 
   /**
    * Continues a held landing. The present files and their tests become the approved ones, and the limits of rounds and cost begin again.
-   * It requires the same permissions as a new landing. Fails with {@code INVALID_STATE} unless the landing is held.
+   * Its {@code blocking} findings are dismissed. It requires the same permissions as a new landing.
+   * Fails with {@code INVALID_STATE} unless the landing is held.
    * <p><code>POST /api/v1/sessions/{sessionId}/landings/{landingId}/approve</code>. Requires {@code session:write} and {@code session:read}.
    */
   public Landing approve(String sessionId, String landingId, LandingApproval body, CallOption... options) {

@@ -6194,6 +6194,8 @@ class LandingsOperations:
         Guidance during a repair and archiving stop it too. It waits through a usage limit. If the work builds on commits of a folder that are
         not pushed, push those before you land at the server. Outside of development mode, the base has to be checked out in the folder.
 
+        It waits for a running review of the session. The test of each reproduced finding has to pass on the merge, unless it is dismissed.
+
         If the base of a pull request has moved, the test command tests the new merge. Without a test command, or if the server demands it, the
         branch is updated and the checks run again. If the server has a merge queue, that queue tests and merges the work.
 
@@ -6347,7 +6349,8 @@ class LandingsOperations:
         tree: Optional[GitObjectId] = None,
     ) -> Landing:
         """Continues a held landing. The present files and their tests become the approved ones, and the limits of rounds and cost begin again.
-        It requires the same permissions as a new landing. Fails with `INVALID_STATE` unless the landing is held.
+        Its `blocking` findings are dismissed. It requires the same permissions as a new landing.
+        Fails with `INVALID_STATE` unless the landing is held.
 
         `POST /api/v1/sessions/{sessionId}/landings/{landingId}/approve`. Requires `session:write` and `session:read`.
 

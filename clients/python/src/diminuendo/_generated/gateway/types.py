@@ -628,6 +628,7 @@ LandingId: TypeAlias = str
 LandingState: TypeAlias = Literal[
     "queued",
     "testing",
+    "reviewing",
     "repairing",
     "checking",
     "merging",
@@ -639,6 +640,7 @@ LandingState: TypeAlias = Literal[
 """State of a landing. The last three are final.
 - `queued`: it waits for older landings of the same repository and base.
 - `testing`: the gateway merges the work with the base, and tests the result.
+- `reviewing`: it waits for a review of its session. It does not block other landings meanwhile.
 - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
 - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
 - `merging`: the gateway writes the base, or the server's merge queue has the pull request.
@@ -652,6 +654,7 @@ HoldReason: TypeAlias = Literal[
     "unread",
     "tests_changed",
     "protected_files",
+    "findings",
     "repair_failed",
     "changed",
     "base_fails",
@@ -668,6 +671,7 @@ HoldReason: TypeAlias = Literal[
 - `unread`: a repair has new code, which neither the approved work nor the base explains, and which nobody has read.
 - `tests_changed`: a repair has removed or skipped tests, passes only without the approved tests, or has changed tests that cannot be run.
 - `protected_files`: a repair has changed hooks, CI files, or files that select the tests.
+- `findings`: a review has findings that the agent cannot be asked to repair. `findings` of the landing lists them.
 - `repair_failed`: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
 - `changed`: code has changed for a comment, or somebody else has pushed or edited files.
 - `base_fails`: the base fails without the work.
@@ -7582,6 +7586,27 @@ class KeyRotation(TypedDict):
     """Up to 100 of the unreadable secrets."""
 
 
+class LandingFinding(TypedDict):
+    """A finding of a review, and its effect on a landing."""
+
+    reviewId: ReviewId
+    number: FindingNumber
+    path: str
+    """File that the claim is about, relative to the repository."""
+    line: NotRequired[int]
+    """Line in the reviewed version of the file. Absent for the whole file."""
+    severity: Literal["high", "medium", "low"]
+    """`high`: wrong results, lost data or a vulnerability in ordinary use. `medium`: a fault in rare cases. `low`: style and clarity."""
+    claim: str
+    """The fault and the case in which it occurs, in one to three sentences."""
+    effect: Literal["listed", "pending", "fixed", "blocking"]
+    """- `listed`: it is unchecked and about approved work, so it blocks nothing.
+    - `pending`: it is reproduced, and its test still has to run on the merge.
+    - `fixed`: its test no longer fails on the merge.
+    - `blocking`: it keeps the work from landing. Approving the held landing dismisses it.
+    """
+
+
 class LandingStep(TypedDict):
     """An entry in the history of a landing."""
 
@@ -7623,6 +7648,8 @@ class Landing(TypedDict):
     """Present if it has landed with repairs since the last approval: the trees without and with them, for a diff or patch of the session."""
     unread: NotRequired[dict[str, Any]]
     """Present while its repairs have new code that nobody has read. A diff or patch of the session between the two trees shows only that."""
+    findings: NotRequired[list[LandingFinding]]
+    """The findings of the session's reviews that concern it, without dismissed ones. Absent if there are none."""
     pullRequestUrl: NotRequired[str]
     """Page of its pull request."""
     repairs: Count

@@ -8,6 +8,7 @@ package diminuendo.model;
  * <li>{@code unread}: a repair has new code, which neither the approved work nor the base explains, and which nobody has read.
  * <li>{@code tests_changed}: a repair has removed or skipped tests, passes only without the approved tests, or has changed tests that cannot be run.
  * <li>{@code protected_files}: a repair has changed hooks, CI files, or files that select the tests.
+ * <li>{@code findings}: a review has findings that the agent cannot be asked to repair. {@code findings} of the landing lists them.
  * <li>{@code repair_failed}: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
  * <li>{@code changed}: code has changed for a comment, or somebody else has pushed or edited files.
  * <li>{@code base_fails}: the base fails without the work.
@@ -25,6 +26,7 @@ public final class HoldReason {
   public static final String UNREAD = "unread";
   public static final String TESTS_CHANGED = "tests_changed";
   public static final String PROTECTED_FILES = "protected_files";
+  public static final String FINDINGS = "findings";
   public static final String REPAIR_FAILED = "repair_failed";
   public static final String CHANGED = "changed";
   public static final String BASE_FAILS = "base_fails";

@@ -12,6 +12,7 @@ import java.util.List;
  * <ul>
  * <li>{@code queued}: it waits for older landings of the same repository and base.
  * <li>{@code testing}: the gateway merges the work with the base, and tests the result.
+ * <li>{@code reviewing}: it waits for a review of its session. It does not block other landings meanwhile.
  * <li>{@code repairing}: the session's agent resolves conflicts, or works on failures and comments.
  * <li>{@code checking}: the work is being pushed, or its pull request waits for checks and reviews.
  * <li>{@code merging}: the gateway writes the base, or the server's merge queue has the pull request.
@@ -38,6 +39,7 @@ import java.util.List;
  * @param commit Commit of the base that has the tested files. Present once it has landed, unless others have merged the work. Optional.
  * @param repaired Present if it has landed with repairs since the last approval: the trees without and with them, for a diff or patch of the session. Optional.
  * @param unread Present while its repairs have new code that nobody has read. A diff or patch of the session between the two trees shows only that. Optional.
+ * @param findings The findings of the session's reviews that concern it, without dismissed ones. Absent if there are none. Optional.
  * @param pullRequestUrl Page of its pull request. Optional.
  * @param repairs Number of all its repairs.
  * @param usage Tokens and cost of all its repairs. Absent if the agent has reported none. Optional.
@@ -62,6 +64,7 @@ public record Landing(
     String commit,
     LandingRepaired repaired,
     LandingUnread unread,
+    List<LandingFinding> findings,
     String pullRequestUrl,
     long repairs,
     TurnUsage usage,
@@ -87,6 +90,7 @@ public record Landing(
     private String commit;
     private LandingRepaired repaired;
     private LandingUnread unread;
+    private List<LandingFinding> findings;
     private String pullRequestUrl;
     private long repairs;
     private TurnUsage usage;
@@ -104,6 +108,7 @@ public record Landing(
      * <ul>
      * <li>{@code queued}: it waits for older landings of the same repository and base.
      * <li>{@code testing}: the gateway merges the work with the base, and tests the result.
+     * <li>{@code reviewing}: it waits for a review of its session. It does not block other landings meanwhile.
      * <li>{@code repairing}: the session's agent resolves conflicts, or works on failures and comments.
      * <li>{@code checking}: the work is being pushed, or its pull request waits for checks and reviews.
      * <li>{@code merging}: the gateway writes the base, or the server's merge queue has the pull request.
@@ -147,6 +152,8 @@ public record Landing(
     public Builder repaired(LandingRepaired value) { this.repaired = value; return this; }
     /** Present while its repairs have new code that nobody has read. A diff or patch of the session between the two trees shows only that. Optional. */
     public Builder unread(LandingUnread value) { this.unread = value; return this; }
+    /** The findings of the session's reviews that concern it, without dismissed ones. Absent if there are none. Optional. */
+    public Builder findings(List<LandingFinding> value) { this.findings = value; return this; }
     /** Page of its pull request. Optional. */
     public Builder pullRequestUrl(String value) { this.pullRequestUrl = value; return this; }
     /** Number of all its repairs. */
@@ -162,6 +169,6 @@ public record Landing(
     /** Time of the last change. */
     public Builder updatedAt(Instant value) { this.updatedAt = value; return this; }
 
-    public Landing build() { return new Landing(id, state, reason, message, round, maxRounds, sessionId, repositoryId, subject, way, base, approvedCheckpoint, commit, repaired, unread, pullRequestUrl, repairs, usage, steps, approvedBy, createdAt, updatedAt); }
+    public Landing build() { return new Landing(id, state, reason, message, round, maxRounds, sessionId, repositoryId, subject, way, base, approvedCheckpoint, commit, repaired, unread, findings, pullRequestUrl, repairs, usage, steps, approvedBy, createdAt, updatedAt); }
   }
 }
