@@ -1211,6 +1211,8 @@ func (s *SessionDiscardsService) Create(ctx context.Context, sessionID string, b
 // Undo undoes a discard. Later edits stay. If they overlap the discarded changes, it fails with `CONFLICT` and a detail for `/body/overwrite`.
 // Undoing it a second time changes nothing.
 //
+// The repair of a landing returns with its commits if the session has not changed since, and otherwise as uncommitted changes.
+//
 // `POST /api/v1/sessions/{sessionId}/discards/{discardId}/undo`. Requires `session:write`.
 func (s *SessionDiscardsService) Undo(ctx context.Context, sessionID string, discardID string, body NewUndo, options ...CallOption) (*DiscardReceipt, error) {
 	return fetch[*DiscardReceipt](ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/discards/{discardId}/undo", path: []any{sessionID, discardID}, body: body, statuses: []int{200}, mode: modeSlow, options: options})
@@ -1597,14 +1599,29 @@ func (s *LandingsService) Read(ctx context.Context, sessionID string, landingID 
 // Approve continues a held landing. The present files and their tests become the approved ones, and the limits of rounds and cost begin again.
 // Its `blocking` findings are dismissed. It requires the same permissions as a new landing.
 // Fails with `INVALID_STATE` unless the landing is held.
+// It requires the same permissions as a new landing. Fails with `INVALID_STATE` unless the landing is held, or if conflicts are resolved
+// only in part.
 //
 // `POST /api/v1/sessions/{sessionId}/landings/{landingId}/approve`. Requires `session:write` and `session:read`.
 func (s *LandingsService) Approve(ctx context.Context, sessionID string, landingID string, body LandingApproval, options ...CallOption) (*Landing, error) {
 	return fetch[*Landing](ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/landings/{landingId}/approve", path: []any{sessionID, landingID}, body: body, statuses: []int{200}, mode: modeSlow, options: options})
 }
 
+// Reject rejects the repair of a held landing. The session returns to the work that was approved or pushed last, and the agent tries again with
+// the comment. The limits of rounds and cost begin again. It requires the same permissions as a new landing.
+//
+// Fails with `INVALID_STATE` unless the landing is held after a repair, or if that repair was pushed or a person has edited the files.
+//
+// `POST /api/v1/sessions/{sessionId}/landings/{landingId}/reject`. Requires `session:write` and `session:read`.
+func (s *LandingsService) Reject(ctx context.Context, sessionID string, landingID string, body LandingRejection, options ...CallOption) (*Landing, error) {
+	return fetch[*Landing](ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/landings/{landingId}/reject", path: []any{sessionID, landingID}, body: body, statuses: []int{200}, mode: modeSlow, options: options})
+}
+
 // Stop stops a landing. Ends its tests and its repair. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`
 // until the gateway knows the result, and then becomes `landed` or `stopped`.
+//
+// If it is held with an unread repair, the session returns to the work that was approved or pushed last; see `discardId`. The repair
+// stays if it was pushed or a person has edited the files, and `message` then has the reason.
 //
 // `POST /api/v1/sessions/{sessionId}/landings/{landingId}/stop`. Requires `session:write` and `session:read`.
 func (s *LandingsService) Stop(ctx context.Context, sessionID string, landingID string, options ...CallOption) (*Landing, error) {

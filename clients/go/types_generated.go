@@ -2160,7 +2160,7 @@ type LandingStatus struct {
 	State LandingState `json:"state"`
 	// Present while it is held.
 	Reason *HoldReason `json:"reason,omitzero"`
-	// Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning.
+	// Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. It can quote the agent, so show it as plain text.
 	Message *string `json:"message,omitzero"`
 	// Number of the repairs that have begun since the last approval.
 	Round int64 `json:"round"`
@@ -4214,6 +4214,8 @@ type ChangesDiscarded struct {
 	OldPath *string `json:"oldPath,omitzero"`
 	// Present if only this hunk was discarded.
 	Hunk *HunkRange `json:"hunk,omitzero"`
+	// Present if the repair of this landing was discarded, with its commits. `path` is then the first of its files.
+	LandingID *string `json:"landingId,omitzero"`
 	// Checkpoint before the discard.
 	Before string `json:"before"`
 	// Checkpoint after the discard.
@@ -7283,6 +7285,10 @@ type SessionTestRun struct {
 type NewLanding struct {
 	// Tree of the working files that was reviewed: `to` of the changes. By default the present files are approved.
 	Tree *string `json:"tree,omitzero"`
+	// Tree of the working files, to confirm that the caller has read what is left of an earlier landing's repair. Without it, such a session
+	// fails with `CONFLICT` and a detail for `/body/confirmUnread`: `must be TO to approve the changes since FROM`. A diff or patch of the
+	// session between these two trees shows the unread changes.
+	ConfirmUnread *string `json:"confirmUnread,omitzero"`
 	// One of `landingWays` of the session's ways to deliver; by default the first.
 	Way *LandingWay `json:"way,omitzero"`
 	// Maximum number of the agent's turns, for conflicts, failures and comments together. Default: `3`.
@@ -7334,7 +7340,7 @@ type Landing struct {
 	State LandingState `json:"state"`
 	// Present while it is held.
 	Reason *HoldReason `json:"reason,omitzero"`
-	// Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning.
+	// Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. It can quote the agent, so show it as plain text.
 	Message *string `json:"message,omitzero"`
 	// Number of the repairs that have begun since the last approval.
 	Round int64 `json:"round"`
@@ -7364,6 +7370,8 @@ type Landing struct {
 	Unread *LandingUnread `json:"unread,omitzero"`
 	// The findings of the session's reviews that concern it, without dismissed ones. Absent if there are none.
 	Findings []LandingFinding `json:"findings,omitzero"`
+	// The discard by which a stop or a rejection has last undone a repair. Undoing that discard restores the repair.
+	DiscardID *string `json:"discardId,omitzero"`
 	// Page of its pull request.
 	PullRequestURL *string `json:"pullRequestUrl,omitzero"`
 	// Number of all its repairs.
@@ -7372,7 +7380,7 @@ type Landing struct {
 	Usage *TurnUsage `json:"usage,omitzero"`
 	// Its last 100 steps, oldest first.
 	Steps []LandingStep `json:"steps" zero:"[]"`
-	// User who has approved it last, and for whom the gateway merges.
+	// User who has last approved it or rejected its repair, and for whom the gateway merges.
 	ApprovedBy string `json:"approvedBy"`
 	// Time of the first approval.
 	CreatedAt time.Time `json:"createdAt"`
@@ -7423,7 +7431,7 @@ type LandingFinding struct {
 type LandingStep struct {
 	// Time of the step.
 	At time.Time `json:"at"`
-	// Kind of the step. `flaky` is a failure that did not repeat. Values: `approved`, `passed`, `failed`, `flaky`, `repair`, `pushed`, `rerun`, `held`, `ended`.
+	// Kind of the step. `flaky` is a failure that did not repeat. Values: `approved`, `rejected`, `passed`, `failed`, `flaky`, `repair`, `pushed`, `rerun`, `held`, `ended`.
 	Kind string `json:"kind"`
 	// Description for people.
 	Text string `json:"text"`
@@ -7455,6 +7463,12 @@ type LandingPage struct {
 type LandingApproval struct {
 	// Tree of the working files that was reviewed: `to` of the changes. By default the present files are approved.
 	Tree *string `json:"tree,omitzero"`
+}
+
+// LandingRejection: Request body for rejecting the repair of a held landing.
+type LandingRejection struct {
+	// Tells the agent what was wrong with the repair, or what to do instead.
+	Comment string `json:"comment"`
 }
 
 // FilesListParams: Parameters of `GET /api/v1/files`.

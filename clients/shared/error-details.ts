@@ -23,6 +23,12 @@ export function replacedCommit(error: unknown): string | undefined {
   return detailOf(error, "replaces", "CONFLICT")?.match(/^must be (\w+)/)?.[1];
 }
 
+/** Returns the trees around an earlier repair that an error asks to confirm before a landing. Pure. */
+export function unreadRepair(error: unknown): { from: string; to: string } | undefined {
+  const [, to, from] = detailOf(error, "confirmUnread", "CONFLICT")?.match(/^must be (\w+) .* (\w+)$/) ?? [];
+  return from === undefined || to === undefined ? undefined : { from, to };
+}
+
 function detailOf(error: unknown, field: string, requiredCode?: string): string | undefined {
   const { code, details } = Object(error) as { code?: unknown; details?: readonly ErrorDetail[] };
   return code === (requiredCode ?? code) ? details?.find(({ path }) => path === `/body/${field}`)?.message : undefined;

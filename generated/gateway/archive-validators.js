@@ -6073,19 +6073,22 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.before !== undefined){
-let data8 = data.before;
+if(data.landingId !== undefined){
+let data8 = data.landingId;
 const _errs22 = errors;
 const _errs23 = errors;
+if(typeof data8 === "string"){
+func_223810ecdb56(data8, data, "landingId");
+}
 if(errors === _errs23){
 if(typeof data8 === "string"){
-if(!pattern_1401a3e7c43e.test(data8)){
-validate_type_ChangesDiscarded.errors = [{instancePath:instancePath+"/before",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
+if(!pattern_7048d6116204.test(data8)){
+validate_type_ChangesDiscarded.errors = [{instancePath:instancePath+"/landingId",schemaPath:"spec://protocol/#/$defs/LandingId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate_type_ChangesDiscarded.errors = [{instancePath:instancePath+"/before",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate_type_ChangesDiscarded.errors = [{instancePath:instancePath+"/landingId",schemaPath:"spec://protocol/#/$defs/LandingId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6095,19 +6098,19 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.after !== undefined){
-let data9 = data.after;
+if(data.before !== undefined){
+let data9 = data.before;
 const _errs25 = errors;
 const _errs26 = errors;
 if(errors === _errs26){
 if(typeof data9 === "string"){
 if(!pattern_1401a3e7c43e.test(data9)){
-validate_type_ChangesDiscarded.errors = [{instancePath:instancePath+"/after",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
+validate_type_ChangesDiscarded.errors = [{instancePath:instancePath+"/before",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
 }
 else {
-validate_type_ChangesDiscarded.errors = [{instancePath:instancePath+"/after",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate_type_ChangesDiscarded.errors = [{instancePath:instancePath+"/before",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6117,18 +6120,40 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.userId !== undefined){
-let data10 = data.userId;
+if(data.after !== undefined){
+let data10 = data.after;
 const _errs28 = errors;
 const _errs29 = errors;
 if(errors === _errs29){
 if(typeof data10 === "string"){
-if(data10.length > 255 && func_0044e423799d(data10) > 255){
+if(!pattern_1401a3e7c43e.test(data10)){
+validate_type_ChangesDiscarded.errors = [{instancePath:instancePath+"/after",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
+return false;
+}
+}
+else {
+validate_type_ChangesDiscarded.errors = [{instancePath:instancePath+"/after",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs28 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.userId !== undefined){
+let data11 = data.userId;
+const _errs31 = errors;
+const _errs32 = errors;
+if(errors === _errs32){
+if(typeof data11 === "string"){
+if(data11.length > 255 && func_0044e423799d(data11) > 255){
 validate_type_ChangesDiscarded.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data10.length < 1){
+if(data11.length < 1){
 validate_type_ChangesDiscarded.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -6139,10 +6164,11 @@ validate_type_ChangesDiscarded.errors = [{instancePath:instancePath+"/userId",sc
 return false;
 }
 }
-var valid0 = _errs28 === errors;
+var valid0 = _errs31 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

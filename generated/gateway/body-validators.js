@@ -49,6 +49,7 @@ export const ReviewsSend_body = validate_whole_FindingsToSend;
 export const ReviewsDismiss_body = validate_whole_FindingsToDismiss;
 export const LandingsCreate_body = validate_whole_NewLanding;
 export const LandingsApprove_body = validate_whole_LandingApproval;
+export const LandingsReject_body = validate_whole_LandingRejection;
 export const FilesSign_body = validate_whole_NewFileLink;
 export const AgentsWrite_body = validate_whole_NewAgent;
 export const AgentSignInsStart_body = validate_whole_AgentSignInRequest;
@@ -221,7 +222,7 @@ const schema_03ec75acade2 = {"type":"string","enum":["none","minimal","low","med
 
 const schema_07c92cbaafdd = {"type":"string","enum":["session:create","session:read","session:write","session:delete","session:delete_own","session:archive","session:steer","session:manage","host:grant","member:read","member:write","member:delete","billing:read","billing:read_own","billing:write","tenant:admin","project:read","project:write","project:manage","automation:read","automation:write","automation:manage","skill:read","skill:write","skill:manage","file:read","file:write","file:manage","room:read","room:write","room:create","room:manage","credential:read","credential:manage","integration:manage","config:read","config:write","config:manage","audit:read"]};
 
-const schema_0e9968a6fa95 = {"type":"object","properties":{"tree":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"way":{"$ref":"spec://protocol/#/$defs/LandingWay"},"maxRounds":{"type":"integer","minimum":0,"maximum":20,"default":3},"maxCost":{"$ref":"spec://protocol/#/$defs/CreditAmount"},"permissions":{"type":"string","enum":["ask","allow","reject"],"default":"ask"},"stopBeforeMerge":{"type":"boolean","default":false},"allowNoChecks":{"type":"boolean","default":false},"bots":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ReviewerName"},"maxItems":20},"commitMessage":{"type":"string","minLength":1,"maxLength":65536},"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"$ref":"spec://protocol/#/$defs/GithubText"},"skipHooks":{"type":"boolean"},"skipSigning":{"type":"boolean"}},"required":[]};
+const schema_0b860e1e5081 = {"type":"object","properties":{"tree":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"confirmUnread":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"way":{"$ref":"spec://protocol/#/$defs/LandingWay"},"maxRounds":{"type":"integer","minimum":0,"maximum":20,"default":3},"maxCost":{"$ref":"spec://protocol/#/$defs/CreditAmount"},"permissions":{"type":"string","enum":["ask","allow","reject"],"default":"ask"},"stopBeforeMerge":{"type":"boolean","default":false},"allowNoChecks":{"type":"boolean","default":false},"bots":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ReviewerName"},"maxItems":20},"commitMessage":{"type":"string","minLength":1,"maxLength":65536},"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"$ref":"spec://protocol/#/$defs/GithubText"},"skipHooks":{"type":"boolean"},"skipSigning":{"type":"boolean"}},"required":[]};
 
 const schema_2f2c2ee70c50 = {"type":"object","properties":{"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"credential":{"$ref":"spec://protocol/#/$defs/CredentialName"},"isTrusted":{"type":"boolean"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"runCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"branchPattern":{"$ref":"spec://protocol/#/$defs/BranchPattern"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"},"unneededFilters":{"$ref":"spec://protocol/#/$defs/UnneededFilters"}},"required":["kind","location"]};
 
@@ -10070,6 +10071,50 @@ validate_whole_LandingApproval.errors = vErrors;
 return errors === 0;
 }
 
+function validate_whole_LandingRejection(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.comment === undefined) && (missing0 = "comment")){
+validate_whole_LandingRejection.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.comment !== undefined){
+let data0 = data.comment;
+const _errs1 = errors;
+if(errors === _errs1){
+if(typeof data0 === "string"){
+if(data0.length > 4000 && func_0044e423799d(data0) > 4000){
+validate_whole_LandingRejection.errors = [{instancePath:instancePath+"/comment",schemaPath:"#/properties/comment/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate_whole_LandingRejection.errors = [{instancePath:instancePath+"/comment",schemaPath:"#/properties/comment/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_LandingRejection.errors = [{instancePath:instancePath+"/comment",schemaPath:"#/properties/comment/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+}
+else {
+validate_whole_LandingRejection.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_LandingRejection.errors = vErrors;
+return errors === 0;
+}
+
 function validate_whole_LimitChoice(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -14486,16 +14531,21 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.way !== undefined){
-let data1 = data.way;
+if(data.confirmUnread !== undefined){
+let data1 = data.confirmUnread;
 const _errs4 = errors;
-if(typeof data1 !== "string"){
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/way",schemaPath:"spec://protocol/#/$defs/LandingWay/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+const _errs5 = errors;
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(!pattern_b58c01431745.test(data1)){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/confirmUnread",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
 return false;
 }
-if(!(((data1 === "folder") || (data1 === "remote")) || (data1 === "pull_request"))){
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/way",schemaPath:"spec://protocol/#/$defs/LandingWay/enum",keyword:"enum",params:{allowedValues: schema_64166388ae46.enum},message:"must be equal to one of the allowed values"}];
+}
+else {
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/confirmUnread",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
+}
 }
 var valid0 = _errs4 === errors;
 }
@@ -14503,35 +14553,52 @@ else {
 var valid0 = true;
 }
 if(valid0){
-let data2 = data.maxRounds;
+if(data.way !== undefined){
+let data2 = data.way;
 const _errs7 = errors;
-if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
+if(typeof data2 !== "string"){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/way",schemaPath:"spec://protocol/#/$defs/LandingWay/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((data2 === "folder") || (data2 === "remote")) || (data2 === "pull_request"))){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/way",schemaPath:"spec://protocol/#/$defs/LandingWay/enum",keyword:"enum",params:{allowedValues: schema_64166388ae46.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs7 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data3 = data.maxRounds;
+const _errs10 = errors;
+if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/maxRounds",schemaPath:"#/properties/maxRounds/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs7){
-if((typeof data2 == "number") && (isFinite(data2))){
-if(data2 > 20 || isNaN(data2)){
+if(errors === _errs10){
+if((typeof data3 == "number") && (isFinite(data3))){
+if(data3 > 20 || isNaN(data3)){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/maxRounds",schemaPath:"#/properties/maxRounds/maximum",keyword:"maximum",params:{comparison: "<=", limit: 20},message:"must be <= 20"}];
 return false;
 }
 else {
-if(data2 < 0 || isNaN(data2)){
+if(data3 < 0 || isNaN(data3)){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/maxRounds",schemaPath:"#/properties/maxRounds/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
 }
-var valid0 = _errs7 === errors;
+var valid0 = _errs10 === errors;
 if(valid0){
 if(data.maxCost !== undefined){
-let data3 = data.maxCost;
-const _errs9 = errors;
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data3 === "string"){
-if(!pattern_104c4714be7b.test(data3)){
+let data4 = data.maxCost;
+const _errs12 = errors;
+const _errs13 = errors;
+if(errors === _errs13){
+if(typeof data4 === "string"){
+if(!pattern_104c4714be7b.test(data4)){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
 return false;
 }
@@ -14541,62 +14608,62 @@ validate_whole_NewLanding.errors = [{instancePath:instancePath+"/maxCost",schema
 return false;
 }
 }
-var valid0 = _errs9 === errors;
+var valid0 = _errs12 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-let data4 = data.permissions;
-const _errs12 = errors;
-if(typeof data4 !== "string"){
+let data5 = data.permissions;
+const _errs15 = errors;
+if(typeof data5 !== "string"){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data4 === "ask") || (data4 === "allow")) || (data4 === "reject"))){
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/enum",keyword:"enum",params:{allowedValues: schema_0e9968a6fa95.properties.permissions.enum},message:"must be equal to one of the allowed values"}];
+if(!(((data5 === "ask") || (data5 === "allow")) || (data5 === "reject"))){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/enum",keyword:"enum",params:{allowedValues: schema_0b860e1e5081.properties.permissions.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid0 = _errs12 === errors;
+var valid0 = _errs15 === errors;
 if(valid0){
-const _errs14 = errors;
+const _errs17 = errors;
 if(typeof data.stopBeforeMerge !== "boolean"){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/stopBeforeMerge",schemaPath:"#/properties/stopBeforeMerge/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs14 === errors;
+var valid0 = _errs17 === errors;
 if(valid0){
-const _errs16 = errors;
+const _errs19 = errors;
 if(typeof data.allowNoChecks !== "boolean"){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/allowNoChecks",schemaPath:"#/properties/allowNoChecks/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs16 === errors;
+var valid0 = _errs19 === errors;
 if(valid0){
 if(data.bots !== undefined){
-let data7 = data.bots;
-const _errs18 = errors;
-if(errors === _errs18){
-if(Array.isArray(data7)){
-if(data7.length > 20){
+let data8 = data.bots;
+const _errs21 = errors;
+if(errors === _errs21){
+if(Array.isArray(data8)){
+if(data8.length > 20){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/bots",schemaPath:"#/properties/bots/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
 return false;
 }
 else {
-var valid4 = true;
-const len0 = data7.length;
+var valid5 = true;
+const len0 = data8.length;
 for(let i0=0; i0<len0; i0++){
-let data8 = data7[i0];
-const _errs20 = errors;
-const _errs21 = errors;
-if(errors === _errs21){
-if(typeof data8 === "string"){
-if(!pattern_72b34283049e.test(data8)){
+let data9 = data8[i0];
+const _errs23 = errors;
+const _errs24 = errors;
+if(errors === _errs24){
+if(typeof data9 === "string"){
+if(!pattern_72b34283049e.test(data9)){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/bots/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/pattern",keyword:"pattern",params:{pattern: "^[^\\s/]+(/[^\\s/]+)?$"},message:"must match pattern \""+"^[^\\s/]+(/[^\\s/]+)?$"+"\""}];
 return false;
 }
 else {
-if(data8.length > 255 && func_0044e423799d(data8) > 255){
+if(data9.length > 255 && func_0044e423799d(data9) > 255){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/bots/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
@@ -14607,8 +14674,8 @@ validate_whole_NewLanding.errors = [{instancePath:instancePath+"/bots/" + i0,sch
 return false;
 }
 }
-var valid4 = _errs20 === errors;
-if(!valid4){
+var valid5 = _errs23 === errors;
+if(!valid5){
 break;
 }
 }
@@ -14619,23 +14686,23 @@ validate_whole_NewLanding.errors = [{instancePath:instancePath+"/bots",schemaPat
 return false;
 }
 }
-var valid0 = _errs18 === errors;
+var valid0 = _errs21 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.commitMessage !== undefined){
-let data9 = data.commitMessage;
-const _errs23 = errors;
-if(errors === _errs23){
-if(typeof data9 === "string"){
-if(data9.length > 65536 && func_0044e423799d(data9) > 65536){
+let data10 = data.commitMessage;
+const _errs26 = errors;
+if(errors === _errs26){
+if(typeof data10 === "string"){
+if(data10.length > 65536 && func_0044e423799d(data10) > 65536){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/commitMessage",schemaPath:"#/properties/commitMessage/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
 return false;
 }
 else {
-if(data9.length < 1){
+if(data10.length < 1){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/commitMessage",schemaPath:"#/properties/commitMessage/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -14646,24 +14713,24 @@ validate_whole_NewLanding.errors = [{instancePath:instancePath+"/commitMessage",
 return false;
 }
 }
-var valid0 = _errs23 === errors;
+var valid0 = _errs26 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.title !== undefined){
-let data10 = data.title;
-const _errs25 = errors;
-const _errs26 = errors;
-if(errors === _errs26){
-if(typeof data10 === "string"){
-if(data10.length > 256 && func_0044e423799d(data10) > 256){
+let data11 = data.title;
+const _errs28 = errors;
+const _errs29 = errors;
+if(errors === _errs29){
+if(typeof data11 === "string"){
+if(data11.length > 256 && func_0044e423799d(data11) > 256){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
 else {
-if(data10.length < 1){
+if(data11.length < 1){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -14674,19 +14741,19 @@ validate_whole_NewLanding.errors = [{instancePath:instancePath+"/title",schemaPa
 return false;
 }
 }
-var valid0 = _errs25 === errors;
+var valid0 = _errs28 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.body !== undefined){
-let data11 = data.body;
-const _errs28 = errors;
-const _errs29 = errors;
-if(errors === _errs29){
-if(typeof data11 === "string"){
-if(data11.length > 65536 && func_0044e423799d(data11) > 65536){
+let data12 = data.body;
+const _errs31 = errors;
+const _errs32 = errors;
+if(errors === _errs32){
+if(typeof data12 === "string"){
+if(data12.length > 65536 && func_0044e423799d(data12) > 65536){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
 return false;
 }
@@ -14696,34 +14763,35 @@ validate_whole_NewLanding.errors = [{instancePath:instancePath+"/body",schemaPat
 return false;
 }
 }
-var valid0 = _errs28 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.skipHooks !== undefined){
-const _errs31 = errors;
-if(typeof data.skipHooks !== "boolean"){
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/skipHooks",schemaPath:"#/properties/skipHooks/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
-}
 var valid0 = _errs31 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data.skipHooks !== undefined){
+const _errs34 = errors;
+if(typeof data.skipHooks !== "boolean"){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/skipHooks",schemaPath:"#/properties/skipHooks/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs34 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.skipSigning !== undefined){
-const _errs33 = errors;
+const _errs36 = errors;
 if(typeof data.skipSigning !== "boolean"){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/skipSigning",schemaPath:"#/properties/skipSigning/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs33 === errors;
+var valid0 = _errs36 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

@@ -138,6 +138,7 @@ import type {
   LandingApproval,
   LandingId,
   LandingPage,
+  LandingRejection,
   LedgerEntryKind,
   LedgerPage,
   LimitChoice,
@@ -1789,6 +1790,25 @@ export interface LandingsApproveInput {
 }
 
 export type LandingsApproveResult = { status: 200; body: Landing };
+
+export interface LandingsRejectInput {
+  sessionId: SessionId;
+  landingId: LandingId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  /**
+   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
+   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
+   */
+  prefer?: string;
+  body: LandingRejection;
+}
+
+export type LandingsRejectResult = { status: 200; body: Landing };
 
 export interface LandingsStopInput {
   sessionId: SessionId;
@@ -4565,6 +4585,8 @@ export interface SessionDiscardsOperations<Call> {
   /**
    * Undoes a discard. Later edits stay. If they overlap the discarded changes, it fails with `CONFLICT` and a detail for `/body/overwrite`.
    * Undoing it a second time changes nothing.
+   *
+   * The repair of a landing returns with its commits if the session has not changed since, and otherwise as uncommitted changes.
    */
   readonly undo: (input: SessionDiscardsUndoInput, call: Call) => Promise<SessionDiscardsUndoResult>;
 }
@@ -4813,12 +4835,25 @@ export interface LandingsOperations<Call> {
    * Continues a held landing. The present files and their tests become the approved ones, and the limits of rounds and cost begin again.
    * Its `blocking` findings are dismissed. It requires the same permissions as a new landing.
    * Fails with `INVALID_STATE` unless the landing is held.
+   * It requires the same permissions as a new landing. Fails with `INVALID_STATE` unless the landing is held, or if conflicts are resolved
+   * only in part.
    */
   readonly approve: (input: LandingsApproveInput, call: Call) => Promise<LandingsApproveResult>;
 
   /**
+   * Rejects the repair of a held landing. The session returns to the work that was approved or pushed last, and the agent tries again with
+   * the comment. The limits of rounds and cost begin again. It requires the same permissions as a new landing.
+   *
+   * Fails with `INVALID_STATE` unless the landing is held after a repair, or if that repair was pushed or a person has edited the files.
+   */
+  readonly reject: (input: LandingsRejectInput, call: Call) => Promise<LandingsRejectResult>;
+
+  /**
    * Stops a landing. Ends its tests and its repair. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`
    * until the gateway knows the result, and then becomes `landed` or `stopped`.
+   *
+   * If it is held with an unread repair, the session returns to the work that was approved or pushed last; see `discardId`. The repair
+   * stays if it was pushed or a person has edited the files, and `message` then has the reason.
    */
   readonly stop: (input: LandingsStopInput, call: Call) => Promise<LandingsStopResult>;
 }

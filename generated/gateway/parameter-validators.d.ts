@@ -194,6 +194,8 @@ export declare const LandingsList_query: Validator;
 export declare const LandingsRead_path: Validator;
 export declare const LandingsApprove_path: Validator;
 export declare const LandingsApprove_header: Validator;
+export declare const LandingsReject_path: Validator;
+export declare const LandingsReject_header: Validator;
 export declare const LandingsStop_path: Validator;
 export declare const LandingsStop_header: Validator;
 export declare const FilesList_query: Validator;

@@ -1137,6 +1137,7 @@ export function serializeLanding(value: Landing): string {
   if (value.repaired !== undefined) json += ",\"repaired\":" + writeLandingRepaired(value.repaired);
   if (value.unread !== undefined) json += ",\"unread\":" + writeLandingUnread(value.unread);
   if (value.findings !== undefined) json += ",\"findings\":" + `[${value.findings.map(serializeLandingFinding).join(",")}]`;
+  if (value.discardId !== undefined) json += ",\"discardId\":\"" + value.discardId + "\"";
   if (value.pullRequestUrl !== undefined) json += ",\"pullRequestUrl\":" + JSON.stringify(value.pullRequestUrl);
   if (value.usage !== undefined) json += ",\"usage\":" + serializeTurnUsage(value.usage);
   return json + "}";
@@ -3316,6 +3317,7 @@ function logChangesDiscarded(value: LogBody<ChangesDiscarded>, head: string): st
   let json = "{\"type\":\"changes.discarded\"" + head + ",\"discardId\":\"" + value.discardId + "\",\"path\":" + JSON.stringify(value.path) + ",\"before\":" + JSON.stringify(value.before) + ",\"after\":" + JSON.stringify(value.after) + ",\"userId\":" + JSON.stringify(value.userId);
   if (value.oldPath !== undefined) json += ",\"oldPath\":" + JSON.stringify(value.oldPath);
   if (value.hunk !== undefined) json += ",\"hunk\":" + serializeHunkRange(value.hunk);
+  if (value.landingId !== undefined) json += ",\"landingId\":\"" + value.landingId + "\"";
   return json + "}";
 }
 

@@ -90,7 +90,8 @@ test.each(["gemini", "own"])("the agent %s drafts nothing, because it would keep
 
 test.each<[string, (call: never) => unknown]>([
   ["update its branch", (call) => new BranchOperations(stub({})).update(stub({ body: {} }), call)],
-  ["undo a discard", (call) => new DiscardsOperations(stub({}), stub({})).undo(stub({ body: {} }), call)],
+  ["discard a repair", (call) => new DiscardsOperations(stub({})).discardRepair(call, "landing", async () => "")],
+  ["undo a discard", (call) => new DiscardsOperations(stub({})).undo(stub({ body: {} }), call)],
   ["send feedback to its agent", (call) => new PullRequests(stub({})).sendFeedback(undefined, call)],
   ["have its agent draft a text", (call) => new SideQuestions(stub({ catalogues, storage: {} })).ask("Draft", call)],
 ])("only the creator of a session with a personal key can %s", async (_action, send) => {

@@ -91,6 +91,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
   const commits = new CommitsOperations(context, parts, remotes, conventions, names, outgoing);
   const questions = new SideQuestions({ ...context, ...parts });
   const drafts = new DraftsOperations({ ...services, questions, hooks: needs.hooks });
+  const discards = new DiscardsOperations(services);
   const permissionRules = new PermissionRules(context);
 
   const [pusher, branch, ways] = [new Pusher(services), new BranchOperations(services), new DeliveryWaysOperations(services)];
@@ -124,7 +125,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     /** The services that bring work into its base. */
     delivery: {
       ...{ repositories: store, remotes, gitAccess, mirrors, diffs: changes.diffs, hooksPath: bases.hooksPath },
-      ...{ ways, drafts, commits, conventions, branch, pusher, pullRequests, outgoing },
+      ...{ ways, drafts, commits, conventions, branch, pusher, pullRequests, outgoing, discards },
     },
     proposals: unattendedProposals({ ...services, commits, pullRequests, members: needs.people.members }),
     operations: {
@@ -136,7 +137,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
       sessionHostGrants: new SessionHostGrantsOperations(services),
       sessionChanges: changes.operations,
       sessionCommits: commits,
-      sessionDiscards: new DiscardsOperations(storage, git),
+      sessionDiscards: discards,
       sessionDrafts: drafts,
       sessionBranch: branch,
       sessionBranchNames: names,

@@ -516,6 +516,9 @@ model ChangesDiscarded {
   /** Present if only this hunk was discarded. */
   hunk?: HunkRange;
 
+  /** Present if the repair of this landing was discarded, with its commits. `path` is then the first of its files. */
+  landingId?: LandingId;
+
   /** Checkpoint before the discard. */
   before: GitObjectId;
 

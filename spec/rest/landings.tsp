@@ -91,7 +91,7 @@ model LandingStatus {
   /** Present while it is held. */
   reason?: HoldReason;
 
-  /** Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. */
+  /** Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. It can quote the agent, so show it as plain text. */
   message?: ErrorMessage;
 
   /** Number of the repairs that have begun since the last approval. */
@@ -142,9 +142,25 @@ model LandingApproval {
   tree?: GitObjectId;
 }
 
+/** Request body for rejecting the repair of a held landing. */
+model LandingRejection {
+  /** Tells the agent what was wrong with the repair, or what to do instead. */
+  @minLength(1)
+  @maxLength(4000)
+  comment: string;
+}
+
 /** Request body for starting a landing. */
 model NewLanding {
   ...LandingApproval;
+
+  /**
+   * Tree of the working files, to confirm that the caller has read what is left of an earlier landing's repair. Without it, such a session
+   * fails with `CONFLICT` and a detail for `/body/confirmUnread`: `must be TO to approve the changes since FROM`. A diff or patch of the
+   * session between these two trees shows the unread changes.
+   */
+  confirmUnread?: GitObjectId;
+
   ...LandingOptions;
 
   /** Message of the commits. By default the gateway drafts one without asking the agent, in the style of the repository. */
@@ -167,7 +183,7 @@ model LandingStep {
   at: Instant;
 
   /** Kind of the step. `flaky` is a failure that did not repeat. */
-  kind: "approved" | "passed" | "failed" | "flaky" | "repair" | "pushed" | "rerun" | "held" | "ended";
+  kind: "approved" | "rejected" | "passed" | "failed" | "flaky" | "repair" | "pushed" | "rerun" | "held" | "ended";
 
   /** Description for people. */
   text: ErrorMessage;
@@ -234,6 +250,8 @@ model Landing {
 
   /** The findings of the session's reviews that concern it, without dismissed ones. Absent if there are none. */
   findings?: LandingFinding[];
+  /** The discard by which a stop or a rejection has last undone a repair. Undoing that discard restores the repair. */
+  discardId?: DiscardId;
 
   /** Page of its pull request. */
   pullRequestUrl?: string;
@@ -247,7 +265,7 @@ model Landing {
   /** Its last 100 steps, oldest first. */
   steps: LandingStep[];
 
-  /** User who has approved it last, and for whom the gateway merges. */
+  /** User who has last approved it or rejected its repair, and for whom the gateway merges. */
   approvedBy: UserId;
 
   /** Time of the first approval. */
@@ -294,6 +312,10 @@ model LandingEntries {
   /** A held landing was approved again. */
   @withoutContent
   `landing.approved`: LandingEntry;
+
+  /** The repair of a held landing was rejected, and the agent tries again. */
+  @withoutContent
+  `landing.rejected`: LandingEntry;
 
   /** The base has the work of a landing. */
   @withoutContent
@@ -363,6 +385,8 @@ interface Landings {
    * Continues a held landing. The present files and their tests become the approved ones, and the limits of rounds and cost begin again.
    * Its `blocking` findings are dismissed. It requires the same permissions as a new landing.
    * Fails with `INVALID_STATE` unless the landing is held.
+   * It requires the same permissions as a new landing. Fails with `INVALID_STATE` unless the landing is held, or if conflicts are resolved
+   * only in part.
    */
   @post
   @route("/sessions/{sessionId}/landings/{landingId}/approve")
@@ -375,8 +399,27 @@ interface Landings {
   approve(@path sessionId: SessionId, @path landingId: LandingId, ...SlowRequest, @body body: LandingApproval): Landing | InProgress | Problem;
 
   /**
+   * Rejects the repair of a held landing. The session returns to the work that was approved or pushed last, and the agent tries again with
+   * the comment. The limits of rounds and cost begin again. It requires the same permissions as a new landing.
+   *
+   * Fails with `INVALID_STATE` unless the landing is held after a repair, or if that repair was pushed or a person has edited the files.
+   */
+  @post
+  @route("/sessions/{sessionId}/landings/{landingId}/reject")
+  @permission(Permission.sessionWrite, Permission.sessionRead)
+  @sessionScoped
+  @raises(
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT,
+    ErrorCode.INVALID_STATE, ErrorCode.TURN_IN_PROGRESS, ErrorCode.SESSION_ARCHIVED
+  )
+  reject(@path sessionId: SessionId, @path landingId: LandingId, ...SlowRequest, @body body: LandingRejection): Landing | InProgress | Problem;
+
+  /**
    * Stops a landing. Ends its tests and its repair. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`
    * until the gateway knows the result, and then becomes `landed` or `stopped`.
+   *
+   * If it is held with an unread repair, the session returns to the work that was approved or pushed last; see `discardId`. The repair
+   * stays if it was pushed or a person has edited the files, and `message` then has the reason.
    */
   @post
   @route("/sessions/{sessionId}/landings/{landingId}/stop")

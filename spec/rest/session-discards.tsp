@@ -66,6 +66,8 @@ interface SessionDiscards {
   /**
    * Undoes a discard. Later edits stay. If they overlap the discarded changes, it fails with `CONFLICT` and a detail for `/body/overwrite`.
    * Undoing it a second time changes nothing.
+   *
+   * The repair of a landing returns with its commits if the session has not changed since, and otherwise as uncommitted changes.
    */
   @post
   @route("/{discardId}/undo")

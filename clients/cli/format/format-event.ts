@@ -226,6 +226,7 @@ function eventLines(
     case "files_stored":
       return style("dim", "  The files are stored again.");
     case "changes.discarded":
+      if (event.landingId !== undefined) return style("dim", `  ${harmless(event.userId)} discarded the repair (${event.discardId})`);
       return style("dim", `  ${harmless(`${event.userId} discarded changes of ${event.path} (${event.discardId})`)}`);
     case "changes.restored":
       return style("dim", `  ${harmless(`${event.userId} restored the changes of ${event.path}`)}`);

@@ -6,6 +6,7 @@ import { isInterimEnd } from "../../core/storage/projections/session-entries.ts"
 import type { Statement } from "../../core/storage/requests.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import type { LandingStore } from "../../repositories/landings/landing-store.ts";
+import { QUOTE_OPENING } from "../../repositories/landings/stored-landing.ts";
 import type { BackgroundSessions } from "../../sessions/api/background/background-sessions.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
@@ -107,6 +108,7 @@ export class JournalWatch {
       case "landing.held":
         return this.#landingHeld(tenantId, entry);
       case "landing.approved":
+      case "landing.rejected":
       case "landing.stopped":
         return this.#holdEnded(tenantId, entry);
       case "member.removed":
@@ -158,7 +160,8 @@ export class JournalWatch {
     const landing = await this.#options.landings.read({ tenantId, landingId: held.landingId });
     const session = landing && (await readSession(this.#options.storage, tenantId, landing.sessionId));
     if (session === null || landing?.phase !== "held") return [];
-    const text = `The landing is held. ${landing.message}`;
+    // Chats would render the agent's words as markup.
+    const text = `The landing is held. ${landing.message?.split(QUOTE_OPENING, 1)[0]}`;
     const recipients = await this.#recipientsOfHold(tenantId, session, held.approvedBy);
     return recipients.flatMap((userId) => notify({ userId, kind: "landingHeld", title: session.name, text, subject, key }));
   }
@@ -189,7 +192,7 @@ export class JournalWatch {
 
   async #isDuringLanding(tenantId: string, entry: StoredEntry): Promise<boolean> {
     const last = await this.#landingEntryBefore(tenantId, entry);
-    return last?.type === "landing.created" || last?.type === "landing.approved";
+    return last?.type === "landing.created" || last?.type === "landing.approved" || last?.type === "landing.rejected";
   }
 
   async #landingEntryBefore(

@@ -20,6 +20,7 @@ const WORK: Readonly<Record<string, readonly [kind: DeviceWork["kind"], field: s
   "AutomationRuns.retry": ["run", "id"],
   "Landings.create": ["landing", "id"],
   "Landings.approve": ["landing", "id"],
+  "Landings.reject": ["landing", "id"],
   "Reviews.create": ["review", "id"],
   "Reviews.send": ["review", "id"],
   "Comparisons.create": ["comparison", "id"],

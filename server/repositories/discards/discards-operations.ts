@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from "node:util";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { ChangesDiscarded, HunkRange, NewDiscard } from "../../../generated/gateway/types.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
-import type { Storage } from "../../core/storage/storage.ts";
+import { safeMessage } from "../../core/security/error-message.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { expectCloned, noRepository, reportingGitErrors } from "../../sessions/changes/diffs.ts";
 import { diffPaths, fileDiff } from "../../sessions/changes/file-diff.ts";
@@ -17,8 +17,10 @@ import { fields } from "../../sessions/git/work-tree.ts";
 import { eventsOfDiscard } from "../../sessions/history/discards.ts";
 import { upToDateQuery } from "../../sessions/history/history.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
-import type { SessionGit } from "../../sessions/session-git.ts";
+import { storeState } from "../branch/update-plan.ts";
+import { UpdateWorkspace, type UpdateWorkspaceOptions } from "../branch/update-workspace.ts";
 import { isRegular } from "../deliveries/folder-files.ts";
+import { abbreviatedPaths } from "../git-commands.ts";
 import { revertHunk } from "./revert-hunk.ts";
 import { storeContent, WorkspaceEdit } from "./workspace-edit.ts";
 
@@ -29,27 +31,25 @@ interface Situation {
   readonly present: Checkpoint;
 }
 
-type Discarded = Pick<ChangesDiscarded, "path" | "oldPath" | "hunk">;
+type Discarded = Pick<ChangesDiscarded, "path" | "oldPath" | "hunk" | "landingId">;
 
 /**
  * REST operations of `/api/v1/sessions/{sessionId}/discards`. A discard applies a reviewed difference backwards, between two checkpoints.
  * Undoing it applies the difference of those backwards.
  */
 export class DiscardsOperations implements rest.SessionDiscardsOperations<SessionCall> {
-  readonly #storage: Storage;
-  readonly #git: Pick<SessionGit, "checkpoints" | "sandboxes">;
+  readonly #options: UpdateWorkspaceOptions;
   readonly #queue = new SerialQueue();
 
-  constructor(storage: Storage, git: Pick<SessionGit, "checkpoints" | "sandboxes">) {
-    this.#storage = storage;
-    this.#git = git;
+  constructor(options: UpdateWorkspaceOptions) {
+    this.#options = options;
   }
 
   async create({ body }: rest.SessionDiscardsCreateInput, call: SessionCall) {
     const { hunk, ignoreWhitespace } = body;
     if (ignoreWhitespace && hunk === undefined) throw invalidField("/ignoreWhitespace", "is only allowed with a hunk");
     const { path, oldPath = path } = diffPaths(body);
-    return this.#betweenTurns(call, async (situation) => {
+    return this.#respond(call, async (situation) => {
       const changes = await reversedChanges(situation.store.git, { ...body, path, oldPath });
       const discarded = hunk === undefined ? { path, ...(oldPath !== path && { oldPath }) } : { path, hunk: rangeOf(hunk) };
       const after = await this.#apply(situation, changes, null);
@@ -62,22 +62,27 @@ export class DiscardsOperations implements rest.SessionDiscardsOperations<Sessio
 
   async undo({ discardId, body: { overwrite } }: rest.SessionDiscardsUndoInput, call: SessionCall) {
     const { session, membership } = call;
-    return this.#betweenTurns(call, async (situation) => {
+    return this.#respond(call, async (situation) => {
       const { store, present } = situation;
       await session.log.whenPersisted();
-      const [event, restored] = await eventsOfDiscard(await upToDateQuery(this.#storage, session.record.id), discardId);
+      const [event, restored] = await eventsOfDiscard(await upToDateQuery(this.#options.storage, session.record.id), discardId);
       if (restored !== undefined) return discardId;
       const [before, after] =
         event?.type === "changes.discarded" ? await Promise.all([store.read(event.before), store.read(event.after)]) : [];
       if (event?.type !== "changes.discarded" || !before || !after) throw new GatewayError("NOT_FOUND", "The session has no such discard.");
-      const { path, oldPath } = event;
+      const { path, oldPath, landingId } = event;
+      const isRepair = landingId !== undefined;
       const between = async (from: string, to: string) =>
-        (await changedPaths(store.git, from, to)).filter((change) => change.path === path || change.path === oldPath);
+        (await changedPaths(store.git, from, to)).filter((change) => isRepair || change.path === path || change.path === oldPath);
       const [changes, staged] = await Promise.all([between(after.tree, before.tree), between(after.index, before.index)]);
-      if ((await this.#apply(situation, changes, staged)) === null) {
-        const cleared = overwrite ? await this.#apply(situation, await between(present.tree, after.tree), null) : null;
-        if (cleared !== null) this.#record(situation, { path, ...(oldPath !== undefined && { oldPath }) }, cleared);
-        if (cleared === null || (await this.#apply({ ...situation, present: cleared }, changes, staged)) === null) {
+      if (isRepair && present.head === after.head && present.tree === after.tree) await this.#replace(situation, before);
+      else if ((await this.#apply(situation, changes, isRepair ? [] : staged)) === null) {
+        const affected = new Set(changes.map((change) => change.path));
+        const edits = (await between(present.tree, after.tree)).filter((edit) => !isRepair || affected.has(edit.path));
+        const cleared = overwrite ? await this.#apply(situation, edits, null) : null;
+        const files = isRepair ? edits.map((edit) => ({ path: edit.path })) : [{ path, ...(oldPath !== undefined && { oldPath }) }];
+        if (cleared !== null) for (const file of files) this.#record(situation, file, cleared);
+        if (cleared === null || (await this.#apply({ ...situation, present: cleared }, changes, isRepair ? [] : staged)) === null) {
           throw conflict("/overwrite", "must be true to discard the later edits", "Later edits of the file are in the way.");
         }
       }
@@ -86,17 +91,57 @@ export class DiscardsOperations implements rest.SessionDiscardsOperations<Sessio
     });
   }
 
-  /** Runs the requests of a session one at a time, each after a checkpoint. @param change returns the ID of the discard */
-  async #betweenTurns(call: SessionCall, change: (situation: Situation) => Promise<string>) {
+  /**
+   * Discards the repair of a landing, with its commits and an unfinished merge.
+   *
+   * @param choose returns the ID of the checkpoint to return to
+   * @returns the ID of the discard; undefined if no file has changed
+   */
+  discardRepair(
+    call: SessionCall,
+    landingId: string,
+    choose: (store: CheckpointStore, present: Checkpoint) => Promise<string>,
+  ): Promise<string | undefined> {
+    return this.#betweenTurns(call, async (situation) => {
+      const { store, present } = situation;
+      const earlier = await store.read(await choose(store, present));
+      if (earlier === null) throw new GatewayError("INVALID_STATE", "The files from before the repair are no longer stored.");
+      const [first] = await this.#replace(situation, earlier);
+      return first && this.#record(situation, { path: first.path, landingId }, await this.#checkpoint(call));
+    });
+  }
+
+  /** Gives the workspace the files and commits of a checkpoint, and returns the changes of its files. */
+  async #replace({ call, store, present }: Situation, state: Checkpoint): Promise<TreeChange[]> {
+    const [workspace, changes] = [new UpdateWorkspace(this.#options, call), await changedPaths(store.git, present.tree, state.tree)];
+    const obstacles = await workspace.obstacles(changes);
+    if (obstacles.length > 0)
+      throw new GatewayError("INVALID_STATE", safeMessage(`Files that no checkpoint has are in the way: ${abbreviatedPaths(obstacles)}.`));
+    const wanted = await storeState(store, { ...state, branch: present.branch, skipped: present.skipped });
+    await workspace.replace(present, wanted, await workspace.unrecorded(present));
+    return changes;
+  }
+
+  /** Handles a request, and stores its response. @param change returns the ID of the discard */
+  #respond(call: SessionCall, change: (situation: Situation) => Promise<string>) {
+    return this.#betweenTurns(call, async (situation) => {
+      if (situation.present.conflicts !== undefined)
+        throw new GatewayError("INVALID_STATE", "The repository has conflicts. Resolve them first.");
+      const answer = { status: 200 as const, body: { discardId: await change(situation) } };
+      call.session.log.storeResponseToChange(call.responseToStore(answer));
+      return answer;
+    });
+  }
+
+  /** Runs the changes of a session one at a time, each after a checkpoint. */
+  async #betweenTurns<Result>(call: SessionCall, change: (situation: Situation) => Promise<Result>): Promise<Result> {
     const { session, membership } = call;
-    const answer = { status: 200 as const, body: { discardId: "" } };
+    let answer!: Result;
     const run = async () => {
       expectCloned(session);
       const present = await this.#checkpoint(call);
-      if (present.conflicts !== undefined) throw new GatewayError("INVALID_STATE", "The repository has conflicts. Resolve them first.");
-      const store = await this.#git.checkpoints.storeOf(membership.tenantId, session.record);
-      answer.body.discardId = await change({ call, store, present });
-      session.log.storeResponseToChange(call.responseToStore(answer));
+      const store = await this.#options.git.checkpoints.storeOf(membership.tenantId, session.record);
+      answer = await change({ call, store, present });
     };
     await session.scope.admit(call);
     await this.#queue.run(session.record.id, () => session.betweenTurns(false, () => reportingGitErrors(run)));
@@ -113,7 +158,7 @@ export class DiscardsOperations implements rest.SessionDiscardsOperations<Sessio
   async #apply({ call, store, present }: Situation, changes: readonly TreeChange[], ofIndex: readonly TreeChange[] | null) {
     const { session, membership } = call;
     const { git } = store;
-    const isWritten = await this.#git.sandboxes.reuse(membership.tenantId, session.record, async (place) => {
+    const isWritten = await this.#options.git.sandboxes.reuse(membership.tenantId, session.record, async (place) => {
       const edit = await WorkspaceEdit.open(place, git);
       const files: TreeChange[] = [];
       for (const change of changes) {
@@ -143,7 +188,7 @@ export class DiscardsOperations implements rest.SessionDiscardsOperations<Sessio
   }
 
   async #checkpoint({ membership, session }: SessionCall): Promise<Checkpoint> {
-    const checkpoint = await this.#git.checkpoints.take(membership.tenantId, session);
+    const checkpoint = await this.#options.git.checkpoints.take(membership.tenantId, session);
     if (checkpoint === null) throw noRepository();
     return checkpoint;
   }

@@ -32,6 +32,17 @@ test("an approval needs the rights to merge, to allow requests, and to direct th
   for (const check of ["admitApprover", "admit"]) expect(await approve(memberWithout(), { [check]: deny })).toMatch(/^FORBIDDEN/);
 });
 
+test("a rejection needs the rights of an approval, because it continues the landing", async () => {
+  const reject = (membership: Member, admitApprover: unknown = vi.fn()) => {
+    const parts = { store: { read: async () => ({ ...LANDING, round: 1 }) }, discards: { discardRepair: pass } };
+    const session = { record: { id: "id" }, turn: { admitApprover } };
+    return outcomeOf(() => new Landings(stub(parts)).reject(stub({ membership, session }), "landing", "No.", stub({})));
+  };
+  expect(await reject(memberWithout())).toBe("passed");
+  expect(await reject(memberWithout("credential:manage"))).toMatch(/^FORBIDDEN.*credential:manage/);
+  expect(await reject(memberWithout(), deny)).toMatch(/^FORBIDDEN/);
+});
+
 test("a merge is not sent for a member who has lost the right to it", async () => {
   const apply = vi.fn(async () => ({ isSent: true }));
   const step = {

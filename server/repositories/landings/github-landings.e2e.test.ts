@@ -246,3 +246,19 @@ test("six landings whose checks keep changing use less than half of GitHub's 5,0
   // One landing has waited for three minutes.
   expect(counted.length * 6 * 20).toBeLessThan(2500);
 });
+
+test("a rejected repair is repeated for the same comments, and a stop returns to the pushed commit", async () => {
+  const { api, pull, report, until, prompts, head, session, stop } = await begin({}, {}, "echo fixed > fix.txt");
+  const [{ id }, approved] = [await session(), await head()];
+  pull.comment("Round the total", "ada");
+  await report("success");
+  await until(/^held: changed/);
+  await api.reject(id, "Round down.");
+  await until(/^held: changed/);
+  expect((await prompts())[1]).toMatch(/Round the total.*Round down\./s);
+  expect(await stop()).toMatchObject({ message: expect.stringContaining("is undone") });
+  expect((await api.events(id, "checkpoint.created")).at(-1)).toMatchObject({ head: approved });
+
+  await api.post(`/sessions/${id}/discards/${(await api.latest(id)).discardId}/undo`, {});
+  expect(await api.call("POST", `/sessions/${id}/landings`, {})).toMatchObject({ code: "CONFLICT" });
+});

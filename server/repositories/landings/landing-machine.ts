@@ -1,7 +1,7 @@
 /* Decides the steps of a landing. Pure. */
 import type { HoldReason, LandingFinding, LandingStep, TurnUsage } from "../../../generated/gateway/types.ts";
 import { toMicros } from "../../billing/credits.ts";
-import { safeMessage } from "../../core/security/error-message.ts";
+import { safeMessage, truncate } from "../../core/security/error-message.ts";
 import { isoTime } from "../../core/util/text.ts";
 import { costOf } from "../../sessions/api/background/turn-outcome.ts";
 import { abbreviatedPaths } from "../git-commands.ts";
@@ -12,8 +12,10 @@ import {
   clearedOf,
   hasEnded,
   type Phase,
+  QUOTE_OPENING,
   type Repair,
   type StoredLanding,
+  settledOf,
   type Work,
 } from "./stored-landing.ts";
 
@@ -22,6 +24,12 @@ export type Note = Omit<LandingStep, "at">;
 /** The result of a step, or the request of a person. */
 export type LandingEvent = { readonly notes?: readonly Note[]; readonly findings?: readonly LandingFinding[] } & (
   | { readonly type: "approved"; readonly approval: Approval }
+  | {
+      readonly type: "rejected";
+      readonly requester: Approval["requester"];
+      readonly comment: string;
+      readonly discardId?: string | undefined;
+    }
   | { readonly type: "admitted" }
   | { readonly type: "prepared"; readonly candidate: Candidate; readonly conflicts: readonly string[]; readonly areCommitted?: true }
   | { readonly type: "review_running" }
@@ -30,7 +38,7 @@ export type LandingEvent = { readonly notes?: readonly Note[]; readonly findings
   | { readonly type: "tests_passed" }
   | { readonly type: "needs_repair"; readonly repair: Repair }
   | { readonly type: "repair_paused"; readonly message: string | undefined }
-  | { readonly type: "spent"; readonly usage: TurnUsage | undefined }
+  | { readonly type: "spent"; readonly usage: TurnUsage | undefined; readonly answer?: string }
   | { readonly type: "counted"; readonly cost: number }
   | { readonly type: "repaired"; readonly work: Work; readonly tree: string }
   | { readonly type: "pushed"; readonly work: Work; readonly url: string }
@@ -42,7 +50,7 @@ export type LandingEvent = { readonly notes?: readonly Note[]; readonly findings
   | { readonly type: "merged"; readonly commit?: string | undefined; readonly message?: string | undefined }
   | { readonly type: "waiting"; readonly message: string; readonly key?: string; readonly limit?: WaitLimit }
   | { readonly type: "held"; readonly reason: HoldReason; readonly message: string }
-  | { readonly type: "stop_requested"; readonly message: string; readonly stopsTurn: boolean }
+  | { readonly type: "stop_requested"; readonly message: string; readonly stopsTurn: boolean; readonly discardId?: string | undefined }
   | { readonly type: "abandoned"; readonly message: string }
 );
 
@@ -57,6 +65,7 @@ const WORKING: readonly Phase[] = ["await_review", "prepare", "test", "repair", 
 /** The phases in which an event has an effect. Those that are not listed apply in all of `WORKING`. */
 const PHASES: Partial<Record<LandingEvent["type"], readonly Phase[]>> = {
   approved: ["held"],
+  rejected: ["held"],
   admitted: ["queue"],
   prepared: ["prepare"],
   review_ended: ["await_review"],
@@ -79,6 +88,9 @@ export const DEFAULT_WAIT: WaitLimit = { ms: 6 * 3_600_000, reason: "blocked" };
 /** Time for which a waiting landing keeps the lane, in ms. A host needs some seconds after each merge to check the next pull request. */
 const LANE_WAIT_MS = 20_000;
 const MAX_STEPS = 100;
+const MAX_REJECTIONS = 5;
+/** Length to which the message of a hold is truncated if the agent's words follow. */
+const MAX_CAUSE = 200;
 
 type NewLanding = Pick<StoredLanding, "id" | "sessionId" | "repositoryId" | "way" | "base" | "options" | "approval">;
 
@@ -122,6 +134,9 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
     case "approved":
       approve(landing, event.approval);
       break;
+    case "rejected":
+      reject(landing, event);
+      break;
     case "admitted":
       landing.hasLane = true;
       enter(landing, "prepare");
@@ -155,6 +170,7 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
     case "spent":
       landing.usage = event.usage;
       if (landing.repair !== undefined) landing.repair.hasRun = true;
+      if (event.answer?.trim()) landing.answer = safeMessage(event.answer).replace(/\s+/g, " ");
       break;
     case "counted":
       landing.countedCost = Math.max(landing.countedCost ?? 0, event.cost);
@@ -195,6 +211,7 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
       hold(landing, event.reason, event.message);
       break;
     case "stop_requested":
+      landing.discardId = event.discardId;
       landing.stop ??= { message: event.message, stopsTurn: event.stopsTurn };
       if (landing.isSent) landing.message = "The merge was sent already. The landing stops unless it has succeeded.";
       else enter(landing, "stopped", event.message);
@@ -207,13 +224,27 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
 function approve(landing: StoredLanding, approval: Approval): void {
   const { head, checkpoint, files } = approval;
   landing.acceptsFlaky = head === landing.work.head && (landing.reason === "flaky" || landing.acceptsFlaky === true);
-  Object.assign(landing, { approval, work: { head, checkpoint, files }, round: 0, earlierCost: costOf(landing.usage), failedChecks: [] });
-  landing.cleared = head;
+  Object.assign(landing, { approval, failedChecks: [], rejections: undefined, forComments: undefined, discardId: undefined });
+  resume(landing, { head, checkpoint, files }, { kind: "approved", text: `Commit ${head.slice(0, 10)} is approved.` });
+}
+
+/** The agent gets the comment, so it has to work for the person who has written that. */
+function reject(landing: StoredLanding, { requester, comment, discardId }: LandingEvent & { type: "rejected" }): void {
+  const rejections = [...(landing.rejections ?? []), comment].slice(-MAX_REJECTIONS);
+  Object.assign(landing, { approval: { ...landing.approval, requester }, rejections, discardId });
+  if (landing.forComments !== undefined) landing.forComments.isDue = true;
+  resume(landing, settledOf(landing), { kind: "rejected", text: `The repair is rejected: ${comment}` });
+}
+
+/** Begins again from work that has nothing unread, with the full rounds and cost limit. */
+function resume(landing: StoredLanding, work: Work, decision: Note): void {
+  Object.assign(landing, { work, settled: work, cleared: work.head, round: 0, earlierCost: costOf(landing.usage) });
   landing.testedTree = undefined;
+  landing.answer = undefined;
   landing.candidate = undefined;
   landing.findings = undefined;
   changePushed(landing, { result: "outdated" });
-  note(landing, { kind: "approved", text: `Commit ${head.slice(0, 10)} is approved.` });
+  note(landing, decision);
   restart(landing);
 }
 
@@ -255,6 +286,7 @@ function proceed(landing: StoredLanding): void {
   else if (unread !== undefined)
     hold(landing, "unread", `The repair has changes that nobody has read, in ${abbreviatedPaths(unread.paths)}.`);
   else if (!isCleared(landing)) restart(landing);
+  else if (landing.forComments?.isDue) beginRepair(landing, landing.forComments);
   else if (way !== "pull_request") enter(landing, "merge");
   // Without a test command, only the checks can test a new merge.
   else if (!isPushed || (testedTree !== tree && pushed.tree !== tree)) enter(landing, "push");
@@ -283,6 +315,8 @@ function beginRepair(landing: StoredLanding, repair: Repair): void {
   else {
     landing.round++;
     landing.repairs++;
+    if (repair.comments?.length) landing.forComments = { ...repair, isDue: false };
+    landing.answer = undefined;
     landing.failedChecks = [...new Set([...landing.failedChecks, ...(repair.checks ?? [])])];
     note(landing, { kind: "repair", text: repair.summary });
     enter(landing, "repair", repair.summary);
@@ -305,6 +339,8 @@ function watchCommit(landing: StoredLanding, work: Work, url: string): void {
   // The push has only merged the base into the work.
   if (isCleared(landing)) landing.cleared = work.head;
   landing.work = work;
+  landing.settled = work;
+  if (work.head !== landing.pushed?.commit) landing.forComments = undefined;
   landing.pullRequestUrl = url;
   landing.pushed = { commit: work.head, tree, base: base.commit, reruns: [] };
   note(landing, { kind: "pushed", text: `The pull request has commit ${work.head.slice(0, 10)}.` });
@@ -333,7 +369,8 @@ function wait(landing: StoredLanding, { message, key = "", limit = DEFAULT_WAIT 
 }
 
 function hold(landing: StoredLanding, reason: HoldReason, message: string): void {
-  enter(landing, "held", message);
+  const answer = reason === "repair_failed" || reason === "limit" ? landing.answer : undefined;
+  enter(landing, "held", answer === undefined ? message : `${truncate(message, MAX_CAUSE)}${QUOTE_OPENING}${answer}`);
   if (landing.phase === "held") landing.reason = reason;
 }
 

@@ -3,6 +3,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { expectCloned, noRepository } from "../../sessions/changes/diffs.ts";
+import { changedPaths } from "../../sessions/changes/tree-diff.ts";
 import { expectNoShutdown } from "../../sessions/directory/owner-calls.ts";
 import { turnInProgress } from "../../sessions/errors.ts";
 import { absentPaths } from "../../sessions/git/checkpoint.ts";
@@ -17,6 +18,7 @@ import { findUnfinished, type Unfinished } from "../branch/unfinished.ts";
 import { commitWork, expectNoneAbsent, type SkippedSteps, type WorkCommit } from "../deliveries/commit-work.ts";
 import { expectReviewed } from "../deliveries/committer.ts";
 import { type FolderServer, folderServers, pushServer } from "../folders/folder-servers.ts";
+import { abbreviatedPaths } from "../git-commands.ts";
 import { upstreamOf } from "../pull-requests/host-access/upstream.ts";
 import { pushFailure } from "../pull-requests/push/remote-branches.ts";
 import type { Remote } from "../remotes/remote.ts";
@@ -79,6 +81,7 @@ export class LandingWorkspace {
         "INVALID_STATE",
         "An update of the branch is unfinished. Run diminuendo sessions update with --continue or --abort first.",
       );
+    if (unfinished?.view.hasMarkers) await this.#expectNoResolution(unfinished, work);
     // After a failed repair, the next one begins with the same conflicts.
     const hasFailed = unfinished !== null && unfinished.unresolved.length > 0;
     if (unfinished !== null) await this.update(call, { action: hasFailed ? "abort" : "continue" });
@@ -86,6 +89,14 @@ export class LandingWorkspace {
     const committed = await this.commit(call, { message: this.#target.options.commitMessage, reviewed, approved });
     if (committed === null) throw new GatewayError("INVALID_STATE", "The session has no changes to land.");
     return committed;
+  }
+
+  /** Aborting an update would discard all edits of its conflicting files. @throws GatewayError INVALID_STATE if there are some */
+  async #expectNoResolution({ own, marked }: Unfinished, { files }: Work): Promise<void> {
+    const edits = own && (await changedPaths((await this.store()).git, own.after.tree, files));
+    if (edits?.every(({ path }) => !own?.conflicts.has(path))) return;
+    const advice = "Resolve them and approve again. What is resolved so far stays.";
+    throw new GatewayError("INVALID_STATE", safeMessage(`Conflict markers are left in ${abbreviatedPaths(marked)}. ${advice}`));
   }
 
   /** Commits and seals the files. Returns null if they equal those of the base. */

@@ -42,6 +42,10 @@ export class LandingsOperations implements rest.LandingsOperations<SessionCall> 
     return responseFor(await this.#landings.approve(call, landingId, body.tree, causeOf(call)));
   }
 
+  async reject({ landingId, body }: rest.LandingsRejectInput, call: SessionCall) {
+    return responseFor(await this.#landings.reject(call, landingId, body.comment, causeOf(call)));
+  }
+
   async stop({ landingId }: rest.LandingsStopInput, call: SessionCall) {
     return responseFor(await this.#landings.stop(call, landingId, causeOf(call)));
   }

@@ -21,7 +21,7 @@ test.each([
     members: { current: async () => membership },
   };
   const record = { pullRequest, landing: null, visibility: "tenant" };
-  const session = { record, log: {}, assertChangeable: vi.fn(), scope: { admit: vi.fn() } };
+  const session = { record, log: { lastSeq: 0 }, assertChangeable: vi.fn(), scope: { admit: vi.fn() } };
   const { options } = await new Landings(stub(parts)).start(stub({ membership, session }), stub(request));
   expect([options.commitMessage, options.body]).toEqual(["Work", expected]);
 });

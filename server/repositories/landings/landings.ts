@@ -18,9 +18,24 @@ import { beginLanding } from "./landing-machine.ts";
 import { type LandingParts, requireMerger } from "./landing-parts.ts";
 import type { Cause } from "./landing-store.ts";
 import { LandingWorkspace } from "./landing-workspace.ts";
-import { type Approval, checkLandingOptions, hasEnded, type LandingRequest, type StoredLanding, statusOf } from "./stored-landing.ts";
+import { expectRepairsRead, hasUnclearedRepair, undoRepairs } from "./leftover-repairs.ts";
+import {
+  type Approval,
+  checkLandingOptions,
+  hasEnded,
+  type LandingRequest,
+  type StoredLanding,
+  statusOf,
+  type Work,
+} from "./stored-landing.ts";
 
 type Terms = Pick<StoredLanding, "id" | "repositoryId" | "way" | "base" | "options">;
+
+/** The effect of a stop on a held repair. */
+interface Undoing {
+  readonly message?: string;
+  readonly discardId?: string;
+}
 
 const INTERVENTIONS: Readonly<Record<Intervention["type"], string>> = {
   turn_started: "A new prompt has ended the landing.",
@@ -42,7 +57,7 @@ export class Landings {
   start(call: SessionCall, request: LandingRequest, also?: Cause["also"], automationId?: string): Promise<StoredLanding> {
     const { store, now } = this.#parts;
     const { session, membership, actor } = call;
-    const { tree, way: _way, ...chosen } = request;
+    const { tree, confirmUnread, way: _way, ...chosen } = request;
     return this.#approving(session, async () => {
       session.assertChangeable();
       const ofGit = await gitProblem();
@@ -57,7 +72,11 @@ export class Landings {
       const texts = commitMessage === undefined ? await this.#draft(call, way === "pull_request" && open === null) : { commitMessage };
       const [base, options] = [open?.base ?? source?.ref ?? "", { ...texts, ...chosen }];
       const terms = { id: randomUUID(), repositoryId: source?.repositoryId ?? "", way, base, options };
-      const landing = beginLanding({ ...terms, sessionId, approval: await this.#approvalOf(call, terms, tree) }, now());
+      const approval = await this.#approvalOf(call, terms, async (workspace, own) => {
+        await expectRepairsRead(this.#parts, call, workspace, latest, confirmUnread);
+        return workspace.commitApproved(own, tree, undefined);
+      });
+      const landing = beginLanding({ ...terms, sessionId, approval }, now());
       if (automationId !== undefined) landing.automationId = automationId;
       await store.insert(membership.tenantId, landing, { actor, ...(also && { also }) });
       return landing;
@@ -68,10 +87,10 @@ export class Landings {
     return this.#approving(call.session, async () => {
       const before = await this.find(call, landingId);
       if (before.phase !== "held") throw notHeld();
-      const approval = await this.#approvalOf(call, before, tree, before.approval.head);
       // The next step reads the findings, so they are dismissed first.
       const shown = before.findings?.filter(({ effect }) => effect === "blocking") ?? [];
       if (shown.length > 0) await this.#parts.reviews.dismiss(call, shown);
+      const approval = await this.#approvalOf(call, before, (workspace, own) => workspace.commitApproved(own, tree, before.approval.head));
       const key = { tenantId: call.membership.tenantId, landingId, step: before.step };
       const after = await this.#parts.store.apply(key, { type: "approved", approval }, cause);
       if (after === null) throw notHeld();
@@ -79,10 +98,29 @@ export class Landings {
     });
   }
 
+  reject(call: SessionCall, landingId: string, comment: string, cause: Cause): Promise<StoredLanding> {
+    return this.#approving(call.session, async () => {
+      if (comment.trim() === "") throw invalidField("/comment", "must not be blank");
+      const before = await this.find(call, landingId);
+      const noRepair = new GatewayError("INVALID_STATE", "The landing is not held after a repair, so there is nothing to reject.");
+      if (!isHeldAfterRepair(before)) throw noRepair;
+      const requester = await this.#admit(call, before);
+      const discardId = await undoRepairs(this.#parts, call, before);
+      const key = { tenantId: call.membership.tenantId, landingId, step: before.step };
+      const after = await this.#parts.store.apply(key, { type: "rejected", requester, comment, discardId }, cause);
+      if (after === null) throw noRepair;
+      return after;
+    });
+  }
+
   async stop(call: SessionCall, landingId: string, cause: Cause): Promise<StoredLanding> {
-    await this.find(call, landingId);
-    const event = { type: "stop_requested", message: "It was stopped on request.", stopsTurn: true } as const;
-    const landing = found(await this.#parts.store.apply({ tenantId: call.membership.tenantId, landingId }, event, cause), "landing");
+    const end = async ({ message = "", discardId }: Undoing) => {
+      const event = { type: "stop_requested", message: `It was stopped on request. ${message}`, stopsTurn: true, discardId } as const;
+      return found(await this.#parts.store.apply({ tenantId: call.membership.tenantId, landingId }, event, cause), "landing");
+    };
+    if (isHeldAfterRepair(await this.find(call, landingId)))
+      return this.#approving(call.session, async () => end(await this.#undoUnread(call, await this.find(call, landingId))));
+    const landing = await end({});
     await this.updateRecord(call.session);
     return landing;
   }
@@ -125,6 +163,23 @@ export class Landings {
     });
   }
 
+  /** A stop has to succeed even if its repair cannot be undone. */
+  async #undoUnread(call: SessionCall, landing: StoredLanding): Promise<Undoing> {
+    if (!isHeldAfterRepair(landing)) return {};
+    try {
+      return await reportingGitErrors(async () => {
+        call.session.assertPlaced();
+        const { git } = await new LandingWorkspace(this.#parts, call.session, landing).store();
+        if (!(await hasUnclearedRepair(this.#parts, call, landing, git))) return {};
+        const discardId = await undoRepairs(this.#parts, call, landing);
+        return discardId === undefined ? {} : { discardId, message: "The repair is undone, and can be restored." };
+      });
+    } catch (error) {
+      if (!(error instanceof GatewayError)) throw error;
+      return { message: `The repair stays, and the next landing asks about it. ${error.message}` };
+    }
+  }
+
   async #wayFor(call: SessionCall, request: LandingRequest): Promise<LandingWay> {
     const { landingWays = [], ownLogin } = await this.#parts.ways.of(call);
     const { way = landingWays[0], commitMessage } = request;
@@ -144,17 +199,28 @@ export class Landings {
     return { commitMessage: draft.source === "agent" ? draft.message : draft.title, ...(needsBody && { body: draft.body }) };
   }
 
-  /** Checks that the caller may land on these terms, and commits the files. */
-  async #approvalOf(call: SessionCall, terms: Terms, tree: string | undefined, approved?: string): Promise<Approval> {
-    const { sessions, repositories } = this.#parts;
+  /** Checks that the caller may land on these terms. */
+  async #admit(call: SessionCall, terms: Terms): Promise<Approval["requester"]> {
+    const { sessions } = this.#parts;
     const { session, membership } = call;
     const { tenantId, userId } = membership;
-    const { way, options } = terms;
+    const { options } = terms;
     const requester = { ...requesterOf(membership), isAutomatic: call.isAutomatic || membership.key !== null };
     await requireMerger(this.#parts, call, requester, terms);
     if (options.permissions === "allow") await session.turn.admitApprover(userId);
     if (options.maxCost !== undefined) (await sessions.catalogues.of(tenantId)).checkPrice(session.record.agentType, "/maxCost");
-    const tests = await readTestSettings(repositories, tenantId, terms.repositoryId);
+    return requester;
+  }
+
+  /** @param commit commits the files, once the caller is admitted */
+  async #approvalOf(
+    call: SessionCall,
+    terms: Terms,
+    commit: (workspace: LandingWorkspace, own: SessionCall) => Promise<Work>,
+  ): Promise<Approval> {
+    const [{ session, membership }, { way, options }] = [call, terms];
+    const requester = await this.#admit(call, terms);
+    const tests = await readTestSettings(this.#parts.repositories, membership.tenantId, terms.repositoryId);
     if (tests.command === null && (way !== "pull_request" || options.allowNoChecks)) {
       throw new GatewayError("INVALID_STATE", "The repository has no test command, so nothing would test the merge. Set one first.");
     }
@@ -164,8 +230,12 @@ export class Landings {
     const workspace = new LandingWorkspace(this.#parts, session, terms);
     // A landing waits for a server that is down, but not for a branch that does not exist.
     const base = await workspace.fetchBase().catch(orElse(null, "INTEGRATION_UNAVAILABLE"));
-    return { ...(await workspace.commitApproved(own, tree, approved)), requester, tests, base: base?.commit };
+    return { ...(await commit(workspace, own)), requester, tests, base: base?.commit };
   }
+}
+
+function isHeldAfterRepair({ phase, round }: StoredLanding): boolean {
+  return phase === "held" && round > 0;
 }
 
 function notHeld(): GatewayError {

@@ -20,6 +20,8 @@ import type { TestSettings } from "../test-runs/test-settings.ts";
 
 /** Length of a subject that the strictest convention accepts. */
 const SHORT_SUBJECT = 50;
+/** Precedes the agent's words at the end of the message of a hold. */
+export const QUOTE_OPENING = " The agent wrote: ";
 const FOR_PULL_REQUESTS = ["stopBeforeMerge", "allowNoChecks", "bots", "title", "body"] as const;
 
 /** The state that clients see in each phase. */
@@ -106,7 +108,7 @@ export interface PushedCommit extends Pick<Candidate, "tree"> {
 export interface StoredLanding extends Pick<Landing, "id" | "sessionId" | "repositoryId" | "base"> {
   readonly way: LandingWay;
   readonly createdAt: number;
-  options: Omit<LandingRequest, "tree" | "way"> & { readonly commitMessage: string };
+  options: Omit<LandingRequest, "tree" | "way" | "confirmUnread"> & { readonly commitMessage: string };
   approval: Approval;
   work: Work;
   /** The newest commit whose changes are all approved, explained, written by the fix command or reviewed. Read it with `clearedOf`. */
@@ -127,6 +129,15 @@ export interface StoredLanding extends Pick<Landing, "id" | "sessionId" | "repos
   testedTree?: string | undefined;
   repair?: (Repair & { readonly usageBefore: TurnUsage | undefined; hasRun?: true }) | undefined;
   findings?: readonly LandingFinding[] | undefined;
+  /** The work that was approved or pushed last. Read it with `settledOf`. */
+  settled?: Work;
+  /** The comments with which people have rejected repairs since the last approval. */
+  rejections?: readonly string[] | undefined;
+  /** The last repair for comments on the pull request since `settled`. They count as sent, so a rejection has to repeat it. */
+  forComments?: (Repair & { isDue: boolean }) | undefined;
+  discardId?: string | undefined;
+  /** The agent's last message in its latest repair. */
+  answer?: string | undefined;
   pushed?: PushedCommit | undefined;
   pullRequestUrl?: string;
   /** Checks that were sent to the agent since the approval. They must pass, so that it cannot make them disappear. */
@@ -181,6 +192,10 @@ export function clearedOf({ cleared, approval }: StoredLanding): string {
   return cleared ?? approval.head;
 }
 
+export function settledOf({ settled, approval: { head, checkpoint, files } }: StoredLanding): Work {
+  return settled ?? { head, checkpoint, files };
+}
+
 export function statusOf({ id, phase, reason, message, round, options }: StoredLanding): LandingStatus {
   return { id, state: STATES[phase], ...omitUndefined({ reason, message }), round, maxRounds: options.maxRounds };
 }
@@ -191,7 +206,7 @@ export function presentLanding(landing: StoredLanding): Landing {
   return {
     ...statusOf(landing),
     ...{ sessionId, repositoryId, subject: commitSubject(landing.options.commitMessage), way, base, repairs },
-    ...omitUndefined({ commit, pullRequestUrl, usage }),
+    ...omitUndefined({ commit, pullRequestUrl, usage, discardId: landing.discardId }),
     ...(phase === "landed" && candidate?.approvedTree && { repaired: { from: candidate.approvedTree, to: candidate.tree } }),
     ...(unread && { unread: { from: unread.from, to: unread.to, tree: landing.work.files } }),
     ...(landing.findings?.length && { findings: [...landing.findings] }),

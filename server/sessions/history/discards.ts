@@ -65,6 +65,8 @@ export function discardNote(events: readonly DiscardEvent[]): string | null {
 }
 
 function lineOf(event: DiscardEvent): string {
+  if (event.type === "changes.discarded" && event.landingId !== undefined)
+    return "- discarded your repair for the landing, with its commits, in all files";
   const path = JSON.stringify(event.path);
   if (event.type === "changes.restored") return `- restored the discarded changes of ${path}`;
   if (event.hunk !== undefined) return `- discarded the change near line ${event.hunk.newStart} of ${path}`;

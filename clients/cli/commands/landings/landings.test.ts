@@ -62,3 +62,24 @@ test.each([
   const landings = { list: async () => ({ body: { items: [landing("testing")] } }), stop: answer(state) };
   expect(await run("landings stop", "aaaa", { landings })).toEqual({ json: landing(state), errors: "", ...expected });
 });
+
+test("stop names the command that restores an undone repair", async () => {
+  const stop = async () => ({ body: { ...landing("stopped"), message: "The repair is undone.", discardId: "d1" } });
+  const { note } = await run("landings stop", "aaaa", { landings: { list: async () => ({ body: { items: [landing("held")] } }), stop } });
+  expect(note).toMatch(/is undone\.\n.*diminuendo sessions undo-discard aaaa d1$/);
+});
+
+test("reject sends its comment", async () => {
+  const landings = { list: async () => ({ body: { items: [landing("held")] } }), reject: answer("queued") };
+  expect(await run("landings reject", "aaaa Simpler --no-wait", { landings })).toMatchObject({ exitCode: 0 });
+  expect(landings.reject).toHaveBeenCalledWith({ sessionId: "aaaa", landingId: "l", body: { comment: "Simpler" } });
+});
+
+test("land shows an unread repair, and needs its confirmation without a terminal", async () => {
+  const details = [{ path: "/body/confirmUnread", message: "must be 22 to approve the changes since 11" }];
+  const create = vi.fn().mockRejectedValue(new GatewayError({ code: "CONFLICT", message: "Unread.", details }));
+  const patch = vi.fn(async () => ({ body: new Response("+cheat()") }));
+  const result = await run("land", "aaaa", { landings: { create }, sessionChanges: { patch } });
+  expect(result).toMatchObject({ exitCode: 2, errors: expect.stringMatching(/\+cheat\(\).*--confirm-unread 22/s) });
+  expect([patch.mock.calls, create.mock.calls.length]).toEqual([[[{ sessionId: "aaaa", from: "11", to: "22" }]], 1]);
+});

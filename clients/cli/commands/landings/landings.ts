@@ -1,4 +1,4 @@
-import type { NewLanding, RestClient } from "#sdk";
+import type { Landing, NewLanding, RestClient } from "#sdk";
 import { collect } from "../../../shared/collect.ts";
 import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
@@ -6,6 +6,8 @@ import { EXIT } from "../../exit-codes.ts";
 import { SKIP_OPTIONS, skippedSteps, TREE_OPTION, withLogin } from "../../options/commit-options.ts";
 import { SESSION } from "../../options/shared-options.ts";
 import { shortId } from "../../session-reference.ts";
+import { harmless } from "../../style.ts";
+import { createLanding } from "./create-landing.ts";
 import { startAndFollow } from "./follow.ts";
 import { landingResult, landingsResult } from "./report.ts";
 
@@ -46,25 +48,30 @@ export const COMMANDS = [
       "stop-before-merge": { about: "leave the pull request open once its checks have passed" },
       "allow-no-checks": { about: "merge a pull request without checks, if the test command passes" },
       bot: { multiple: true, value: "NAME", about: "also send this account's comments to the agent; can be repeated" },
+      "confirm-unread": {
+        value: "TREE",
+        about: "also approve what an earlier landing has left of a repair, as a previous call has shown it",
+      },
       ...SKIP_OPTIONS,
       ...APPROVAL,
     },
     confirmsDefault: true,
     run({ args, options, rest, gateway }) {
       const { way, rounds, "max-cost": maxCost, permissions, message: commitMessage, title, body, tree, bot } = options;
+      const confirmUnread = options["confirm-unread"];
       const sessionIds = [...new Set(args)];
-      if (sessionIds.length > 1 && (commitMessage ?? title ?? body ?? tree) !== undefined)
-        throw new UsageError("--message, --title, --body and --tree are for a single session.");
+      if (sessionIds.length > 1 && (commitMessage ?? title ?? body ?? tree ?? confirmUnread) !== undefined)
+        throw new UsageError("--message, --title, --body, --tree and --confirm-unread are for a single session.");
       if (!/^\d+$/.test(rounds ?? "0")) throw new UsageError("--rounds must be 0 or a positive integer.");
       // JSON omits the undefined fields.
       const request = {
-        ...{ way: way?.replace("-", "_"), maxCost, permissions, commitMessage, title, body, tree, ...skippedSteps(options) },
+        ...{ way: way?.replace("-", "_"), maxCost, permissions, commitMessage, title, body, tree, confirmUnread, ...skippedSteps(options) },
         ...(rounds !== undefined && { maxRounds: Number(rounds) }),
         ...(bot.length > 0 && { bots: bot }),
         stopBeforeMerge: options["stop-before-merge"],
         allowNoChecks: options["allow-no-checks"],
       } as NewLanding;
-      const start = (sessionId: string) => withLogin(rest, sessionId, () => rest.landings.create({ sessionId, body: request }));
+      const start = (sessionId: string) => withLogin(rest, sessionId, () => createLanding(rest, sessionId, request));
       return startAndFollow({ rest, gateway }, sessionIds, start, !options["no-wait"]);
     },
   }),
@@ -90,21 +97,43 @@ export const COMMANDS = [
     },
   }),
   command({
+    name: "landings reject",
+    about: "undo the repair of a held landing, and let the agent try again with a comment",
+    example: 'diminuendo landings reject $ID "Keep the new limit, and update the test"',
+    arguments: [SESSION, { name: "COMMENT" }],
+    options: { "no-wait": APPROVAL["no-wait"] },
+    confirmsDefault: true,
+    run({ args: [sessionId, comment], options, rest, gateway }) {
+      const reject = async (id: string) => rest.landings.reject({ ...(await latest(rest, id)), body: { comment } });
+      return startAndFollow({ rest, gateway }, [sessionId], reject, !options["no-wait"]);
+    },
+  }),
+  command({
     name: "landings stop",
-    about: "stop the landing of a session, with its tests and its repair",
+    about: "stop the landing of a session, and undo a held repair that nobody has read",
     details: "It exits with 1 if the work has landed already, and with 5 if the merge was sent and its result is not known yet.",
     example: "diminuendo landings stop $ID",
     arguments: [SESSION],
     async run({ args: [sessionId], rest }) {
       const { body: json } = await rest.landings.stop(await latest(rest, sessionId));
       if (json.state === "landed") return { json, warning: "The work has landed already.", exitCode: EXIT.failed };
-      if (json.state !== "merging") return { json, note: "The landing has ended without a merge." };
+      if (json.state !== "merging") return { json, note: stopNote(json) };
       const warning = `The merge was sent already, and may succeed. See the result with: diminuendo landings show ${shortId(sessionId)}`;
       return { json, warning, exitCode: EXIT.unfinished };
     },
   }),
-  { ...LIST, name: "landings", about: "list the landings; see also landings show, approve and stop", example: "diminuendo landings" },
+  {
+    ...LIST,
+    name: "landings",
+    about: "list the landings; see also landings show, approve, reject and stop",
+    example: "diminuendo landings",
+  },
 ];
+
+function stopNote({ sessionId, state, message, discardId }: Landing): string {
+  const restore = discardId && `Restore the repair with: diminuendo sessions undo-discard ${shortId(sessionId)} ${discardId}`;
+  return ["The landing has ended without a merge.", state === "stopped" && harmless(message ?? ""), restore].filter(Boolean).join("\n");
+}
 
 async function latest(rest: RestClient, sessionId: string): Promise<{ sessionId: string; landingId: string }> {
   const [found] = (await rest.landings.list({ sessionId, limit: 1 })).body.items;

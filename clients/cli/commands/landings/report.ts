@@ -57,7 +57,8 @@ export async function landingResult(rest: RestClient, landing: Landing): Promise
       : "";
     const text = `${history}\n\nChanges since the approval:\n${markers}${marked(patch).trimEnd() || "None."}`;
     const id = shortId(sessionId);
-    const footer = `\nContinue with: diminuendo landings approve ${id} --tree ${to}\nOr stop with: diminuendo landings stop ${id}`;
+    const reject = landing.round > 0 ? `\nLet the agent try again with: diminuendo landings reject ${id} COMMENT` : "";
+    const footer = `\nContinue with: diminuendo landings approve ${id} --tree ${to}${reject}\nOr stop with: diminuendo landings stop ${id}`;
     return { json: { ...landing, tree: to, patch }, text, ...(state === "held" && { footer }) };
   } catch (error) {
     return { json: landing, text: history, warning: harmless(`The changes cannot be read. ${(error as Error).message}`) };

@@ -15,12 +15,14 @@ import { Dialog } from "../ui/dialog.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { LandingFindings } from "./landing-findings.tsx";
 import { dismissed, shownFiles, useLanding } from "./landing-state.ts";
+import { RejectDialog } from "./reject-dialog.tsx";
 
 /** The row of a session's header with the step of its landing, the reason, and the decisions. */
 export function LandingBar({ session, landing }: { session: Session; landing: LandingStatus }): JSX.Element | null {
   const { run, isBusy, problem } = useAction();
   const [showsSteps, setShowsSteps] = useState(false);
   const { value: details } = useLanding(session, ["testing", "held", "ready", "landed"].includes(landing.state));
+  const [isRejecting, setRejecting] = useState(false);
   if (dismissed.all.value.has(landing.id)) return null;
   const { state, message } = landing;
   const key = { sessionId: session.id, landingId: landing.id };
@@ -46,11 +48,13 @@ export function LandingBar({ session, landing }: { session: Session; landing: La
           {files === null ? "Review the changes" : "Approve and continue"}
         </Button>
       )}
+      {state === "held" && landing.round > 0 && mayChange(session) && <Button onClick={() => setRejecting(true)}>Reject</Button>}
       <Button onClick={() => setShowsSteps(true)}>Steps</Button>
       {isOpenLanding(landing) && may("session:write") && <Button onClick={() => run(() => rest.landings.stop(key))}>Stop</Button>}
       {!isOpenLanding(landing) && <Button onClick={() => dismissed.set(landing.id, true)}>Dismiss</Button>}
       {details?.findings && <LandingFindings landing={details} />}
       <Problem message={problem} />
+      {isRejecting && state === "held" && <RejectDialog {...key} onClose={() => setRejecting(false)} />}
       {showsSteps && <StepsDialog session={session} onClose={() => setShowsSteps(false)} />}
     </div>
   );

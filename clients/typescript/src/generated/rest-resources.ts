@@ -151,6 +151,7 @@ import type {
   LandingApproval,
   LandingId,
   LandingPage,
+  LandingRejection,
   LedgerEntry,
   LedgerEntryKind,
   LedgerPage,
@@ -1458,6 +1459,18 @@ export interface LandingsApproveParams {
    */
   readonly idempotencyKey?: string;
   readonly body: LandingApproval;
+}
+
+export interface LandingsRejectParams {
+  readonly sessionId: SessionId;
+  readonly landingId: LandingId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: LandingRejection;
 }
 
 export interface LandingsStopParams {
@@ -4395,6 +4408,8 @@ export class SessionDiscardsRest {
    * Undoes a discard. Later edits stay. If they overlap the discarded changes, it fails with `CONFLICT` and a detail for `/body/overwrite`.
    * Undoing it a second time changes nothing.
    *
+   * The repair of a landing returns with its commits if the session has not changed since, and otherwise as uncommitted changes.
+   *
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/discards/{discardId}/undo`.
    */
   undo(input: SessionDiscardsUndoParams, options?: RequestOptions): Promise<Answer<DiscardReceipt>> {
@@ -4872,6 +4887,8 @@ export class LandingsRest {
    * Continues a held landing. The present files and their tests become the approved ones, and the limits of rounds and cost begin again.
    * Its `blocking` findings are dismissed. It requires the same permissions as a new landing.
    * Fails with `INVALID_STATE` unless the landing is held.
+   * It requires the same permissions as a new landing. Fails with `INVALID_STATE` unless the landing is held, or if conflicts are resolved
+   * only in part.
    *
    * Requires `session:write` and `session:read`. `POST /api/v1/sessions/{sessionId}/landings/{landingId}/approve`.
    */
@@ -4880,8 +4897,23 @@ export class LandingsRest {
   }
 
   /**
+   * Rejects the repair of a held landing. The session returns to the work that was approved or pushed last, and the agent tries again with
+   * the comment. The limits of rounds and cost begin again. It requires the same permissions as a new landing.
+   *
+   * Fails with `INVALID_STATE` unless the landing is held after a repair, or if that repair was pushed or a person has edited the files.
+   *
+   * Requires `session:write` and `session:read`. `POST /api/v1/sessions/{sessionId}/landings/{landingId}/reject`.
+   */
+  reject(input: LandingsRejectParams, options?: RequestOptions): Promise<Answer<Landing>> {
+    return this.#rest.request<Landing>({"method":"POST","path":"/api/v1/sessions/{sessionId}/landings/{landingId}/reject","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"}}, input, options);
+  }
+
+  /**
    * Stops a landing. Ends its tests and its repair. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`
    * until the gateway knows the result, and then becomes `landed` or `stopped`.
+   *
+   * If it is held with an unread repair, the session returns to the work that was approved or pushed last; see `discardId`. The repair
+   * stays if it was pushed or a person has edited the files, and `message` then has the reason.
    *
    * Requires `session:write` and `session:read`. `POST /api/v1/sessions/{sessionId}/landings/{landingId}/stop`.
    */

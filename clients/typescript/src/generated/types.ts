@@ -1766,6 +1766,8 @@ export interface ChangesDiscarded {
   oldPath?: WorkspacePath;
   /** Present if only this hunk was discarded. */
   hunk?: HunkRange;
+  /** Present if the repair of this landing was discarded, with its commits. `path` is then the first of its files. */
+  landingId?: LandingId;
   /** Checkpoint before the discard. */
   before: GitObjectId;
   /** Checkpoint after the discard. */
@@ -4958,6 +4960,8 @@ export interface JournalData {
   "landing.held": LandingEntry;
   /** A held landing was approved again. */
   "landing.approved": LandingEntry;
+  /** The repair of a held landing was rejected, and the agent tries again. */
+  "landing.rejected": LandingEntry;
   /** The base has the work of a landing. */
   "landing.landed": LandingEntry;
   /** A landing has left a pull request whose checks have passed. */
@@ -5276,7 +5280,7 @@ export interface Landing {
   state: LandingState;
   /** Present while it is held. */
   reason?: HoldReason;
-  /** Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. */
+  /** Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. It can quote the agent, so show it as plain text. */
   message?: ErrorMessage;
   /** Number of the repairs that have begun since the last approval. */
   round: Count;
@@ -5311,6 +5315,8 @@ export interface Landing {
   };
   /** The findings of the session's reviews that concern it, without dismissed ones. Absent if there are none. */
   findings?: LandingFinding[];
+  /** The discard by which a stop or a rejection has last undone a repair. Undoing that discard restores the repair. */
+  discardId?: DiscardId;
   /** Page of its pull request. */
   pullRequestUrl?: string;
   /** Number of all its repairs. */
@@ -5319,7 +5325,7 @@ export interface Landing {
   usage?: TurnUsage;
   /** Its last 100 steps, oldest first. */
   steps: LandingStep[];
-  /** User who has approved it last, and for whom the gateway merges. */
+  /** User who has last approved it or rejected its repair, and for whom the gateway merges. */
   approvedBy: UserId;
   /** Time of the first approval. */
   createdAt: Instant;
@@ -5374,6 +5380,12 @@ export interface LandingPage {
   nextCursor: Cursor | null;
 }
 
+/** Request body for rejecting the repair of a held landing. */
+export interface LandingRejection {
+  /** Tells the agent what was wrong with the repair, or what to do instead. */
+  comment: string;
+}
+
 /**
  * State of a landing. The last three are final.
  * - `queued`: it waits for older landings of the same repository and base.
@@ -5395,7 +5407,7 @@ export interface LandingStatus {
   state: LandingState;
   /** Present while it is held. */
   reason?: HoldReason;
-  /** Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. */
+  /** Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. It can quote the agent, so show it as plain text. */
   message?: ErrorMessage;
   /** Number of the repairs that have begun since the last approval. */
   round: Count;
@@ -5408,7 +5420,7 @@ export interface LandingStep {
   /** Time of the step. */
   at: Instant;
   /** Kind of the step. `flaky` is a failure that did not repeat. */
-  kind: "approved" | "passed" | "failed" | "flaky" | "repair" | "pushed" | "rerun" | "held" | "ended";
+  kind: "approved" | "rejected" | "passed" | "failed" | "flaky" | "repair" | "pushed" | "rerun" | "held" | "ended";
   /** Description for people. */
   text: ErrorMessage;
   /** Excerpt of the output of a failed test run. Lists of landings omit it. */
@@ -6423,6 +6435,12 @@ export interface NewKeyRotation {
 export interface NewLanding {
   /** Tree of the working files that was reviewed: `to` of the changes. By default the present files are approved. */
   tree?: GitObjectId;
+  /**
+   * Tree of the working files, to confirm that the caller has read what is left of an earlier landing's repair. Without it, such a session
+   * fails with `CONFLICT` and a detail for `/body/confirmUnread`: `must be TO to approve the changes since FROM`. A diff or patch of the
+   * session between these two trees shows the unread changes.
+   */
+  confirmUnread?: GitObjectId;
   /** One of `landingWays` of the session's ways to deliver; by default the first. */
   way?: LandingWay;
   /** Maximum number of the agent's turns, for conflicts, failures and comments together. */

@@ -60,6 +60,7 @@ const ACTIONS: Readonly<Record<Exclude<keyof JournalData, RegularType>, string> 
   "session.tests_started": "ran the tests of the session",
   "landing.created": "started to land the session",
   "landing.held": "held the landing of the session",
+  "landing.rejected": "rejected the repair in the landing of the session",
   "landing.approved": "continued the landing of the session",
   "landing.landed": "landed the session",
   "landing.ready": "left a pull request with passing checks for the session",

@@ -4,6 +4,8 @@ import { hasMetFullDisk } from "../../../core/util/full-disk.ts";
 import { DAILY_LIMIT_REACHED, type JobTurnResult, runJobTurn } from "../../../sessions/api/background/job-turn.ts";
 import { costOf } from "../../../sessions/api/background/turn-outcome.ts";
 import { isAncestor, treeOf } from "../../../sessions/git/store-queries.ts";
+import { upToDateQuery } from "../../../sessions/history/history.ts";
+import { readLastMessage } from "../../../sessions/history/turn-report.ts";
 import { abbreviatedPaths } from "../../git-commands.ts";
 import { costLimit, type LandingEvent } from "../landing-machine.ts";
 import { candidateOf, type StoredLanding, subjectWith } from "../stored-landing.ts";
@@ -12,13 +14,15 @@ import { expectUnchanged, Hold, type Step } from "./step.ts";
 const RULES =
   "The user has approved this work, and the gateway is landing it. Change only what is necessary, and do not push. Do not delete, skip or " +
   "weaken tests, and leave their settings, hooks and CI files as they are: the approved tests run again. If you cannot do that, say why.";
+const REJECTED = "The user has rejected an earlier repair, which is undone. Read the files again, and follow their comment:";
 
 /** Gives the session's branch the tested commit of the base, runs the agent's turn, and commits its result. */
 export async function repair(step: Step): Promise<LandingEvent | null> {
   const { parts, key, landing, session, workspace } = step;
   const { state, error, usage, end } = await runTurn(step);
+  const answer = end === null ? "" : await readLastMessage(await upToDateQuery(parts.storage, landing.sessionId), end);
   // The turn of a stopped landing has a cost too.
-  await parts.store.apply({ tenantId: key.tenantId, landingId: key.landingId }, { type: "spent", usage });
+  await parts.store.apply({ tenantId: key.tenantId, landingId: key.landingId }, { type: "spent", usage, answer });
   if (!(await parts.store.isAt(key))) return null;
   await expectSpace(step, "The repair may have left files missing or incomplete, so check its changes before you approve them.");
   if (state !== "completed") {
@@ -56,7 +60,8 @@ async function runTurn(step: Step): Promise<JobTurnResult> {
     id: `${landing.id}.${key.step}`,
     prompt: async (isRepeated) => {
       await expectSpace(step, "Free some space, and approve again.");
-      const paragraphs = [await updateBranch(step, isRepeated), withoutFileMentions(landing.repair?.prompt ?? ""), RULES];
+      const rejections = (landing.rejections ?? []).map((comment) => `${REJECTED}\n${withoutFileMentions(comment)}`);
+      const paragraphs = [await updateBranch(step, isRepeated), withoutFileMentions(landing.repair?.prompt ?? ""), RULES, ...rejections];
       return { text: paragraphs.filter(Boolean).join("\n\n"), writtenBy: "gateway" };
     },
     permissions: landing.options.permissions,

@@ -28,12 +28,22 @@ const held = onceIfKept(async (tenant) => {
   return { path: { ...path, landingId }, body };
 });
 
+/** The agent leaves the conflict as it is. */
+const repaired = onceIfKept(async (tenant) => {
+  const { path, body } = await conflicting(tenant);
+  const { id: landingId } = await tenant.call("Landings.create", { path, body: { ...body, maxRounds: 1 } });
+  await expect.poll(async () => (await tenant.call("Sessions.read", { path })).landing.state, PATIENT).toBe("held");
+  await whenDone(tenant, "landing.announce");
+  return { path: { ...path, landingId } };
+});
+
 const unapproved = onceIfKept(conflicting);
 
 export default {
   requests: {
     "Landings.create": unapproved,
     "Landings.approve": held,
+    "Landings.reject": repaired,
     "Landings.list": async (tenant) => {
       await held(tenant);
       return { hasItems: true };

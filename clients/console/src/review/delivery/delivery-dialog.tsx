@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import type { ChangedFilePage, DeliveryWays, Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { ACTIVITIES, type Outcome, type Plan, planOf, type Texts } from "../../../../shared/delivery.ts";
+import { unreadRepair } from "../../../../shared/error-details.ts";
 import { hasWork, ownPullRequest, rememberWay, updatedSource, type Way } from "../../../../shared/next-step.ts";
 import { CopyButton } from "../../content/code-block.tsx";
 import { visibleText } from "../../content/visible-text.tsx";
@@ -91,7 +92,8 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
   const hasContent = commits || way === "apply" || (way !== "commit" && changes.commits.length > 0);
   const isReady = loaded !== null && !isRunning && hasContent && (!lacksTests || way === "pull_request");
   const login = way === "pull_request" && (existing === undefined || isLanding) ? kept.login : undefined;
-  const submit = (fields: Partial<Plan> = {}) => {
+  const unread = unreadRepair(failure?.error);
+  const submit = (fields: Partial<Plan> = {}, confirmUnread = run?.plan.landing?.confirmUnread) => {
     if (!isReady || form.current?.reportValidity() !== true) return;
     const values = Object.fromEntries(new FormData(form.current)) as Partial<Record<string, string>>;
     const { message, title, body, base, draft, ownLogin } = values;
@@ -114,7 +116,9 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
       ...(isSameStep && { skipHooks: run?.plan.skipHooks, replaces: run?.plan.replaces }),
       skipSigning: run?.plan.skipSigning,
     });
-    const landing = isLanding ? { ...landingOf(landingWay, values), tree: loaded.uncommitted.to } : undefined;
+    const landing = isLanding
+      ? { ...landingOf(landingWay, values), tree: loaded.uncommitted.to, ...(confirmUnread && { confirmUnread }) }
+      : undefined;
     void startRun({ ...plan, ...fields, landing });
   };
   // The person may confirm before the files are listed.
@@ -197,11 +201,27 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
             to={committed.tree}
           />
         )}
+        {unread !== undefined && (
+          <UnreviewedPatch
+            key={unread.to}
+            warning="An earlier landing has left a repair that nobody has read. It would land too:"
+            sessionId={sessionId}
+            {...unread}
+          />
+        )}
         <Failure message={problem} onRetry={reload} />
         <footer>
           {login !== undefined && <LoginField key={login} url={login} isDisabled={isRunning} />}
           {isRunning ? (
             <Progress activity={ACTIVITIES[run.step]} progress={run.progress} />
+          ) : unread !== undefined ? (
+            <div class="dialog-actions">
+              <Button onClick={onClose}>Cancel</Button>
+              {/* The second click of a double click on "Land" must not approve the repair. */}
+              <Button variant="primary" disabled={!isReady} onClick={({ detail }) => detail < 2 && submit({}, unread.to)}>
+                Approve the repair and land
+              </Button>
+            </div>
           ) : failure !== undefined ? (
             <Remedies
               session={session}

@@ -13,12 +13,13 @@ import { useDiscarding } from "./use-discarding.tsx";
 
 /** A discard, and the button that undoes it. @param events show whether it was undone */
 export function DiscardLine({ discard, events }: { discard: ChangesDiscarded; events: readonly WorkspaceEvent[] }): JSX.Element {
-  const { sessionId, discardId, path, hunk, userId } = discard;
+  const { sessionId, discardId, path, hunk, landingId, userId } = discard;
+  const isRepair = landingId !== undefined;
   const session = sessions.value?.get(sessionId)?.session;
   const { start, isBusy, dialog } = useDiscarding({
     sessionId,
     failure: "The discard was not undone",
-    prompt: `Bring back the changes of ${path} that I have discarded.`,
+    prompt: `Bring back ${isRepair ? "your repair" : `the changes of ${path}`} that I have discarded.`,
     send: (overwrite) => rest.sessionDiscards.undo({ sessionId, discardId, body: { overwrite } }),
   });
   const name = nameInSentence(userId);
@@ -26,13 +27,25 @@ export function DiscardLine({ discard, events }: { discard: ChangesDiscarded; ev
     <div class="note discard-line">
       <Drawing node={Undo} size={16} />
       <span>
-        {name === "you" ? "You" : name} discarded {hunk === undefined ? "the changes" : "a hunk"} of <code>{visibleText(path)}</code>
+        {name === "you" ? "You" : name} discarded{" "}
+        {isRepair ? (
+          "the agent's repair"
+        ) : (
+          <>
+            {hunk === undefined ? "the changes" : "a hunk"} of <code>{visibleText(path)}</code>
+          </>
+        )}
       </span>
       {isUndone(discard, events) ? (
         <span class="undone">Undone</span>
       ) : (
         (session === undefined || mayChange(session)) && (
-          <Button size="small" aria-label={`Undo the discard in ${path}`} aria-busy={isBusy} onClick={start}>
+          <Button
+            size="small"
+            aria-label={isRepair ? "Undo the discard of the repair" : `Undo the discard in ${path}`}
+            aria-busy={isBusy}
+            onClick={start}
+          >
             Undo
           </Button>
         )

@@ -65,6 +65,8 @@ public final class LandingsService {
    * Continues a held landing. The present files and their tests become the approved ones, and the limits of rounds and cost begin again.
    * Its {@code blocking} findings are dismissed. It requires the same permissions as a new landing.
    * Fails with {@code INVALID_STATE} unless the landing is held.
+   * It requires the same permissions as a new landing. Fails with {@code INVALID_STATE} unless the landing is held, or if conflicts are resolved
+   * only in part.
    * <p><code>POST /api/v1/sessions/{sessionId}/landings/{landingId}/approve</code>. Requires {@code session:write} and {@code session:read}.
    */
   public Landing approve(String sessionId, String landingId, LandingApproval body, CallOption... options) {
@@ -72,8 +74,20 @@ public final class LandingsService {
   }
 
   /**
+   * Rejects the repair of a held landing. The session returns to the work that was approved or pushed last, and the agent tries again with
+   * the comment. The limits of rounds and cost begin again. It requires the same permissions as a new landing.
+   * <p>Fails with {@code INVALID_STATE} unless the landing is held after a repair, or if that repair was pushed or a person has edited the files.
+   * <p><code>POST /api/v1/sessions/{sessionId}/landings/{landingId}/reject</code>. Requires {@code session:write} and {@code session:read}.
+   */
+  public Landing reject(String sessionId, String landingId, LandingRejection body, CallOption... options) {
+    return caller.fetch(Landing.class, new Call("POST", "/api/v1/sessions/{sessionId}/landings/{landingId}/reject", Call.Mode.SLOW, options, 200).path("sessionId", sessionId).path("landingId", landingId).json(body));
+  }
+
+  /**
    * Stops a landing. Ends its tests and its repair. Changes nothing if it has ended. If the merge was sent already, the state stays {@code merging}
    * until the gateway knows the result, and then becomes {@code landed} or {@code stopped}.
+   * <p>If it is held with an unread repair, the session returns to the work that was approved or pushed last; see {@code discardId}. The repair
+   * stays if it was pushed or a person has edited the files, and {@code message} then has the reason.
    * <p><code>POST /api/v1/sessions/{sessionId}/landings/{landingId}/stop</code>. Requires {@code session:write} and {@code session:read}.
    */
   public Landing stop(String sessionId, String landingId, CallOption... options) {

@@ -22,6 +22,7 @@ public final class SessionDiscardsService {
   /**
    * Undoes a discard. Later edits stay. If they overlap the discarded changes, it fails with {@code CONFLICT} and a detail for {@code /body/overwrite}.
    * Undoing it a second time changes nothing.
+   * <p>The repair of a landing returns with its commits if the session has not changed since, and otherwise as uncommitted changes.
    * <p><code>POST /api/v1/sessions/{sessionId}/discards/{discardId}/undo</code>. Requires {@code session:write}.
    */
   public DiscardReceipt undo(String sessionId, String discardId, NewUndo body, CallOption... options) {

@@ -4709,6 +4709,8 @@ class SyncSessionDiscardsOperations:
         """Undoes a discard. Later edits stay. If they overlap the discarded changes, it fails with `CONFLICT` and a detail for `/body/overwrite`.
         Undoing it a second time changes nothing.
 
+        The repair of a landing returns with its commits if the session has not changed since, and otherwise as uncommitted changes.
+
         `POST /api/v1/sessions/{sessionId}/discards/{discardId}/undo`. Requires `session:write`.
 
         Arguments:
@@ -6170,6 +6172,7 @@ class SyncLandingsOperations:
         session_id: SessionId,
         idempotency_key: Optional[str] = None,
         tree: Optional[GitObjectId] = None,
+        confirm_unread: Optional[GitObjectId] = None,
         way: Optional[LandingWay] = None,
         max_rounds: Optional[int] = None,
         max_cost: Optional[CreditAmount] = None,
@@ -6206,6 +6209,9 @@ class SyncLandingsOperations:
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
           different request, or if the first request is still being processed.
         - tree: Tree of the working files that was reviewed: `to` of the changes. By default the present files are approved.
+        - confirm_unread: Tree of the working files, to confirm that the caller has read what is left of an earlier landing's repair. Without it, such a session
+          fails with `CONFLICT` and a detail for `/body/confirmUnread`: `must be TO to approve the changes since FROM`. A diff or patch of the
+          session between these two trees shows the unread changes.
         - way: One of `landingWays` of the session's ways to deliver; by default the first.
         - max_rounds: Maximum number of the agent's turns, for conflicts, failures and comments together.
         - max_cost: Credits that these turns may cost together. Fails with `INVALID_MESSAGE` if the agent has no price.
@@ -6242,6 +6248,7 @@ class SyncLandingsOperations:
                 {},
                 {
                     "tree": tree,
+                    "confirmUnread": confirm_unread,
                     "way": way,
                     "maxRounds": max_rounds,
                     "maxCost": max_cost,
@@ -6350,6 +6357,8 @@ class SyncLandingsOperations:
         """Continues a held landing. The present files and their tests become the approved ones, and the limits of rounds and cost begin again.
         Its `blocking` findings are dismissed. It requires the same permissions as a new landing.
         Fails with `INVALID_STATE` unless the landing is held.
+        It requires the same permissions as a new landing. Fails with `INVALID_STATE` unless the landing is held, or if conflicts are resolved
+        only in part.
 
         `POST /api/v1/sessions/{sessionId}/landings/{landingId}/approve`. Requires `session:write` and `session:read`.
 
@@ -6386,6 +6395,51 @@ class SyncLandingsOperations:
         body: Landing = answer.body
         return body
 
+    def reject(
+        self,
+        *,
+        session_id: SessionId,
+        landing_id: LandingId,
+        comment: str,
+        idempotency_key: Optional[str] = None,
+    ) -> Landing:
+        """Rejects the repair of a held landing. The session returns to the work that was approved or pushed last, and the agent tries again with
+        the comment. The limits of rounds and cost begin again. It requires the same permissions as a new landing.
+
+        Fails with `INVALID_STATE` unless the landing is held after a repair, or if that repair was pushed or a person has edited the files.
+
+        `POST /api/v1/sessions/{sessionId}/landings/{landingId}/reject`. Requires `session:write` and `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - comment: Tells the agent what was wrong with the repair, or what to do instead.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/landings/{landingId}/reject",
+            path_parameters={
+                "sessionId": session_id,
+                "landingId": landing_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            is_slow=True,
+            body={
+                "comment": comment,
+            },
+        )
+        answer = self._requester.request(request)
+        body: Landing = answer.body
+        return body
+
     def stop(
         self,
         *,
@@ -6395,6 +6449,9 @@ class SyncLandingsOperations:
     ) -> Landing:
         """Stops a landing. Ends its tests and its repair. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`
         until the gateway knows the result, and then becomes `landed` or `stopped`.
+
+        If it is held with an unread repair, the session returns to the work that was approved or pushed last; see `discardId`. The repair
+        stays if it was pushed or a person has edited the files, and `message` then has the reason.
 
         `POST /api/v1/sessions/{sessionId}/landings/{landingId}/stop`. Requires `session:write` and `session:read`.
 

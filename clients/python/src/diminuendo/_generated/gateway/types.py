@@ -695,7 +695,7 @@ class LandingStatus(TypedDict):
     reason: NotRequired[HoldReason]
     """Present while it is held."""
     message: NotRequired[ErrorMessage]
-    """Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning."""
+    """Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. It can quote the agent, so show it as plain text."""
     round: Count
     """Number of the repairs that have begun since the last approval."""
     maxRounds: Count
@@ -2537,6 +2537,8 @@ class ChangesDiscarded(TypedDict):
     """Path to which a renamed file has returned."""
     hunk: NotRequired[HunkRange]
     """Present if only this hunk was discarded."""
+    landingId: NotRequired[LandingId]
+    """Present if the repair of this landing was discarded, with its commits. `path` is then the first of its files."""
     before: GitObjectId
     """Checkpoint before the discard."""
     after: GitObjectId
@@ -7612,7 +7614,7 @@ class LandingStep(TypedDict):
 
     at: Instant
     """Time of the step."""
-    kind: Literal["approved", "passed", "failed", "flaky", "repair", "pushed", "rerun", "held", "ended"]
+    kind: Literal["approved", "rejected", "passed", "failed", "flaky", "repair", "pushed", "rerun", "held", "ended"]
     """Kind of the step. `flaky` is a failure that did not repeat."""
     text: ErrorMessage
     """Description for people."""
@@ -7628,7 +7630,7 @@ class Landing(TypedDict):
     reason: NotRequired[HoldReason]
     """Present while it is held."""
     message: NotRequired[ErrorMessage]
-    """Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning."""
+    """Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. It can quote the agent, so show it as plain text."""
     round: Count
     """Number of the repairs that have begun since the last approval."""
     maxRounds: Count
@@ -7650,6 +7652,8 @@ class Landing(TypedDict):
     """Present while its repairs have new code that nobody has read. A diff or patch of the session between the two trees shows only that."""
     findings: NotRequired[list[LandingFinding]]
     """The findings of the session's reviews that concern it, without dismissed ones. Absent if there are none."""
+    discardId: NotRequired[DiscardId]
+    """The discard by which a stop or a rejection has last undone a repair. Undoing that discard restores the repair."""
     pullRequestUrl: NotRequired[str]
     """Page of its pull request."""
     repairs: Count
@@ -7659,7 +7663,7 @@ class Landing(TypedDict):
     steps: list[LandingStep]
     """Its last 100 steps, oldest first."""
     approvedBy: UserId
-    """User who has approved it last, and for whom the gateway merges."""
+    """User who has last approved it or rejected its repair, and for whom the gateway merges."""
     createdAt: Instant
     """Time of the first approval."""
     updatedAt: Instant
@@ -7680,6 +7684,13 @@ class LandingPage(TypedDict):
     """Items of this page."""
     nextCursor: Optional[Cursor]
     """Pass it as `cursor` to get the next page. Null on the last page."""
+
+
+class LandingRejection(TypedDict):
+    """Request body for rejecting the repair of a held landing."""
+
+    comment: str
+    """Tells the agent what was wrong with the repair, or what to do instead."""
 
 
 class LeaveRoom(TypedDict):
@@ -8474,6 +8485,11 @@ class NewLanding(TypedDict):
 
     tree: NotRequired[GitObjectId]
     """Tree of the working files that was reviewed: `to` of the changes. By default the present files are approved."""
+    confirmUnread: NotRequired[GitObjectId]
+    """Tree of the working files, to confirm that the caller has read what is left of an earlier landing's repair. Without it, such a session
+    fails with `CONFLICT` and a detail for `/body/confirmUnread`: `must be TO to approve the changes since FROM`. A diff or patch of the
+    session between these two trees shows the unread changes.
+    """
     way: NotRequired[LandingWay]
     """One of `landingWays` of the session's ways to deliver; by default the first."""
     maxRounds: NotRequired[int]

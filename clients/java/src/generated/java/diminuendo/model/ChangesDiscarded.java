@@ -13,6 +13,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * @param path Path of the file in the review.
  * @param oldPath Path to which a renamed file has returned. Optional.
  * @param hunk Present if only this hunk was discarded. Optional.
+ * @param landingId Present if the repair of this landing was discarded, with its commits. {@code path} is then the first of its files. Optional.
  * @param before Checkpoint before the discard.
  * @param after Checkpoint after the discard.
  * @param userId User who discarded the changes.
@@ -25,6 +26,7 @@ public record ChangesDiscarded(
     String path,
     String oldPath,
     HunkRange hunk,
+    String landingId,
     String before,
     String after,
     String userId) implements DurableEvent, SessionStreamEvent {
@@ -41,6 +43,7 @@ public record ChangesDiscarded(
     private String path;
     private String oldPath;
     private HunkRange hunk;
+    private String landingId;
     private String before;
     private String after;
     private String userId;
@@ -61,6 +64,8 @@ public record ChangesDiscarded(
     public Builder oldPath(String value) { this.oldPath = value; return this; }
     /** Present if only this hunk was discarded. Optional. */
     public Builder hunk(HunkRange value) { this.hunk = value; return this; }
+    /** Present if the repair of this landing was discarded, with its commits. {@code path} is then the first of its files. Optional. */
+    public Builder landingId(String value) { this.landingId = value; return this; }
     /** Checkpoint before the discard. */
     public Builder before(String value) { this.before = value; return this; }
     /** Checkpoint after the discard. */
@@ -68,6 +73,6 @@ public record ChangesDiscarded(
     /** User who discarded the changes. */
     public Builder userId(String value) { this.userId = value; return this; }
 
-    public ChangesDiscarded build() { return new ChangesDiscarded(sessionId, seq, ts, discardId, path, oldPath, hunk, before, after, userId); }
+    public ChangesDiscarded build() { return new ChangesDiscarded(sessionId, seq, ts, discardId, path, oldPath, hunk, landingId, before, after, userId); }
   }
 }

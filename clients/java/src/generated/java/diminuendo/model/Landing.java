@@ -22,7 +22,7 @@ import java.util.List;
  * <li>{@code stopped}: it has ended without a merge.
  * </ul> See {@link LandingState}.
  * @param reason Present while it is held. See {@link HoldReason}. Optional.
- * @param message Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. Optional.
+ * @param message Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. It can quote the agent, so show it as plain text. Optional.
  * @param round Number of the repairs that have begun since the last approval.
  * @param maxRounds Maximum of {@code round}.
  * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
@@ -40,11 +40,12 @@ import java.util.List;
  * @param repaired Present if it has landed with repairs since the last approval: the trees without and with them, for a diff or patch of the session. Optional.
  * @param unread Present while its repairs have new code that nobody has read. A diff or patch of the session between the two trees shows only that. Optional.
  * @param findings The findings of the session's reviews that concern it, without dismissed ones. Absent if there are none. Optional.
+ * @param discardId The discard by which a stop or a rejection has last undone a repair. Undoing that discard restores the repair. Optional.
  * @param pullRequestUrl Page of its pull request. Optional.
  * @param repairs Number of all its repairs.
  * @param usage Tokens and cost of all its repairs. Absent if the agent has reported none. Optional.
  * @param steps Its last 100 steps, oldest first.
- * @param approvedBy User who has approved it last, and for whom the gateway merges.
+ * @param approvedBy User who has last approved it or rejected its repair, and for whom the gateway merges.
  * @param createdAt Time of the first approval.
  * @param updatedAt Time of the last change.
  */
@@ -65,6 +66,7 @@ public record Landing(
     LandingRepaired repaired,
     LandingUnread unread,
     List<LandingFinding> findings,
+    String discardId,
     String pullRequestUrl,
     long repairs,
     TurnUsage usage,
@@ -91,6 +93,7 @@ public record Landing(
     private LandingRepaired repaired;
     private LandingUnread unread;
     private List<LandingFinding> findings;
+    private String discardId;
     private String pullRequestUrl;
     private long repairs;
     private TurnUsage usage;
@@ -121,7 +124,7 @@ public record Landing(
     public Builder state(String value) { this.state = value; return this; }
     /** Present while it is held. See {@link HoldReason}. Optional. */
     public Builder reason(String value) { this.reason = value; return this; }
-    /** Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. Optional. */
+    /** Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. It can quote the agent, so show it as plain text. Optional. */
     public Builder message(String value) { this.message = value; return this; }
     /** Number of the repairs that have begun since the last approval. */
     public Builder round(long value) { this.round = value; return this; }
@@ -154,6 +157,8 @@ public record Landing(
     public Builder unread(LandingUnread value) { this.unread = value; return this; }
     /** The findings of the session's reviews that concern it, without dismissed ones. Absent if there are none. Optional. */
     public Builder findings(List<LandingFinding> value) { this.findings = value; return this; }
+    /** The discard by which a stop or a rejection has last undone a repair. Undoing that discard restores the repair. Optional. */
+    public Builder discardId(String value) { this.discardId = value; return this; }
     /** Page of its pull request. Optional. */
     public Builder pullRequestUrl(String value) { this.pullRequestUrl = value; return this; }
     /** Number of all its repairs. */
@@ -162,13 +167,13 @@ public record Landing(
     public Builder usage(TurnUsage value) { this.usage = value; return this; }
     /** Its last 100 steps, oldest first. */
     public Builder steps(List<LandingStep> value) { this.steps = value; return this; }
-    /** User who has approved it last, and for whom the gateway merges. */
+    /** User who has last approved it or rejected its repair, and for whom the gateway merges. */
     public Builder approvedBy(String value) { this.approvedBy = value; return this; }
     /** Time of the first approval. */
     public Builder createdAt(Instant value) { this.createdAt = value; return this; }
     /** Time of the last change. */
     public Builder updatedAt(Instant value) { this.updatedAt = value; return this; }
 
-    public Landing build() { return new Landing(id, state, reason, message, round, maxRounds, sessionId, repositoryId, subject, way, base, approvedCheckpoint, commit, repaired, unread, findings, pullRequestUrl, repairs, usage, steps, approvedBy, createdAt, updatedAt); }
+    public Landing build() { return new Landing(id, state, reason, message, round, maxRounds, sessionId, repositoryId, subject, way, base, approvedCheckpoint, commit, repaired, unread, findings, discardId, pullRequestUrl, repairs, usage, steps, approvedBy, createdAt, updatedAt); }
   }
 }

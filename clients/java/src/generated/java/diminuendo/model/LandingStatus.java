@@ -19,7 +19,7 @@ package diminuendo.model;
  * <li>{@code stopped}: it has ended without a merge.
  * </ul> See {@link LandingState}.
  * @param reason Present while it is held. See {@link HoldReason}. Optional.
- * @param message Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. Optional.
+ * @param message Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. It can quote the agent, so show it as plain text. Optional.
  * @param round Number of the repairs that have begun since the last approval.
  * @param maxRounds Maximum of {@code round}.
  */
@@ -62,7 +62,7 @@ public record LandingStatus(
     public Builder state(String value) { this.state = value; return this; }
     /** Present while it is held. See {@link HoldReason}. Optional. */
     public Builder reason(String value) { this.reason = value; return this; }
-    /** Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. Optional. */
+    /** Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. It can quote the agent, so show it as plain text. Optional. */
     public Builder message(String value) { this.message = value; return this; }
     /** Number of the repairs that have begun since the last approval. */
     public Builder round(long value) { this.round = value; return this; }

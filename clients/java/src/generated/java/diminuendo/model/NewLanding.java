@@ -7,6 +7,9 @@ import java.util.List;
 /**
  * Request body for starting a landing.
  * @param tree Tree of the working files that was reviewed: {@code to} of the changes. By default the present files are approved. Optional.
+ * @param confirmUnread Tree of the working files, to confirm that the caller has read what is left of an earlier landing's repair. Without it, such a session
+ * fails with {@code CONFLICT} and a detail for {@code /body/confirmUnread}: {@code must be TO to approve the changes since FROM}. A diff or patch of the
+ * session between these two trees shows the unread changes. Optional.
  * @param way One of {@code landingWays} of the session's ways to deliver; by default the first. See {@link LandingWay}. Optional.
  * @param maxRounds Maximum number of the agent's turns, for conflicts, failures and comments together. Default: {@code 3}. Optional.
  * @param maxCost Credits that these turns may cost together. Fails with {@code INVALID_MESSAGE} if the agent has no price. Optional.
@@ -25,6 +28,7 @@ import java.util.List;
  */
 public record NewLanding(
     String tree,
+    String confirmUnread,
     String way,
     Long maxRounds,
     String maxCost,
@@ -41,6 +45,7 @@ public record NewLanding(
 
   public static final class Builder {
     private String tree;
+    private String confirmUnread;
     private String way;
     private Long maxRounds;
     private String maxCost;
@@ -58,6 +63,12 @@ public record NewLanding(
 
     /** Tree of the working files that was reviewed: {@code to} of the changes. By default the present files are approved. Optional. */
     public Builder tree(String value) { this.tree = value; return this; }
+    /**
+     * Tree of the working files, to confirm that the caller has read what is left of an earlier landing's repair. Without it, such a session
+     * fails with {@code CONFLICT} and a detail for {@code /body/confirmUnread}: {@code must be TO to approve the changes since FROM}. A diff or patch of the
+     * session between these two trees shows the unread changes. Optional.
+     */
+    public Builder confirmUnread(String value) { this.confirmUnread = value; return this; }
     /** One of {@code landingWays} of the session's ways to deliver; by default the first. See {@link LandingWay}. Optional. */
     public Builder way(String value) { this.way = value; return this; }
     /** Maximum number of the agent's turns, for conflicts, failures and comments together. Default: {@code 3}. Optional. */
@@ -90,6 +101,6 @@ public record NewLanding(
     /** If true, the gateway creates no signature and accepts unsigned commits, although the user's git has {@code commit.gpgSign}. Optional. */
     public Builder skipSigning(boolean value) { this.skipSigning = value; return this; }
 
-    public NewLanding build() { return new NewLanding(tree, way, maxRounds, maxCost, permissions, stopBeforeMerge, allowNoChecks, bots, commitMessage, title, body, skipHooks, skipSigning); }
+    public NewLanding build() { return new NewLanding(tree, confirmUnread, way, maxRounds, maxCost, permissions, stopBeforeMerge, allowNoChecks, bots, commitMessage, title, body, skipHooks, skipSigning); }
   }
 }
